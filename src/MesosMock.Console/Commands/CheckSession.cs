@@ -6,11 +6,11 @@ namespace MesosMock.Console.Commands;
 /// the verdicts so far.</summary>
 internal sealed class CheckSession(ConsoleContext context)
 {
-    // A look goes through the framework's tasks.
-    private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);
+    // A survey goes through the framework's tasks.
+    private static readonly TimeSpan SurveyInterval = TimeSpan.FromSeconds(1);
 
     private FrameworkId? _chosen;
-    private (FrameworkId Id, int Tasks, long At)? _looked;
+    private (FrameworkId Id, int Tasks, long At)? _lastSurvey;
 
     /// <summary>The plays of all consoles, the oldest first.</summary>
     public IReadOnlyList<CheckRun> Runs { get; private set; } = [];
@@ -19,23 +19,51 @@ internal sealed class CheckSession(ConsoleContext context)
     public CheckRun? Playing => Runs is [.., { IsOver: false } run] ? run : null;
 
     /// <summary>The last check, until another action follows it; else null.</summary>
-    public CheckRun? Current => Runs is [.., var run]
-        && !(context.View?.Stories is [.., var newest] && newest.Sequence > run.LastEntry)
-            ? run
-            : null;
+    public CheckRun? Current
+    {
+        get
+        {
+            if (Runs is not [.., var run])
+            {
+                return null;
+            }
+
+            var hasLaterAction = context.View?.Stories is [.., var newest]
+                && newest.Sequence > run.LastEntry;
+            return hasLaterAction ? null : run;
+        }
+    }
 
     /// <summary>The frameworks that a check can judge.</summary>
-    public IReadOnlyList<FrameworkView> Candidates =>
-        [.. context.View?.Frameworks.Where(one => one is { IsConnected: true, IsPhantom: false })
-            ?? []];
+    public IReadOnlyList<FrameworkView> Candidates
+    {
+        get
+        {
+            if (context.View is not { } view)
+            {
+                return [];
+            }
+
+            return [.. view.Frameworks.Where(
+                framework => framework.IsConnected && !framework.IsPhantom)];
+        }
+    }
 
     /// <summary>The chosen framework, else the first one; null if none is connected. A check may
     /// disconnect its framework, which stays the chosen one meanwhile.</summary>
-    public FrameworkView? Framework =>
-        _chosen is { } id && context.View?.FindFramework(id) is { } chosen
-        && (chosen.IsConnected || Playing is not null)
-            ? chosen
-            : Candidates is [var first, ..] ? first : null;
+    public FrameworkView? Framework
+    {
+        get
+        {
+            var chosen = _chosen is { } id ? context.View?.FindFramework(id) : null;
+            if (chosen is not null && (chosen.IsConnected || Playing is not null))
+            {
+                return chosen;
+            }
+
+            return Candidates is [var first, ..] ? first : null;
+        }
+    }
 
     /// <summary>The checks for that framework; empty until the runner has answered.</summary>
     public IReadOnlyList<CheckEntry> Entries =>
@@ -52,11 +80,8 @@ internal sealed class CheckSession(ConsoleContext context)
     /// <summary>Follows the runner, after each snapshot.</summary>
     public void Update()
     {
-        TakeRuns();
-        if (Runner is { Unavailable: null } && Framework is { } framework
-            && (_looked is not { } looked || looked.Id != framework.Id
-                || (Playing is null && looked.Tasks != framework.RunningTasks
-                    && context.Time.GetElapsedTime(looked.At) >= LookInterval)))
+        ReadRuns();
+        if (Runner is { Unavailable: null } && Framework is { } framework && NeedsSurvey(framework))
         {
             Survey();
         }
@@ -66,7 +91,7 @@ internal sealed class CheckSession(ConsoleContext context)
     public void BeginRun()
     {
         _chosen = null;
-        _looked = null;
+        _lastSurvey = null;
     }
 
     /// <summary>Asks which checks apply now.</summary>
@@ -74,26 +99,34 @@ internal sealed class CheckSession(ConsoleContext context)
     {
         if (Framework is { } framework)
         {
-            _looked = (framework.Id, framework.RunningTasks, context.Time.GetTimestamp());
+            _lastSurvey = (framework.Id, framework.RunningTasks, context.Time.GetTimestamp());
             Runner?.Survey(framework.Id);
         }
     }
 
     public void ChooseNextFramework()
     {
-        if (Playing is null && Candidates is [_, ..] all)
+        if (Playing is null && Candidates is { Count: > 0 } all)
         {
-            var place = all.TakeWhile(one => one.Id != Framework?.Id).Count();
+            var place = all.TakeWhile(candidate => candidate.Id != Framework?.Id).Count();
             _chosen = all[(place + 1) % all.Count].Id;
             Survey();
         }
     }
 
     /// <summary>The last verdict of a check on the chosen framework; null for none.</summary>
-    public CheckRun? FindVerdict(CheckEntry check) => Framework is { } framework
-        ? Runs.LastOrDefault(run => run is { IsOver: true, State: not CheckState.Cancelled }
-            && run.Framework == framework.Info.Name && run.Entry.Id == check.Id)
-        : null;
+    public CheckRun? FindVerdict(CheckEntry check)
+    {
+        if (Framework is not { } framework)
+        {
+            return null;
+        }
+
+        return Runs.LastOrDefault(run => run.IsOver
+            && run.State != CheckState.Cancelled
+            && run.Framework == framework.Info.Name
+            && run.Entry.Id == check.Id);
+    }
 
     /// <summary>The check that ran the action of a story; null for none.</summary>
     public CheckRun? FindByStory(long sequence) => Runs.LastOrDefault(run => run.Owns(sequence));
@@ -108,7 +141,7 @@ internal sealed class CheckSession(ConsoleContext context)
 
         if (FindRefusal(check) is { } refusal)
         {
-            context.Say(refusal, Tone.Lost);
+            context.Notify(refusal, Tone.Lost);
         }
         else if (check.MayEndFramework)
         {
@@ -156,16 +189,21 @@ internal sealed class CheckSession(ConsoleContext context)
     }
 
     /// <summary>The current check in a few words, for the status line; may be empty.</summary>
-    public ToneText Summarize() => Current is { } run
-        ? ToneText.Of(
-            CheckText.ToneOf(run.State),
-            $"{CheckText.SignOf(run.State)} {run.Entry.Id}: {CheckText.WordOf(run.State)}")
-        : ToneText.Of(Tone.Dim, "");
+    public ToneText Summarize()
+    {
+        if (Current is not { } run)
+        {
+            return ToneText.Of(Tone.Dim, "");
+        }
+
+        var text = $"{CheckText.SignOf(run.State)} {run.Entry.Id}: {CheckText.WordOf(run.State)}";
+        return ToneText.Of(CheckText.ToneOf(run.State), text);
+    }
 
     private static ToneText Hint(string keys, string text) =>
         new TextLine().Add(Tone.Key, keys).Add(Tone.Dim, $" {text}").Finish();
 
-    private void TakeRuns()
+    private void ReadRuns()
     {
         var awaited = Playing?.Number;
         Runs = Runner?.Runs ?? [];
@@ -179,30 +217,43 @@ internal sealed class CheckSession(ConsoleContext context)
 
         if (Runner?.TakeRefusal() is { } refusal)
         {
-            context.Say(refusal, Tone.Lost);
+            context.Notify(refusal, Tone.Lost);
         }
     }
 
-    private string? FindRefusal(CheckEntry check) =>
-        Playing is { } other ? $"check {other.Entry.Id} still plays; {Key} Enter cancels it"
-        : check.Obstacle is { } obstacle ? $"check {check.Id} does not apply: {obstacle}"
-        : context.View?.Clock.IsPaused == true
-            ? $"time is paused; press {context.KeyOf("pause", context.Everywhere)} to resume it, "
-                + "then play the check"
-        : null;
+    private string? FindRefusal(CheckEntry check)
+    {
+        if (Playing is { } other)
+        {
+            return $"check {other.Entry.Id} still plays; {Key} Enter cancels it";
+        }
+
+        if (check.Obstacle is { } obstacle)
+        {
+            return $"check {check.Id} does not apply: {obstacle}";
+        }
+
+        if (context.View is { Clock.IsPaused: true })
+        {
+            var resumeKey = context.KeyOf("pause", context.Everywhere);
+            return $"time is paused; press {resumeKey} to resume it, then play the check";
+        }
+
+        return null;
+    }
 
     private void Begin(CheckEntry check)
     {
         if (Runner is not { } runner || Framework is not { } framework)
         {
-            context.Say("the framework is no longer connected", Tone.Lost);
+            context.Notify("the framework is no longer connected", Tone.Lost);
             return;
         }
 
         _chosen = framework.Id;
         runner.Play(check, framework);
         context.DropNote();
-        TakeRuns();
+        ReadRuns();
     }
 
     private void Conclude(CheckRun run)
@@ -210,7 +261,19 @@ internal sealed class CheckSession(ConsoleContext context)
         var next = !context.IsReadOnly && Next is { } check
             ? $" · {Key} Enter plays {check.Id}"
             : "";
-        context.Say(CheckText.TextOf(run) + next, CheckText.ToneOf(run.State));
+        context.Notify(CheckText.TextOf(run) + next, CheckText.ToneOf(run.State));
         Survey();
+    }
+
+    private bool NeedsSurvey(FrameworkView framework)
+    {
+        if (_lastSurvey is not { } last || last.Id != framework.Id)
+        {
+            return true;
+        }
+
+        return Playing is null
+            && last.Tasks != framework.RunningTasks
+            && context.Time.GetElapsedTime(last.At) >= SurveyInterval;
     }
 }

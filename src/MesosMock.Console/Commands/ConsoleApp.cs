@@ -4,6 +4,8 @@ namespace MesosMock.Console.Commands;
 /// and dialogs. It never blocks and does no I/O.</summary>
 internal sealed class ConsoleApp
 {
+    private const string AltPrefix = "Alt-";
+
     private static readonly TimeSpan SuspendTime = TimeSpan.FromSeconds(2);
 
     private readonly Dictionary<Pane, IReadOnlyList<KeyBinding>> _bindings = [];
@@ -46,12 +48,11 @@ internal sealed class ConsoleApp
     public bool Press(string key)
     {
         Context.DropRefusal();
-        if (key.StartsWith("Alt-", StringComparison.Ordinal) && KeyNames.IsCharacter(key[4..])
-            && !Context.Keys.Has(key))
+        if (IsUnboundAltCharacter(key))
         {
             // The terminal sends Esc and a quick next key as one Alt key.
-            _ = Press("Esc");
-            key = key[4..];
+            Press("Esc");
+            key = key[AltPrefix.Length..];
         }
 
         if (KeyNames.IsCharacter(key) && Context.IgnoresTyping)
@@ -70,7 +71,11 @@ internal sealed class ConsoleApp
         }
 
         var binding = Context.Keys.Find(key, Bindings);
-        Context.Suggestion = binding?.Name == GlobalKeys.Suggested ? Context.Suggestion : null;
+        if (binding is not { Name: GlobalKeys.Suggested })
+        {
+            Context.Suggestion = null;
+        }
+
         if (Context.Keys.FindLine(key) is { } line)
         {
             Commands.Run(Commands.Prepare(line));
@@ -83,10 +88,16 @@ internal sealed class ConsoleApp
         return true;
     }
 
-    public IReadOnlyList<KeyBinding> BindingsOf(Pane pane) =>
-        _bindings.TryGetValue(pane, out var all)
-        ? all
-        : _bindings[pane] = [.. pane.Bindings, .. Context.Everywhere];
+    public IReadOnlyList<KeyBinding> BindingsOf(Pane pane)
+    {
+        if (!_bindings.TryGetValue(pane, out var bindings))
+        {
+            bindings = [.. pane.Bindings, .. Context.Everywhere];
+            _bindings[pane] = bindings;
+        }
+
+        return bindings;
+    }
 
     /// <summary>Runs a binding by its name, as a click does.</summary>
     public void Run(string name)
@@ -143,11 +154,14 @@ internal sealed class ConsoleApp
         }
     }
 
-    public void CompleteWrite(Intent.Write write, string place) => Context.Show(
-        new($"write {write.Path}", $"✓ {write.What} written into {place}", "", false)
+    public void CompleteWrite(Intent.Write write, string place)
+    {
+        var effect = $"✓ {write.What} written into {place}";
+        Context.Show(new LastAction($"write {write.Path}", effect, Undo: "", IsRefused: false)
         {
             UndoLine = Context.UndoLine,
         });
+    }
 
     public void AskToReplace(Intent.Write write, string place) =>
         Context.Open(new Question(
@@ -184,7 +198,7 @@ internal sealed class ConsoleApp
         }
         else
         {
-            Context.Say("no previous pane", Tone.Lost);
+            Context.Notify("no previous pane", Tone.Lost);
         }
     }
 
@@ -192,7 +206,7 @@ internal sealed class ConsoleApp
     {
         IsMouseOn = !IsMouseOn;
         Context.Send(new Intent.UseMouse(IsMouseOn));
-        Context.Say(IsMouseOn
+        Context.Notify(IsMouseOn
             ? "mouse clicks go to the console"
             : $"mouse clicks go to the terminal, to select text; {KeyOf("mouse")} switches back");
     }
@@ -202,7 +216,7 @@ internal sealed class ConsoleApp
         var time = Context.Time;
         if (!Context.Facts.CanSuspend)
         {
-            Context.Say(
+            Context.Notify(
                 $"not suspended, because no shell could resume the mock; {KeyOf(GlobalKeys.Undo)} "
                     + "undoes an action",
                 Tone.Lost);
@@ -216,7 +230,7 @@ internal sealed class ConsoleApp
         else
         {
             _suspendAsked = time.GetTimestamp();
-            Context.Say(
+            Context.Notify(
                 $"this also stops the mock master; press {KeyOf("suspend")} again to confirm",
                 Tone.Lost);
         }
@@ -226,25 +240,32 @@ internal sealed class ConsoleApp
     {
         var key = KeyOf(GlobalKeys.Undo);
         var remark = Context.Remark.Length > 0 ? $"{Context.Remark} · " : "";
-        var echo = new LastAction(
-            result.Line.StartsWith("undo ", StringComparison.Ordinal)
-                ? "undo"
-                : ShortId.Shorten(result.Line),
-            $"✓ {remark}{ShortId.Words(result.Effect)}",
-            result.UndoAction is null ? ""
-                : result.Undo == UndoKind.Exact ? $"{key} undoes" : $"{key} heals",
-            IsRefused: false)
-        {
-            UndoLine = result.UndoAction is null ? "undo" : $"undo {result.Sequence} --if-last",
-        };
+        var actionName = ActionCatalogue.Read(result.Line, out _)?.Name ?? "";
+        var line = actionName == "undo" ? "undo" : ShortId.Shorten(result.Line);
+        var effect = $"✓ {remark}{ShortId.Words(result.Effect)}";
+        var echo = new LastAction(line, effect, Undo: "", IsRefused: false);
 
         // A user who steps through the effects of an action wants to undo that, not the steps.
-        var isOfTime = result.Line.StartsWith("time ", StringComparison.Ordinal);
-        _lastUndoable = isOfTime ? _lastUndoable
-            : result.UndoAction is null ? null : result.Sequence;
-        return isOfTime && _lastUndoable is { } damage
-            ? echo with { Undo = $"{key} undoes #{damage}", UndoLine = $"undo {damage}" }
-            : echo;
+        var isTimeAction = actionName.StartsWith("time ", StringComparison.Ordinal);
+        if (!isTimeAction)
+        {
+            _lastUndoable = result.UndoAction is null ? null : result.Sequence;
+        }
+        else if (_lastUndoable is { } earlier)
+        {
+            return echo with { Undo = $"{key} undoes #{earlier}", UndoLine = $"undo {earlier}" };
+        }
+
+        if (result.UndoAction is null)
+        {
+            return echo;
+        }
+
+        return echo with
+        {
+            Undo = result.Undo == UndoKind.Exact ? $"{key} undoes" : $"{key} heals",
+            UndoLine = $"undo {result.Sequence} --if-last",
+        };
     }
 
     private bool PressIn(IDialog dialog, string key)
@@ -260,8 +281,9 @@ internal sealed class ConsoleApp
             return true;
         }
 
-        if (key is not ("Esc" or "Ctrl-C")
-            || (dialog is Question question && question.ConfirmKeys.Contains(key)))
+        var isCancelKey = key is "Esc" or "Ctrl-C";
+        var isConfirmKey = dialog is Question question && question.ConfirmKeys.Contains(key);
+        if (isConfirmKey || !isCancelKey)
         {
             return dialog.Press(key, Context);
         }
@@ -291,4 +313,9 @@ internal sealed class ConsoleApp
                 return false;
         }
     }
+
+    private bool IsUnboundAltCharacter(string key) =>
+        key.StartsWith(AltPrefix, StringComparison.Ordinal)
+        && KeyNames.IsCharacter(key[AltPrefix.Length..])
+        && !Context.Keys.Has(key);
 }

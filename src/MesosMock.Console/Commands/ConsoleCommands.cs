@@ -33,7 +33,7 @@ internal sealed class ConsoleCommands(
     private readonly List<string> _history = [];
 
     public void OpenPalette() => context.Open(new Palette(
-        ActionsAndMore(), FindTargets, _history, line => Run(Prepare(line))));
+        CreatePaletteEntries(), FindTargets, _history, line => Run(Prepare(line))));
 
     public void Run(string line)
     {
@@ -54,21 +54,21 @@ internal sealed class ConsoleCommands(
                 UseTheme(rest);
                 break;
             case "readonly" when context.Facts.IsReadOnly:
-                context.Say("--read-only applies until the console is restarted", Tone.Lost);
+                context.Notify("--read-only applies until the console is restarted", Tone.Lost);
                 break;
             case "readonly":
                 context.IsReadOnly = rest != "off";
-                context.Say(context.IsReadOnly ? "actions are disabled" : "actions are enabled");
+                context.Notify(context.IsReadOnly ? "actions are disabled" : "actions are enabled");
                 break;
             case "scenario":
                 ScenarioExport.Run(
                     rest, deck.Panes.SelectMany(pane => pane.MarkedEntries).ToHashSet(), context);
                 break;
             case "pane":
-                _ = ShowPane(rest);
+                ShowPane(rest);
                 break;
             default:
-                RunElse(words[0], rest, line);
+                ShowPaneOrAct(words[0], rest, line);
                 break;
         }
     }
@@ -85,19 +85,17 @@ internal sealed class ConsoleCommands(
 
     public void AskToQuit()
     {
-        var connected = context.Facts.IsRemote ? 0
-            : context.View?.Frameworks.Count(framework => framework.IsConnected) ?? 0;
-        if (connected == 0)
+        var connected = context.View?.Frameworks.Count(framework => framework.IsConnected) ?? 0;
+        if (context.Facts.IsRemote || connected == 0)
         {
             context.Send(new Intent.Quit());
             return;
         }
 
-        context.Open(new Question(
-            "quit",
-            connected == 1 ? "1 connected framework loses its master"
-                : $"{connected} connected frameworks lose their master",
-            () => context.Send(new Intent.Quit()))
+        var detail = connected == 1
+            ? "1 connected framework loses its master"
+            : $"{connected} connected frameworks lose their master";
+        context.Open(new Question("quit", detail, () => context.Send(new Intent.Quit()))
         {
             ConfirmKeys = [KeyOf("quit"), "Ctrl-C"],
         });
@@ -114,12 +112,12 @@ internal sealed class ConsoleCommands(
             _ => word.Value,
         });
 
-    private void RunElse(string first, string rest, string line)
+    private void ShowPaneOrAct(string first, string rest, string line)
     {
         var isPane = deck.Panes.Any(pane => pane.IsCalled(first));
         if (isPane && (rest.Length == 0 || rest[0] == '/'))
         {
-            _ = ShowPane(line);
+            ShowPane(line);
         }
         else
         {
@@ -133,7 +131,7 @@ internal sealed class ConsoleCommands(
         if (deck.Panes.FirstOrDefault(pane => pane.IsCalled(words[0])) is not { } found)
         {
             var names = deck.Panes.Select(pane => pane.Title.ToLowerInvariant());
-            context.Say($"unknown pane {words[0]}{NearestName.Suggest(words[0], names)}",
+            context.Notify($"unknown pane {words[0]}{NearestName.Suggest(words[0], names)}",
                 Tone.Failed);
             return false;
         }
@@ -151,12 +149,12 @@ internal sealed class ConsoleCommands(
     {
         if (context.Sources.StartDemo is not { } start)
         {
-            context.Say("only the mock's own console can start the demo framework", Tone.Lost);
+            context.Notify("only the mock's own console can start the demo framework", Tone.Lost);
         }
         else if (!context.RefusesChanges())
         {
             start();
-            context.Say("the demo framework runs; its tasks appear on the board");
+            context.Notify("the demo framework runs; its tasks appear on the board");
         }
     }
 
@@ -168,11 +166,11 @@ internal sealed class ConsoleCommands(
         }
         else
         {
-            context.Say($"themes: {string.Join(", ", context.Facts.Themes)}, or a file");
+            context.Notify($"themes: {string.Join(", ", context.Facts.Themes)}, or a file");
         }
     }
 
-    private PaletteEntry[] ActionsAndMore()
+    private PaletteEntry[] CreatePaletteEntries()
     {
         var panes = deck.Panes.Select(pane => new PaletteEntry(
             pane.Title.ToLowerInvariant(), "pane; add /words to filter it", $"{pane.Number}"));
@@ -180,7 +178,7 @@ internal sealed class ConsoleCommands(
         PaletteEntry[] actions =
             [.. ActionCatalogue.Infos.Select(info => EntryOf(info, selector))];
         context.Check(actions);
-        return
+        List<PaletteEntry> entries =
         [
             .. panes, .. actions,
             .. context.Facts.Themes.Select(name =>
@@ -192,10 +190,15 @@ internal sealed class ConsoleCommands(
                 Synonyms = "save test regression",
             },
             new("log", "shows the log of the process"),
-            .. context.Facts.IsReadOnly ? [] : (PaletteEntry[])
-                [new("readonly on", "disables actions"), new("readonly off", "enables actions")],
-            new("quit", "ends the run", KeyOf("quit")),
         ];
+        if (!context.Facts.IsReadOnly)
+        {
+            entries.Add(new PaletteEntry("readonly on", "disables actions"));
+            entries.Add(new PaletteEntry("readonly off", "enables actions"));
+        }
+
+        entries.Add(new PaletteEntry("quit", "ends the run", KeyOf("quit")));
+        return [.. entries];
     }
 
     private string KeyOf(string name) => context.KeyOf(name, context.Everywhere);
@@ -221,25 +224,36 @@ internal sealed class ConsoleCommands(
             return [];
         }
 
-        bool Has(string text) => text.Contains(typed, StringComparison.OrdinalIgnoreCase);
+        bool Matches(string text) => text.Contains(typed, StringComparison.OrdinalIgnoreCase);
+        var frameworks = view.Frameworks.Where(framework => Matches(framework.Info.Name));
+        var agents = view.AllAgents
+            .Where(agent => Matches($"{ShortId.Of(agent.Id.Value)}") || Matches(agent.Hostname));
+        var tasks = view.Frameworks.SelectMany(framework => framework.Tasks)
+            .Where(task => Matches(task.Info.Name) || Matches(task.Id.Value));
         return
         [
-            .. view.Frameworks.Where(framework => Has(framework.Info.Name)).Take(TargetsMax)
-                .Select(framework => TargetEntryOf(
-                    TargetKind.Framework, framework.Info.Name, new(framework.Id.Value),
-                    $"frameworks /{framework.Info.Name}")),
-            .. view.AllAgents
-                .Where(agent => Has($"{ShortId.Of(agent.Id.Value)}") || Has(agent.Hostname))
-                .Take(TargetsMax).Select(agent => TargetEntryOf(
-                    TargetKind.Agent, $"{ShortId.Of(agent.Id.Value)} {agent.Hostname}",
-                    new(agent.Id.Value), $"agents /id:={ShortId.Of(agent.Id.Value)}")),
-            .. view.Frameworks.SelectMany(framework => framework.Tasks)
-                .Where(task => Has(task.Info.Name) || Has(task.Id.Value)).Take(TargetsMax)
-                .Select(task => TargetEntryOf(
-                    TargetKind.Task, task.Id.Value, TaskRows.KeyOf(task),
-                    $"tasks /{task.Id.Value}")),
+            .. frameworks.Take(TargetsMax).Select(FrameworkEntryOf),
+            .. agents.Take(TargetsMax).Select(AgentEntryOf),
+            .. tasks.Take(TargetsMax).Select(TaskEntryOf),
         ];
     }
+
+    private PaletteEntry FrameworkEntryOf(FrameworkView framework)
+    {
+        var name = framework.Info.Name;
+        var key = new TargetKey(framework.Id.Value);
+        return TargetEntryOf(TargetKind.Framework, name, key, $"frameworks /{name}");
+    }
+
+    private PaletteEntry AgentEntryOf(AgentView agent)
+    {
+        var id = ShortId.Of(agent.Id.Value);
+        var key = new TargetKey(agent.Id.Value);
+        return TargetEntryOf(TargetKind.Agent, $"{id} {agent.Hostname}", key, $"agents /id:={id}");
+    }
+
+    private PaletteEntry TaskEntryOf(TaskView task) => TargetEntryOf(
+        TargetKind.Task, task.Id.Value, TaskRows.KeyOf(task), $"tasks /{task.Id.Value}");
 
     /// <summary>An agent, framework or task: Enter shows its row and its menu.</summary>
     private PaletteEntry TargetEntryOf(TargetKind kind, string name, TargetKey key, string line) =>

@@ -12,11 +12,11 @@ internal sealed class ConsoleContext(TimeProvider time)
     private LastAction? _refused;
 
     // The last submitted dialog, until the next key. It reopens if the cluster refuses its line.
-    private TypedDialog? _sent;
+    private TypedDialog? _submitted;
     private long? _ignoresSince;
 
     // The story whose suggestion was run last; a snapshot may still have it.
-    private long _followed;
+    private long _lastFollowedStory;
 
     public static readonly TimeSpan ToastTime = TimeSpan.FromSeconds(8);
 
@@ -106,36 +106,60 @@ internal sealed class ConsoleContext(TimeProvider time)
     public void Submit(TypedDialog typed)
     {
         Close(typed);
-        (_sent, typed.Reason) = (typed, "");
+        _submitted = typed;
+        typed.Reason = "";
     }
 
-    public void Say(string text, Tone tone = Tone.Running) =>
-        (_refused, Note) = (null, new(text, tone, time.GetTimestamp()));
+    public void Notify(string text, Tone tone = Tone.Running)
+    {
+        _refused = null;
+        Note = new Toast(text, tone, time.GetTimestamp());
+    }
 
     /// <summary>Shows the result of a line. After a refusal, its form reopens, and the next key
     /// removes the message.</summary>
     public void Show(LastAction echo)
     {
-        (_refused, _done) = echo.IsRefused ? (echo, _done) : (null, echo);
+        if (echo.IsRefused)
+        {
+            _refused = echo;
+        }
+        else
+        {
+            _refused = null;
+            _done = echo;
+        }
+
         var text = echo.Undo.Length > 0 ? $"{echo.Effect} · {echo.Undo}" : echo.Effect;
-        Note = new(text, echo.IsRefused ? Tone.Failed : Tone.Running, time.GetTimestamp())
+        var tone = echo.IsRefused ? Tone.Failed : Tone.Running;
+        Note = new Toast(text, tone, time.GetTimestamp())
         {
             IsEcho = true,
         };
-        if (echo.IsRefused && _sent is { } typed)
+        if (echo.IsRefused && _submitted is { } typed)
         {
-            (_sent, typed.Reason) = (null, echo.Effect);
+            _submitted = null;
+            typed.Reason = echo.Effect;
             Open(typed);
         }
     }
 
-    public void Refuse(string line, string reason) =>
-        Show(new(ShortId.Shorten(line), $"✖ {ShortId.Words(reason)}", "", true));
+    public void Refuse(string line, string reason)
+    {
+        var effect = $"✖ {ShortId.Words(reason)}";
+        Show(new LastAction(ShortId.Shorten(line), effect, Undo: "", IsRefused: true));
+    }
 
     public void DropRefusal()
     {
-        Note = _refused is null ? Note : null;
-        (_refused, _sent, Remark) = (null, null, "");
+        if (_refused is not null)
+        {
+            Note = null;
+        }
+
+        _refused = null;
+        _submitted = null;
+        Remark = "";
     }
 
     /// <summary>The first key of a binding; a text with its name if it has no key.</summary>
@@ -148,7 +172,7 @@ internal sealed class ConsoleContext(TimeProvider time)
     public void Suggest(Suggestion suggestion)
     {
         Suggestion = suggestion;
-        Say($"{suggestion.Reason}; {KeyOf(GlobalKeys.Suggested, Everywhere)} {suggestion.Text}",
+        Notify($"{suggestion.Reason}; {KeyOf(GlobalKeys.Suggested, Everywhere)} {suggestion.Text}",
             Tone.Changing);
     }
 
@@ -156,22 +180,29 @@ internal sealed class ConsoleContext(TimeProvider time)
     /// </summary>
     public void RunSuggestion()
     {
-        var story = Suggestion is null && View?.Stories is [.., var newest]
-            && newest.Sequence != _followed ? newest : null;
-        var line = (Suggestion ?? story?.Suggestion)?.Line;
-        (Suggestion, _followed) = (null, story?.Sequence ?? _followed);
+        var line = Suggestion?.Line;
+        var wasShown = false;
+        if (Suggestion is null
+            && View?.Stories is [.., var newest]
+            && newest.Sequence != _lastFollowedStory)
+        {
+            line = newest.Suggestion?.Line;
+            wasShown = newest.Sequence == SuggestingStory;
+            _lastFollowedStory = newest.Sequence;
+        }
+
+        Suggestion = null;
         if (line is null)
         {
-            Say("no action is suggested", Tone.Lost);
+            Notify("no action is suggested", Tone.Lost);
         }
-        else if (story?.Sequence != SuggestingStory
-            || ActionCatalogue.Read(line, out _) is { Danger: Danger.Final })
+        else if (!wasShown || ActionCatalogue.Read(line, out _) is { Danger: Danger.Final })
         {
             Act(line);
         }
         else
         {
-            Do(line);
+            SendAction(line);
         }
     }
 
@@ -179,9 +210,12 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     public void BeginRun(ulong seed)
     {
-        (_done, _followed, LastRequest, Facts) = (null, 0, null, Facts with { Seed = seed });
+        _done = null;
+        _lastFollowedStory = 0;
+        LastRequest = null;
+        Facts = Facts with { Seed = seed };
         Checks.BeginRun();
-        Say("the mock was restarted; earlier actions are gone", Tone.Lost);
+        Notify("the mock was restarted; earlier actions are gone", Tone.Lost);
     }
 
     /// <summary>Ignores characters that were typed together with a refused key.</summary>
@@ -194,7 +228,8 @@ internal sealed class ConsoleContext(TimeProvider time)
     {
         if (Note is { } note && time.GetElapsedTime(note.Since) >= ToastTime)
         {
-            (_refused, Note) = (null, null);
+            _refused = null;
+            Note = null;
         }
     }
 
@@ -208,14 +243,15 @@ internal sealed class ConsoleContext(TimeProvider time)
         }
         else if (asked.Length > 0)
         {
+            string[] lines = [.. asked.Select(choice => choice.Check)];
+            var check = new Intent.Check(lines, reasons => SetReasons(asked, reasons));
             MenuEntry[] entries = [.. asked.OfType<MenuEntry>()];
-            Send(new Intent.Check(
-                [.. asked.Select(choice => choice.Check)],
-                reasons => Array.ForEach(
-                    [.. asked.Zip(reasons)], pair => pair.First.Reason = pair.Second ?? ""),
-                entries.Length == 0 ? null : effects => Array.ForEach(
-                    [.. entries.Zip(effects)],
-                    pair => pair.First.Effect = ShortId.Words(pair.Second ?? ""))));
+            if (entries.Length > 0)
+            {
+                check = check with { TakeEffects = effects => SetEffects(entries, effects) };
+            }
+
+            Send(check);
         }
     }
 
@@ -237,12 +273,12 @@ internal sealed class ConsoleContext(TimeProvider time)
         if (action is { Danger: Danger.Final }
             || (action is { Danger: Danger.Lasting } && hitsMany))
         {
-            Ask(line, accept => ForFinal(
+            Ask(line, accept => CreateFinalQuestion(
                 action, action.Title, ShortId.Shorten(line), accept));
         }
         else
         {
-            Do(line);
+            SendAction(line);
         }
     }
 
@@ -250,8 +286,10 @@ internal sealed class ConsoleContext(TimeProvider time)
     /// targets.</summary>
     public void Act(ChaosRequest request)
     {
-        var (title, subject) = (request.Title, request.Subject);
-        if (HiddenMarks() is > 0 and var hidden)
+        var title = request.Title;
+        var subject = request.Subject;
+        var hidden = HiddenMarks();
+        if (hidden > 0)
         {
             subject += $"\n{hidden:N0} of them hidden by the filter";
         }
@@ -260,7 +298,7 @@ internal sealed class ConsoleContext(TimeProvider time)
         {
             Ask(
                 request.Line,
-                accept => ForFinal(request.Action, title, subject, accept),
+                accept => CreateFinalQuestion(request.Action, title, subject, accept),
                 request);
         }
         else if (request.Targets.Count > 1)
@@ -269,7 +307,7 @@ internal sealed class ConsoleContext(TimeProvider time)
         }
         else
         {
-            Do(request.Line, request);
+            SendAction(request.Line, request);
         }
     }
 
@@ -295,7 +333,7 @@ internal sealed class ConsoleContext(TimeProvider time)
         if (IsReadOnly)
         {
             var way = Facts.IsReadOnly ? "" : "; :readonly off enables actions";
-            Say($"the console is read-only{way}", Tone.Lost);
+            Notify($"the console is read-only{way}", Tone.Lost);
         }
 
         return IsReadOnly;
@@ -307,11 +345,11 @@ internal sealed class ConsoleContext(TimeProvider time)
     {
         if (IsReadOnly)
         {
-            Do(line);
+            SendAction(line);
             return;
         }
 
-        var question = questionOf(() => Do(line, request));
+        var question = questionOf(() => SendAction(line, request));
         Open(question);
         Send(new Intent.Check(
             [line],
@@ -325,16 +363,16 @@ internal sealed class ConsoleContext(TimeProvider time)
             effects => question.Effect = ShortId.Words(effects[0] ?? "")));
     }
 
-    private Question ForFinal(
-        ActionInfo action, string title, string subject, Action accept) => new(
-        title,
-        action.Undo == UndoKind.None
-            ? $"{subject}\nThis cannot be undone."
-            : $"{subject}\n{KeyOf(GlobalKeys.Undo, Everywhere)} restores it with its old tasks.",
-        accept)
-        { IsFinal = true };
+    private Question CreateFinalQuestion(
+        ActionInfo action, string title, string subject, Action accept)
+    {
+        var warning = action.Undo == UndoKind.None
+            ? "This cannot be undone."
+            : $"{KeyOf(GlobalKeys.Undo, Everywhere)} restores it with its old tasks.";
+        return new Question(title, $"{subject}\n{warning}", accept) { IsFinal = true };
+    }
 
-    private void Do(string line, ChaosRequest? request = null)
+    private void SendAction(string line, ChaosRequest? request = null)
     {
         if (RefusesChanges())
         {
@@ -343,5 +381,21 @@ internal sealed class ConsoleContext(TimeProvider time)
 
         LastRequest = request ?? LastRequest;
         Send(new Intent.Act(line));
+    }
+
+    private static void SetReasons(Choice[] choices, IReadOnlyList<string?> reasons)
+    {
+        foreach (var (choice, reason) in choices.Zip(reasons))
+        {
+            choice.Reason = reason ?? "";
+        }
+    }
+
+    private static void SetEffects(MenuEntry[] entries, IReadOnlyList<string?> effects)
+    {
+        foreach (var (entry, effect) in entries.Zip(effects))
+        {
+            entry.Effect = ShortId.Words(effect ?? "");
+        }
     }
 }

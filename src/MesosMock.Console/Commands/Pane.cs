@@ -68,6 +68,14 @@ internal abstract class Pane(char number, string title)
     protected abstract IEnumerable<KeyBinding> CreateBindings();
 }
 
+/// <summary>What an empty list shows.</summary>
+/// <param name="Reason">Why the list is empty.</param>
+/// <param name="Advice">What to do about it; may be empty.</param>
+internal sealed record Placeholder(string Reason, string Advice = "")
+{
+    public string FullText => Advice.Length == 0 ? Reason : $"{Reason}; {Advice}";
+}
+
 /// <summary>A pane with a list, as the screen sees it.</summary>
 internal abstract class ListPane(char number, string title) : Pane(number, title)
 {
@@ -83,8 +91,8 @@ internal abstract class ListPane(char number, string title) : Pane(number, title
     /// <summary>Whether the detail takes most of the height.</summary>
     public bool IsDetailed { get; protected set; }
 
-    /// <summary>Text of an empty list: the reason, and after a semicolon what to do.</summary>
-    public abstract string Placeholder { get; }
+    /// <summary>Text of an empty list.</summary>
+    public abstract Placeholder Placeholder { get; }
 
     public abstract void WriteDetailTitle(TextLine line);
 

@@ -106,15 +106,35 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
     public void Arrange(Rectangle body, ClusterView? view)
     {
         Pane[] hidden = [.. panes.Where(pane => pane != Focused && !IsShown(pane))];
-        Layout = ScreenLayout.Of(body, Focused == Board, IsZoomed, view?.Stories.Count > 0);
-        foreach (var pane in hidden.Where(pane => view is not null && IsShown(pane)))
+        var hasStories = view is { Stories.Count: > 0 };
+        Layout = ScreenLayout.Of(body, isOnBoard: Focused == Board, IsZoomed, hasStories);
+        if (view is null)
         {
-            pane.Update(view!); // just checked
+            return;
+        }
+
+        foreach (var pane in hidden.Where(IsShown))
+        {
+            pane.Update(view);
         }
     }
 
-    private bool IsShown(Pane pane) =>
-        pane == Board ? !Layout.Board.IsEmpty : pane == List && !Layout.List.IsEmpty;
+    private bool IsShown(Pane pane)
+    {
+        if (pane == Board)
+        {
+            return !Layout.Board.IsEmpty;
+        }
 
-    private void Focus(Pane pane) => (Focused, List) = (pane, pane as ListPane ?? List);
+        return pane == List && !Layout.List.IsEmpty;
+    }
+
+    private void Focus(Pane pane)
+    {
+        Focused = pane;
+        if (pane is ListPane list)
+        {
+            List = list;
+        }
+    }
 }

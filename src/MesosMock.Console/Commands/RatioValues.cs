@@ -61,7 +61,13 @@ internal sealed class RatioValues(TimeProvider time)
 
     public bool IsLocked(RatioRow row) => _locked.Contains(row);
 
-    public void ToggleLock(RatioRow row) => _ = _locked.Remove(row) || _locked.Add(row);
+    public void ToggleLock(RatioRow row)
+    {
+        if (!_locked.Remove(row))
+        {
+            _locked.Add(row);
+        }
+    }
 
     /// <summary>The temporary value of a row and its successor; null if there is none.</summary>
     public TemporaryRatio? TemporaryOf(RatioRow row) => _view?.TemporaryRatios
@@ -87,7 +93,7 @@ internal sealed class RatioValues(TimeProvider time)
                 Set(row, Constant(Math.Clamp(ticks, 0, DurationText.Max.Ticks)), context);
                 break;
             default:
-                context.Say("press Enter to type a random delay", Tone.Lost);
+                context.Notify("press Enter to type a random delay", Tone.Lost);
                 break;
         }
     }
@@ -110,7 +116,7 @@ internal sealed class RatioValues(TimeProvider time)
         var fitting = Math.Clamp(value, 0, room);
         if (value > room && fitting == WholeOf(row))
         {
-            context.Say("the ratios add up to 100%; + takes from the others", Tone.Lost);
+            context.Notify("the ratios add up to 100%; + takes from the others", Tone.Lost);
             return;
         }
 
@@ -123,7 +129,7 @@ internal sealed class RatioValues(TimeProvider time)
         var changed = values.Where(change => change.Value != WholeOf(change.Row)).ToArray();
         if (changed.Length == 0)
         {
-            context.Say("no change", Tone.Lost);
+            context.Notify("no change", Tone.Lost);
             return;
         }
 
@@ -134,7 +140,8 @@ internal sealed class RatioValues(TimeProvider time)
     /// <c>50 for 30s</c>.</summary>
     public void Type(RatioRow row, string text, string span, ConsoleContext context)
     {
-        if (span.LastIndexOf(' ') is > 0 and var space)
+        var space = span.LastIndexOf(' ');
+        if (space > 0)
         {
             text = span[..space].Replace(" for", "", StringComparison.Ordinal);
             span = span[(space + 1)..];
@@ -163,12 +170,14 @@ internal sealed class RatioValues(TimeProvider time)
         {
             // Earlier key presses were meant to be temporary, too: restore the value before them.
             line += $" for {span}";
-            line += BeforeOf(row) is var before && before != _values[row.Key]
-                ? ActionRequest.ToLine("", null, [new("then", before.ToString())])
-                : "";
+            var before = BeforeOf(row);
+            if (before != _values[row.Key])
+            {
+                line += ActionRequest.ToLine("", null, [new("then", before.ToString())]);
+            }
         }
 
-        _ = _before.TryAdd(row.Key, _values[row.Key]);
+        _before.TryAdd(row.Key, _values[row.Key]);
         context.Act(line);
     }
 
@@ -190,16 +199,19 @@ internal sealed class RatioValues(TimeProvider time)
 
     private void Act((RatioRow Row, RatioValue Value)[] changes, ConsoleContext context)
     {
-        foreach (var (row, value) in context.IsReadOnly ? [] : changes)
+        if (!context.IsReadOnly)
         {
-            _ = _before.TryAdd(row.Key, _values[row.Key]);
-            _values[row.Key] = value;
-            _asked = time.GetTimestamp();
+            foreach (var (row, value) in changes)
+            {
+                _before.TryAdd(row.Key, _values[row.Key]);
+                _values[row.Key] = value;
+                _asked = time.GetTimestamp();
+            }
         }
 
-        context.Act(ActionRequest.ToLine(
-            "ratio set", null, changes.Select(change => KeyValuePair.Create(
-                change.Row.Key, change.Value.ToString()))));
+        var pairs = changes.Select(
+            change => KeyValuePair.Create(change.Row.Key, change.Value.ToString()));
+        context.Act(ActionRequest.ToLine("ratio set", null, pairs));
     }
 }
 
@@ -222,7 +234,10 @@ internal sealed record RatioRow(string Name, string Key, TaskState? State = null
     public static RatioRow Rest { get; } = new("= FINISHED", "", TaskState.Finished);
 
     /// <summary>Ratio of tasks that fail with TASK_ERROR at launch.</summary>
-    public static RatioRow Error { get; } = new("ERROR (at launch)", "task_error");
+    public static RatioRow Error { get; } = new("ERROR (at launch)", "task_error")
+    {
+        ShortName = "ERROR",
+    };
 
     public static IReadOnlyList<RatioRow> All { get; } =
     [
@@ -235,6 +250,9 @@ internal sealed record RatioRow(string Name, string Key, TaskState? State = null
         new("send TASK_STAGING", "send_task_staging"),
         new("follow capabilities", "follow_capabilities"),
     ];
+
+    /// <summary>The name without its explanation.</summary>
+    public string ShortName { get; private init; } = Name;
 
     public bool IsShare => State is not null && this != Rest;
 }
@@ -255,9 +273,20 @@ internal sealed record RatioPreset(char Letter, string Name, int[] Percents)
     public IEnumerable<(RatioRow Row, int Value)> Values => RatioRow.Shares.Append(RatioRow.Error)
         .Zip(Percents, (row, percent) => (row, percent * RatioShares.Percent));
 
-    public string Note => Percents.Count(percent => percent > 0) is var count and > 0
-        ? string.Join(", ", Values.OrderByDescending(share => share.Value).Take(NamedMax)
-            .Select(pair => $"{pair.Row.Name.Split(' ')[0]} {pair.Value / RatioShares.Percent}%"))
-            + $" and {count - NamedMax} more"
-        : "every task finishes";
+    public string Note
+    {
+        get
+        {
+            var count = Percents.Count(percent => percent > 0);
+            if (count == 0)
+            {
+                return "every task finishes";
+            }
+
+            var largest = Values.OrderByDescending(share => share.Value)
+                .Take(NamedMax)
+                .Select(share => $"{share.Row.ShortName} {share.Value / RatioShares.Percent}%");
+            return $"{string.Join(", ", largest)} and {count - NamedMax} more";
+        }
+    }
 }

@@ -16,11 +16,8 @@ internal static class ScenarioExport
             case ["export"]:
                 context.Open(FormOf(marked, context));
                 break;
-            case ["export", ['"' or '\'', .., var last] quoted] when quoted[0] == last:
-                Send(quoted[1..^1], marked, context);
-                break;
             case ["export", var path]:
-                Send(path, marked, context);
+                Send(Unquote(path), marked, context);
                 break;
             default:
                 context.Refuse($"scenario {rest}", $"allowed here: {Command} FILE");
@@ -28,20 +25,30 @@ internal static class ScenarioExport
         }
     }
 
-    public static Form FormOf(IReadOnlySet<long> marked, ConsoleContext context) => new(
-        $"export {(marked.Count > 0 ? "the marked" : "all")} actions as a scenario",
-        [new FormField("file", "a new file, for mesosmock scenario run", FindFreeName())],
-        texts => Send(texts[0], marked, context));
+    public static Form FormOf(IReadOnlySet<long> marked, ConsoleContext context)
+    {
+        var scope = marked.Count > 0 ? "the marked" : "all";
+        return new Form(
+            $"export {scope} actions as a scenario",
+            [new FormField("file", "a new file, for mesosmock scenario run", FindFreeName())],
+            texts => Send(texts[0], marked, context));
+    }
 
     /// <summary>Shows the file that was written; it begins with how to run it.</summary>
     public static void Complete(ScenarioText scenario, string place, ConsoleContext context)
     {
-        context.Show(new("export", $"✓ {scenario.RunLine}", "", false)
+        context.Show(new LastAction("export", $"✓ {scenario.RunLine}", Undo: "", IsRefused: false)
         {
             UndoLine = context.UndoLine,
         });
         context.Open(new TextPage(
             $"{scenario.What} exported", $"{SafeText.Of(place)}\n\n{scenario.Text.TrimEnd()}"));
+    }
+
+    private static string Unquote(string text)
+    {
+        var isQuoted = text.Length >= 2 && (text[0] is '"' or '\'') && text[^1] == text[0];
+        return isQuoted ? text[1..^1] : text;
     }
 
     private static string FindFreeName() => Enumerable.Range(1, int.MaxValue)
@@ -50,7 +57,7 @@ internal static class ScenarioExport
 
     private static void Send(string path, IReadOnlySet<long> marked, ConsoleContext context)
     {
-        if (context is not { View: { } view, Sources.Journal: { } journal })
+        if (context.View is not { } view || context.Sources.Journal is not { } journal)
         {
             context.Refuse(Command, "no data from the server yet");
         }
@@ -60,7 +67,7 @@ internal static class ScenarioExport
         }
         else
         {
-            context.Send(new Intent.Export(new(path, view, journal, marked)));
+            context.Send(new Intent.Export(new ScenarioSource(path, view, journal, marked)));
         }
     }
 }

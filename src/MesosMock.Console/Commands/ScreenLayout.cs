@@ -21,6 +21,11 @@ internal readonly record struct ScreenLayout(
     private const int ListHeightMin = 28;
     private const int OneLine = 3;
 
+    // The height of the panels below a pane.
+    private const int PanelPercent = 36;
+    private const int PanelRowsMin = 5;
+    private const int PanelRowsMax = 14;
+
     /// <param name="body">The room between the tabs and the last action.</param>
     /// <param name="isOnBoard">Whether the board has the focus, and not a list.</param>
     /// <param name="isZoomed">Whether the focused pane takes all room.</param>
@@ -35,21 +40,49 @@ internal readonly record struct ScreenLayout(
             return new(board, list, stories, inForce);
         }
 
-        var rows = isZoomed || body.Height < StoriesHeightMin ? 0
-            : isOnBoard || body.Height >= ListHeightMin ? Math.Clamp(body.Height * 9 / 25, 5, 14)
-            : hasStories ? OneLine
-            : 0;
-        var (pane, strip) = SplitRows(body, rows);
-        var (left, side) = SplitColumns(
-            strip, body.Width >= PanelsWidth && rows > OneLine ? InForceWidth : 0);
-        return new(isOnBoard ? pane : default, isOnBoard ? default : pane, left, side);
+        var rows = isZoomed ? 0 : PanelRowsOf(body.Height, isOnBoard, hasStories);
+        var (pane, panels) = SplitRows(body, rows);
+        var hasSidePanel = body.Width >= PanelsWidth && rows > OneLine;
+        var (left, side) = SplitColumns(panels, hasSidePanel ? InForceWidth : 0);
+        return isOnBoard
+            ? new(Board: pane, List: Rectangle.Empty, left, side)
+            : new(Board: Rectangle.Empty, List: pane, left, side);
     }
 
-    private static (Rectangle Top, Rectangle Bottom) SplitRows(Rectangle area, int bottom) => (
-        area with { Height = area.Height - bottom },
-        bottom == 0 ? default : area with { Y = area.Bottom - bottom, Height = bottom });
+    private static int PanelRowsOf(int height, bool isOnBoard, bool hasStories)
+    {
+        if (height < StoriesHeightMin)
+        {
+            return 0;
+        }
 
-    private static (Rectangle Left, Rectangle Right) SplitColumns(Rectangle area, int right) => (
-        area with { Width = area.Width - right },
-        right == 0 ? default : area with { X = area.Right - right, Width = right });
+        if (isOnBoard || height >= ListHeightMin)
+        {
+            return Math.Clamp(height * PanelPercent / 100, PanelRowsMin, PanelRowsMax);
+        }
+
+        return hasStories ? OneLine : 0;
+    }
+
+    private static (Rectangle Top, Rectangle Bottom) SplitRows(Rectangle area, int bottom)
+    {
+        if (bottom == 0)
+        {
+            return (area, Rectangle.Empty);
+        }
+
+        var top = area with { Height = area.Height - bottom };
+        return (top, area with { Y = top.Bottom, Height = bottom });
+    }
+
+    private static (Rectangle Left, Rectangle Right) SplitColumns(Rectangle area, int right)
+    {
+        if (right == 0)
+        {
+            return (area, Rectangle.Empty);
+        }
+
+        var left = area with { Width = area.Width - right };
+        return (left, area with { X = left.Right, Width = right });
+    }
 }

@@ -27,8 +27,8 @@ internal sealed class SidePanels(
         }
 
         var hasStories = view.Stories.Count > 0;
-        List<ToneText> lines =
-            [.. Warn(view, size.Width).Take(hasStories ? size.Height / 3 : size.Height)];
+        var warningsMax = hasStories ? size.Height / 3 : size.Height;
+        List<ToneText> lines = [.. WriteWarnings(view, size.Width).Take(warningsMax)];
         if (!hasStories && lines.Count == 0)
         {
             return [.. Welcome(view).SelectMany(line => line.Wrap(size.Width, wrap))];
@@ -36,65 +36,94 @@ internal sealed class SidePanels(
 
         // While a story goes on, its steps matter more than the next check.
         var next = Context.Checks.Suggest();
-        var isOver = view.Stories is
-            [.., { Outcome: StoryOutcome.Recovered or StoryOutcome.Unharmed }];
-        var height = size.Height - (next is not null && isOver && size.Height > 3 ? 1 : 0);
+        var isOver = hasStories
+            && view.Stories[^1].Outcome is StoryOutcome.Recovered or StoryOutcome.Unharmed;
+        var reservesLastLine = next is not null && isOver && size.Height > 3;
+        var height = reservesLastLine ? size.Height - 1 : size.Height;
 
         // The actions of one check share a line.
         var entries = view.Stories.Reverse().DistinctBy(NumberOf);
-        foreach (var story in entries.TakeWhile(_ => lines.Count < height))
+        foreach (var story in entries)
         {
+            if (lines.Count >= height)
+            {
+                break;
+            }
+
             var isNewest = ReferenceEquals(story, view.Stories[^1]);
             var room = size with { Height = height - lines.Count };
             var isOfCheck = Context.Checks.FindByStory(story.Sequence) is not null;
-            lines.AddRange(isNewest || (room.Height > story.Steps.Count + 2 && !isOfCheck)
-                ? WriteStory(story, view.Now, room, isNewest)
-                : [Summarize(story)]);
+            var isShownWhole = room.Height > story.Steps.Count + 2 && !isOfCheck;
+            if (isNewest || isShownWhole)
+            {
+                lines.AddRange(WriteStory(story, view.Now, room, isNewest));
+            }
+            else
+            {
+                lines.Add(Summarize(story));
+            }
         }
 
-        return lines.Count < size.Height && next is not null ? [.. lines, next] : lines;
+        if (next is not null && lines.Count < size.Height)
+        {
+            lines.Add(next);
+        }
+
+        return lines;
     }
 
     public IReadOnlyList<ToneText> WriteInForce(Size size)
     {
-        if (Context.View is not { InForce: [_, ..] all } view)
+        if (Context.View is not { } view || view.InForce.Count == 0)
         {
             return [ToneText.Of(Tone.Dim, "nothing")];
         }
 
+        var all = view.InForce;
         var shown = all.Count > size.Height ? size.Height - 1 : all.Count;
-        return
-        [
-            .. all.Take(shown).Select(item => new TextLine()
-                .Add(InForceText.ToneOf(item), InForceText.LineOf(item, view.Now))
-                .Add(Tone.Dim, $"  {item.Note}").Finish()),
-            ToneText.Of(Tone.Dim, shown < all.Count ? $"and {all.Count - shown} more" : ""),
-        ];
+        var lines = all.Take(shown).Select(item => new TextLine()
+            .Add(InForceText.ToneOf(item), InForceText.LineOf(item, view.Now))
+            .Add(Tone.Dim, $"  {item.Note}")
+            .Finish());
+        var more = shown < all.Count ? $"and {all.Count - shown} more" : "";
+        return [.. lines, ToneText.Of(Tone.Dim, more)];
     }
 
     /// <summary>The story of a check, its verdict, and the next check.</summary>
-    private ToneText[] WriteCheck(CheckRun run, ClusterView view, Size size)
+    private List<ToneText> WriteCheck(CheckRun run, ClusterView view, Size size)
     {
         var next = size.Height > 1 ? Context.Checks.Suggest() : null;
-        var height = size.Height - (next is null ? 0 : 1);
+        var height = next is null ? size.Height : size.Height - 1;
         ToneText[] state = [.. CheckText.LineOf(run).Wrap(size.Width, wrap).Take(height)];
         var room = height - state.Length;
         var story = CheckStory.Of(run, view.Stories);
-        ToneText[] lines = story is null ? [] : [.. TellBriefly(story, view.Now, room)];
-        var warnings = Warn(view, size.Width).Take(room - lines.Length);
-        return [.. warnings, .. lines, .. state, .. next is null ? [] : (ToneText[])[next]];
+        ToneText[] lines = story is null ? [] : [.. WriteBriefly(story, view.Now, room)];
+        var warnings = WriteWarnings(view, size.Width).Take(room - lines.Length);
+        List<ToneText> all = [.. warnings, .. lines, .. state];
+        if (next is not null)
+        {
+            all.Add(next);
+        }
+
+        return all;
     }
 
-    private static IEnumerable<ToneText> TellBriefly(ActionStory story, Instant now, int height) =>
+    private static IEnumerable<ToneText> WriteBriefly(ActionStory story, Instant now, int height) =>
         StoryText.Choose(story, height - 1).Select(StoryText.LineOf)
             .Prepend(StoryText.HeadOf(story, now))
             .Take(height);
 
     /// <summary>The number of a story's entry; for a check, that of its failure.</summary>
-    private long NumberOf(ActionStory story) =>
-        Context.Checks.FindByStory(story.Sequence) is { } run
-            ? CheckStory.FindFailure(run, Context.View?.Stories ?? [])?.Sequence ?? story.Sequence
-            : story.Sequence;
+    private long NumberOf(ActionStory story)
+    {
+        if (Context.Checks.FindByStory(story.Sequence) is not { } run)
+        {
+            return story.Sequence;
+        }
+
+        var failure = CheckStory.FindFailure(run, Context.View?.Stories ?? []);
+        return failure?.Sequence ?? story.Sequence;
+    }
 
     private ToneText Summarize(ActionStory story) =>
         Context.Checks.FindByStory(story.Sequence) is { } run
@@ -110,18 +139,19 @@ internal sealed class SidePanels(
         ActionStory story, Instant now, Size room, bool isNewest)
     {
         var end = ToneText.Of(StoryText.ToneOf(story.Outcome), $"  {StoryText.EndOf(story)}");
-        ToneText[] last =
-        [
-            .. end.Wrap(room.Width, wrap).Take(2),
-            .. (isNewest ? Suggest() : null)?.Wrap(room.Width, wrap) ?? [],
-        ];
-        return StoryText.Choose(story, room.Height - 1 - last.Length).Select(StoryText.LineOf)
-            .Prepend(StoryText.HeadOf(story, now)).Concat(last);
+        List<ToneText> footer = [.. end.Wrap(room.Width, wrap).Take(2)];
+        if (isNewest && Suggest() is { } suggestion)
+        {
+            footer.AddRange(suggestion.Wrap(room.Width, wrap));
+        }
+
+        var steps = StoryText.Choose(story, room.Height - 1 - footer.Count);
+        return [StoryText.HeadOf(story, now), .. steps.Select(StoryText.LineOf), .. footer];
     }
 
     private ToneText? Suggest()
     {
-        if (Context.View?.Stories is not [.., { Suggestion: { } suggestion } story])
+        if (Context.View?.Stories is not [.., var story] || story.Suggestion is not { } suggestion)
         {
             return null;
         }
@@ -133,15 +163,15 @@ internal sealed class SidePanels(
     }
 
     /// <summary>The frameworks' overdue calls and worst finding, whatever the action.</summary>
-    private IEnumerable<ToneText> Warn(ClusterView view, int width)
+    private IEnumerable<ToneText> WriteWarnings(ClusterView view, int width)
     {
         // The story of a disconnection already says that the framework is away.
         FrameworkWait[] waits = [.. view.Waits.Where(
             wait => wait.Kind != WaitKind.Subscribe || view.Stories.Count == 0)];
 
         // Beside stories there may be one line only, and the status line counts the findings.
-        if ((view.Stories.Count == 0 || waits.Length == 0)
-            && view.Lint.From(Severity.Warning).FirstOrDefault() is { } worst)
+        var showsFinding = view.Stories.Count == 0 || waits.Length == 0;
+        if (showsFinding && view.Lint.From(Severity.Warning).FirstOrDefault() is { } worst)
         {
             yield return new TextLine()
                 .Add(FindingText.ToneOf(worst), $"pane 9: lint {FindingText.TitleOf(worst)}: ")
@@ -153,10 +183,12 @@ internal sealed class SidePanels(
             yield return ToneText.Of(Tone.Changing, WaitWords.Tell(wait, view.Now));
 
             // The advice about the longest wait usually helps most.
-            var advice = wait == waits[0] ? WaitWords.Advise(wait, view.Now) : null;
-            foreach (var line in advice is null ? [] : wrap(advice, width - 2))
+            if (wait == waits[0])
             {
-                yield return ToneText.Of(Tone.Dim, $"  {line}");
+                foreach (var line in wrap(WaitWords.Advise(wait, view.Now), width - 2))
+                {
+                    yield return ToneText.Of(Tone.Dim, $"  {line}");
+                }
             }
         }
     }

@@ -6,82 +6,126 @@ internal static class StatusLine
 {
     private const string ReadOnly = " RO ";
 
+    // Ranks of the parts that are not dropped by rank.
+    private const int Essential = 0;
+    private const int Summary = -1;
+
     public static bool Write(ConsoleApp app, TextLine line)
     {
-        var room = line.Room - (app.Context.IsReadOnly ? ReadOnly.Length + 1 : 0);
-        var parts = PartsOf(app.Context);
-        int Width() => parts.Sum(part => part.Text.Text.Length + 2) - 1;
-        while (Width() > room && parts.Max(part => part.Rank) is > 0 and var rank)
+        var room = line.Room;
+        if (app.Context.IsReadOnly)
         {
-            _ = parts.RemoveAll(part => part.Rank == rank);
+            room -= ReadOnly.Length + 1;
         }
 
-        var all = app.Context.View?.InForce.Count;
-        while (Width() > room && parts.FindLastIndex(part => part.IsInForce) is >= 0 and var last)
+        var parts = PartsOf(app.Context);
+        while (WidthOf(parts) > room && parts.Exists(part => part.Rank > Essential))
         {
-            parts.RemoveAt(last);
-            _ = parts.RemoveAll(part => part.Rank < 0);
-            parts.Add(new(
-                -1, ToneText.Of(Tone.Failed, $"{all} in force: {app.KeyOf(GlobalKeys.InForce)}")));
+            var highest = parts.Max(part => part.Rank);
+            parts.RemoveAll(part => part.Rank == highest);
+        }
+
+        // If that is not enough, one summary replaces the last outages, faults and ratios.
+        var count = app.Context.View?.InForce.Count;
+        while (WidthOf(parts) > room && parts.Exists(part => part.IsInForce))
+        {
+            parts.RemoveAt(parts.FindLastIndex(part => part.IsInForce));
+            parts.RemoveAll(part => part.Rank == Summary);
+            var summary = $"{count} in force: {app.KeyOf(GlobalKeys.InForce)}";
+            parts.Add(new Part(Summary, ToneText.Of(Tone.Failed, summary)));
         }
 
         foreach (var (place, part) in parts.Index())
         {
-            _ = line.Add(Tone.Text, place == 0 ? " " : "  ").Add(part.Text);
+            line.Add(Tone.Text, place == 0 ? " " : "  ").Add(part.Text);
         }
 
-        _ = app.Context.IsReadOnly ? line.PadTo(room).Add(Tone.Danger, ReadOnly) : line;
+        if (app.Context.IsReadOnly)
+        {
+            line.PadTo(room).Add(Tone.Danger, ReadOnly);
+        }
+
         return true;
     }
 
+    /// <summary>The first part has one space before it, and the others have two.</summary>
+    private static int WidthOf(List<Part> parts) =>
+        parts.Sum(part => part.Text.Text.Length + 2) - 1;
+
     private static List<Part> PartsOf(ConsoleContext context)
     {
-        var (url, problem) = (context.Sources.Url, context.Sources.Problem);
         List<Part> parts =
         [
-            new(3, ToneText.Of(Tone.Title, "MesosMock")),
-            url.Length == 0 ? new(1, ToneText.Of(Tone.Changing, "starting…"))
-                : problem.Length > 0 ? new(0, ToneText.Of(Tone.Failed, problem))
-                : new(2, ToneText.Of(Tone.Accent, url)),
+            new(Rank: 3, ToneText.Of(Tone.Title, "MesosMock")),
+            ConnectionOf(context.Sources),
         ];
-        if (problem.Length > 0 || context.View is not { } view)
+        if (context.Sources.Problem.Length > 0 || context.View is not { } view)
         {
             return parts;
         }
 
-        var (agents, listed) = (view.Agents.Count, view.AllAgents.Count(AgentFacts.IsListed));
-        var counts = $"{Counts.Of(view.Frameworks.Count, "framework")}  {agents:N0}"
-            + (agents < listed ? $"/{listed:N0}" : "") + (listed == 1 ? " agent" : " agents");
-        parts.AddRange(
-        [
-            new(4, new TextLine().Add(Tone.Dim, "up ").In(Tone.Text)
-                .AddTime(view.Now - view.StartedAt).Finish()),
-            new(0, MasterText.DescribeLeader(view)),
-            .. InForceOf(view).Select(text => new Part(0, text) { IsInForce = true }),
-            new(1, ToneText.Of(Tone.Dim, view.InForce.Count == 0
-                ? ""
-                : $"{context.KeyOf(GlobalKeys.InForce, context.Everywhere)} ends")),
-            new(context.Checks.Playing is null ? 2 : 0, context.Checks.Summarize()),
-            new(0, LintOf(view.Lint)),
-            new(5, new TextLine().Add(Tone.Dim, "seed ").In(Tone.Text)
-                .Add(context.Facts.Seed).Finish()),
-            new(6, ToneText.Of(Tone.Dim, counts)),
-        ]);
-        _ = parts.RemoveAll(part => part.Text.Text.Length == 0);
+        var uptime = new TextLine().Add(Tone.Dim, "up ").In(Tone.Text)
+            .AddTime(view.Now - view.StartedAt);
+        parts.Add(new Part(Rank: 4, uptime.Finish()));
+        parts.Add(new Part(Essential, MasterText.DescribeLeader(view)));
+        parts.AddRange(InForceOf(view).Select(
+            text => new Part(Essential, text) { IsInForce = true }));
+        if (view.InForce.Count > 0)
+        {
+            var key = context.KeyOf(GlobalKeys.InForce, context.Everywhere);
+            parts.Add(new Part(Rank: 1, ToneText.Of(Tone.Dim, $"{key} ends")));
+        }
+
+        var checkRank = context.Checks.Playing is null ? 2 : Essential;
+        var seed = new TextLine().Add(Tone.Dim, "seed ").In(Tone.Text).Add(context.Facts.Seed);
+        parts.Add(new Part(checkRank, context.Checks.Summarize()));
+        parts.Add(new Part(Essential, LintOf(view.Lint)));
+        parts.Add(new Part(Rank: 5, seed.Finish()));
+        parts.Add(new Part(Rank: 6, ToneText.Of(Tone.Dim, CountsOf(view))));
+        parts.RemoveAll(part => part.Text.Text.Length == 0);
         return parts;
+    }
+
+    private static Part ConnectionOf(ConsoleSources sources)
+    {
+        if (sources.Url.Length == 0)
+        {
+            return new Part(Rank: 1, ToneText.Of(Tone.Changing, "starting…"));
+        }
+
+        if (sources.Problem.Length > 0)
+        {
+            return new Part(Essential, ToneText.Of(Tone.Failed, sources.Problem));
+        }
+
+        return new Part(Rank: 2, ToneText.Of(Tone.Accent, sources.Url));
+    }
+
+    private static string CountsOf(ClusterView view)
+    {
+        var registered = view.Agents.Count;
+        var listed = view.AllAgents.Count(AgentFacts.IsListed);
+        var agents = registered < listed ? $"{registered:N0}/{listed:N0}" : $"{registered:N0}";
+        var noun = listed == 1 ? "agent" : "agents";
+        return $"{Counts.Of(view.Frameworks.Count, "framework")}  {agents} {noun}";
     }
 
     /// <summary>The clock comes first, since it explains why nothing else moves.</summary>
     private static IEnumerable<ToneText> InForceOf(ClusterView view)
     {
         var faults = view.InForce.Count(item => item.Kind == InForceKind.Fault);
-        return view.InForce.OrderBy(item => item.Kind != InForceKind.Clock)
-            .Select(item => (item, Text: item.Kind == InForceKind.Fault && faults > 1
+        HashSet<string> shown = [];
+        foreach (var item in view.InForce.OrderBy(item => item.Kind != InForceKind.Clock))
+        {
+            var text = item.Kind == InForceKind.Fault && faults > 1
                 ? $"{faults:N0} faults"
-                : InForceText.LineOf(item, view.Now)))
-            .DistinctBy(pair => pair.Text)
-            .Select(pair => new TextLine().In(InForceText.ToneOf(pair.item), RowLook.Alarm)
-                .Add($" {pair.Text} ").Finish());
+                : InForceText.LineOf(item, view.Now);
+            if (shown.Add(text))
+            {
+                var line = new TextLine().In(InForceText.ToneOf(item), RowLook.Alarm);
+                yield return line.Add($" {text} ").Finish();
+            }
+        }
     }
 
     private static ToneText LintOf(LintView lint)
@@ -89,7 +133,7 @@ internal static class StatusLine
         var line = new TextLine();
         foreach (var (severity, count) in lint.From(Severity.Warning).CountBy(row => row.Severity))
         {
-            _ = line.Add(FindingText.ToneOf(severity), line.Span.Length == 0 ? "lint " : " ")
+            line.Add(FindingText.ToneOf(severity), line.Span.Length == 0 ? "lint " : " ")
                 .Add(FindingText.SignOf(severity)).AddCount(count);
         }
 

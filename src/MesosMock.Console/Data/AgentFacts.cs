@@ -8,24 +8,29 @@ namespace MesosMock.Console.Data;
 internal static class AgentFacts
 {
     // Many snapshots share the record of an agent, and the board asks for 10,000 in each.
-    private static readonly ConditionalWeakTable<AgentInfo, KeyValuePair<string, string>[]> Known =
+    private static readonly ConditionalWeakTable<AgentInfo, KeyValuePair<string, string>[]> Cache =
         [];
 
     /// <summary>Whether the console shows an agent; it shows unreachable ones, too.</summary>
     public static bool IsListed(AgentView agent) => agent.Status != AgentStatus.Removed;
 
     public static KeyValuePair<string, string>[] PairsOf(AgentView agent) =>
-        Known.GetValue(agent.Info, static info =>
-        [
-            .. info.Attributes.Select(item => KeyValuePair.Create(item.Name, TextOf(item))),
-            .. info.Domain?.FaultDomain?.Zone.Name is { } zone
-                ? [KeyValuePair.Create("zone", zone)]
-                : (KeyValuePair<string, string>[])[],
-        ]);
+        Cache.GetValue(agent.Info, ReadPairs);
 
     /// <summary>Such as <c>rack:r2 zone:a</c>; empty without attributes.</summary>
     public static string AttributesOf(AgentView agent) =>
         string.Join(' ', PairsOf(agent).Select(pair => $"{pair.Key}:{pair.Value}"));
+
+    private static KeyValuePair<string, string>[] ReadPairs(AgentInfo info)
+    {
+        var pairs = info.Attributes.Select(item => KeyValuePair.Create(item.Name, TextOf(item)));
+        if (info.Domain?.FaultDomain?.Zone.Name is { } zone)
+        {
+            pairs = pairs.Append(KeyValuePair.Create("zone", zone));
+        }
+
+        return [.. pairs];
+    }
 
     private static string TextOf(AgentAttribute attribute) => attribute switch
     {
@@ -33,6 +38,6 @@ internal static class AgentFacts
         { Scalar: { } scalar } => scalar.Value.ToString(CultureInfo.InvariantCulture),
         { Ranges: { } ranges } =>
             $"[{string.Join(',', ranges.Range.Select(range => $"{range.Begin}-{range.End}"))}]",
-        _ => $"{{{string.Join(',', attribute.Set?.Item ?? [])}}}",
+        _ => "{" + string.Join(',', attribute.Set?.Item ?? []) + "}",
     };
 }

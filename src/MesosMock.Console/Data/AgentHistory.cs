@@ -18,7 +18,8 @@ internal sealed class AgentHistory
     /// <summary>Records the current states, at most once per second.</summary>
     public void Watch(ClusterView view)
     {
-        if (view.Now - _last < TimeSpan.FromSeconds(1) && _seconds > 0 && view.Now >= _last)
+        var isSameSecond = view.Now >= _last && view.Now - _last < TimeSpan.FromSeconds(1);
+        if (_seconds > 0 && isSameSecond)
         {
             return;
         }
@@ -34,7 +35,8 @@ internal sealed class AgentHistory
         {
             if (!_cells.TryGetValue(agent.Id.Value, out var cells))
             {
-                _cells[agent.Id.Value] = cells = new Tone[SecondsMax];
+                cells = new Tone[SecondsMax];
+                _cells[agent.Id.Value] = cells;
                 Array.Fill(cells, Tone.Text);
             }
 
@@ -49,7 +51,7 @@ internal sealed class AgentHistory
     {
         if (!_cells.TryGetValue(agent.Id.Value, out var cells))
         {
-            _ = line.Add(Tone.Dim, $"the first {AgentsMax:N0} agents have a history");
+            line.Add(Tone.Dim, $"the first {AgentsMax:N0} agents have a history");
             return;
         }
 
@@ -62,19 +64,23 @@ internal sealed class AgentHistory
 
     public static void WriteTasks(AgentView agent, TextLine line)
     {
+        const int OverflowWidth = 5;
         var count = agent.Tasks.Count;
-        var room = count > line.Room ? line.Room - 5 : count;
+        var room = count > line.Room ? line.Room - OverflowWidth : count;
         for (var i = 0; i < room; i++)
         {
             WriteCell(TaskStateText.ToneOf(agent.Tasks[i].State), line);
         }
 
-        _ = count > room ? line.Add(Tone.Dim, " +").AddCount(count - room) : line;
+        if (count > room)
+        {
+            line.Add(Tone.Dim, " +").AddCount(count - room);
+        }
     }
 
     /// <summary>A cell keeps its colour in the selected row.</summary>
     private static void WriteCell(Tone tone, TextLine line) =>
-        _ = line.In(tone, RowLook.Normal).Add(tone switch
+        line.In(tone, RowLook.Normal).Add(tone switch
         {
             Tone.Text => " ",
             Tone.Dim => "·",
@@ -117,8 +123,10 @@ internal sealed class AgentHistory
                     break;
                 }
 
-                _ = TaskStateText.ToneOf(task.State) is Tone.Failed or Tone.Lost
-                    && _failed.Add(task.AgentId.Value);
+                if (TaskStateText.ToneOf(task.State) is Tone.Failed or Tone.Lost)
+                {
+                    _failed.Add(task.AgentId.Value);
+                }
             }
         }
     }

@@ -18,11 +18,11 @@ internal sealed class ArmedFaults<TRow>(
         ];
     }
 
-    private bool HasOne(TRow row)
+    private bool HasFault(TRow row)
     {
         foreach (var fault in _faults)
         {
-            if (IsOn(row, fault))
+            if (IsTarget(row, fault))
             {
                 return true;
             }
@@ -31,22 +31,27 @@ internal sealed class ArmedFaults<TRow>(
         return false;
     }
 
-    public void WriteMark(TRow row, TextLine line) =>
-        _ = HasOne(row) ? line.Add(Tone.Failed, " · fault") : line;
+    public void WriteMark(TRow row, TextLine line)
+    {
+        if (HasFault(row))
+        {
+            line.Add(Tone.Failed, " · fault");
+        }
+    }
 
     public void WriteNames(TRow row, TextLine line)
     {
-        var before = "  fault ";
+        var prefix = "  fault ";
         foreach (var fault in _faults)
         {
-            if (IsOn(row, fault))
+            if (IsTarget(row, fault))
             {
-                _ = line.Add(Tone.Dim, before).Add(Tone.Failed, fault.FaultId);
-                before = ", ";
+                line.Add(Tone.Dim, prefix).Add(Tone.Failed, fault.FaultId);
+                prefix = ", ";
             }
         }
     }
 
     // All kept rules have a selector, and came with a snapshot.
-    private bool IsOn(TRow row, FaultView fault) => isFor(fault, row, _view!);
+    private bool IsTarget(TRow row, FaultView fault) => isFor(fault, row, _view!);
 }

@@ -16,12 +16,13 @@ internal static class CheckStory
         ActionStory[] own = [.. stories.Where(story => run.Owns(story.Sequence))];
         var start = own[0].Time;
         var actions = own.Select(story => new StoryStep(
-            story.Time - start, StoryStepKind.Cluster, $"#{story.Sequence} {story.Effect}", true));
+            story.Time - start, StoryStepKind.Cluster, $"#{story.Sequence} {story.Effect}",
+            IsCaused: true));
 
         // Stories that overlap tell the same steps.
         var steps = own.SelectMany(story => StepsOf(story, start))
             .GroupBy(step => (step.After, step.Text))
-            .Select(same => same.FirstOrDefault(step => step.IsCaused) ?? same.First());
+            .Select(PreferCaused);
         var all = own.Length > 1 ? actions.Concat(steps) : steps;
         return new(failure.Sequence, start, failure.Line, failure.Effect)
         {
@@ -30,10 +31,16 @@ internal static class CheckStory
     }
 
     /// <summary>The story of the failure, else the check's first one; null for none.</summary>
-    public static ActionStory? FindFailure(CheckRun run, IReadOnlyList<ActionStory> stories) =>
-        stories.Where(story => run.Owns(story.Sequence)).MaxBy(one => one.Sequence == run.Story);
+    public static ActionStory? FindFailure(CheckRun run, IReadOnlyList<ActionStory> stories)
+    {
+        var own = stories.Where(story => run.Owns(story.Sequence)).ToList();
+        return own.Find(story => story.Sequence == run.Story) ?? own.FirstOrDefault();
+    }
 
     private static IEnumerable<StoryStep> StepsOf(ActionStory story, Instant start) => story.Steps
         .Where(step => step.Kind != StoryStepKind.Recovered)
         .Select(step => step with { After = story.Time - start + step.After });
+
+    private static StoryStep PreferCaused(IEnumerable<StoryStep> duplicates) =>
+        duplicates.FirstOrDefault(step => step.IsCaused) ?? duplicates.First();
 }

@@ -11,11 +11,12 @@ internal static class ColumnLayout
         IReadOnlyList<TableColumn> columns, Func<int, bool> isHidden, int width)
     {
         List<int> kept = [.. Enumerable.Range(0, columns.Count).Where(place => !isHidden(place))];
-        while (kept.Count > 1 && WidthOf() > width)
+        while (kept.Count > 1 && TotalWidth() > width)
         {
             // Narrow the columns before an important one is dropped.
             var highest = kept.Max(place => columns[place].Priority);
-            if (highest == 0 && WidthOf() - kept.Sum(place => SlackOf(columns[place])) <= width)
+            var slack = kept.Sum(place => SlackOf(columns[place]));
+            if (highest == 0 && TotalWidth() - slack <= width)
             {
                 break;
             }
@@ -24,23 +25,35 @@ internal static class ColumnLayout
         }
 
         var widths = new int[columns.Count];
-        var left = width - WidthOf();
+        var spare = width - TotalWidth();
         foreach (var place in kept.OrderBy(place => columns[place].IsWide))
         {
             var column = columns[place];
-            var more = left < 0 ? -Math.Min(-left, SlackOf(column))
-                : column.IsWide ? Math.Min(left, column.GrowthMax)
-                : 0;
-            widths[place] = Math.Min(column.Width + more, Math.Max(1, width));
-            left -= more;
+            var growth = 0;
+            if (spare < 0)
+            {
+                growth = Math.Max(spare, -SlackOf(column));
+            }
+            else if (column.IsWide)
+            {
+                growth = Math.Min(spare, column.GrowthMax);
+            }
+
+            widths[place] = Math.Min(column.Width + growth, Math.Max(1, width));
+            spare -= growth;
         }
 
         return widths;
 
-        int WidthOf() => kept.Sum(place => columns[place].Width + 1) - 1;
+        // One space separates two columns.
+        int TotalWidth() => kept.Sum(place => columns[place].Width + 1) - 1;
     }
 
     /// <summary>How much narrower a column can get.</summary>
-    private static int SlackOf(TableColumn column) => Math.Max(
-        0, column.Width - (column.WidthMin ?? (column.IsWide ? WideMin : column.Width)));
+    private static int SlackOf(TableColumn column)
+    {
+        var defaultMin = column.IsWide ? WideMin : column.Width;
+        var widthMin = column.WidthMin ?? defaultMin;
+        return Math.Max(0, column.Width - widthMin);
+    }
 }

@@ -23,9 +23,11 @@ internal static class FindingText
         _ => '·',
     };
 
-    public static string TitleOf(Finding finding) =>
-        $"{Severities.NameOf(finding.Severity)} {finding.Rule}"
-        + (finding.IsIgnored ? " (ignored)" : "");
+    public static string TitleOf(Finding finding)
+    {
+        var title = $"{Severities.NameOf(finding.Severity)} {finding.Rule}";
+        return finding.IsIgnored ? $"{title} (ignored)" : title;
+    }
 
     /// <summary>All about a finding, in lines that are safe for a terminal.</summary>
     public static IEnumerable<(Tone Tone, string Text)> LinesOf(
@@ -41,25 +43,38 @@ internal static class FindingText
 
         foreach (var sequence in finding.Evidence)
         {
-            yield return journal?.Read(sequence - 1, 1) is [var entry] && entry.Sequence == sequence
-                ? (JournalTrail.ToneOf(entry), $"  {ShortId.Shorten(JournalTrail.LineOf(entry))}")
-                : (Tone.Dim, $"  entry {sequence} is no longer in the journal");
+            if (JournalTrail.FindEntry(sequence, journal) is { } entry)
+            {
+                var text = ShortId.Shorten(JournalTrail.LineOf(entry));
+                yield return (JournalTrail.ToneOf(entry), $"  {text}");
+            }
+            else
+            {
+                yield return (Tone.Dim, $"  entry {sequence} is no longer in the journal");
+            }
         }
 
-        var (first, last) = (JournalTrail.TimeOf(finding.First), JournalTrail.TimeOf(finding.Last));
-        yield return (Tone.Dim, finding.Count == 1
+        var first = JournalTrail.TimeOf(finding.First);
+        var last = JournalTrail.TimeOf(finding.Last);
+        var occurrences = finding.Count == 1
             ? $"found once, at {first:HH:mm:ss.fff}"
-            : $"found {finding.Count:N0} times, from {first:HH:mm:ss.fff} to {last:HH:mm:ss.fff}");
+            : $"found {finding.Count:N0} times, from {first:HH:mm:ss.fff} to {last:HH:mm:ss.fff}";
+        yield return (Tone.Dim, occurrences);
     }
 
     /// <summary>A paragraph with the worst findings and their remedies; empty for none.</summary>
     public static string ListOf(IEnumerable<Finding> findings)
     {
         Finding[] all = [.. findings];
+        if (all.Length == 0)
+        {
+            return "";
+        }
+
+        var listed = all.Take(ListedMax).Select(
+            finding => $"{TitleOf(finding)}: {MessageOf(finding)}\n  remedy: {finding.Remedy}\n");
         var more = all.Length > ListedMax ? $"and {all.Length - ListedMax:N0} more; " : "";
-        return all.Length == 0 ? "" : string.Concat(all.Take(ListedMax).Select(finding =>
-            $"{TitleOf(finding)}: {MessageOf(finding)}\n  remedy: {finding.Remedy}\n"))
-            + $"{more}pane 9 has the evidence\n\n";
+        return $"{string.Concat(listed)}{more}pane 9 has the evidence\n\n";
     }
 
     /// <summary>The findings of the frameworks of that name.</summary>
@@ -67,12 +82,15 @@ internal static class FindingText
         view.Lint.Findings.Where(finding => IsSame(finding.Framework, framework.Info.Name));
 
     /// <summary>The findings about a task. One rule follows a task's name over many ids.</summary>
-    public static IEnumerable<Finding> About(TaskView task, ClusterView view) =>
-        view.FindFramework(task.FrameworkId) is { } framework
-            ? About(framework, view).Where(finding => finding.Subject.Length > 0 && IsSame(
-                finding.Subject,
-                finding.Rule == "LAUNCH-NO-PAUSE" ? task.Info.Name : task.Id.Value))
-            : [];
+    public static IEnumerable<Finding> About(TaskView task, ClusterView view)
+    {
+        if (view.FindFramework(task.FrameworkId) is not { } framework)
+        {
+            return [];
+        }
+
+        return About(framework, view).Where(finding => IsAbout(finding, task));
+    }
 
     /// <summary>The narrowest filter that matches these findings of one framework.</summary>
     public static string FilterOf(IReadOnlyList<Finding> findings, LintView lint)
@@ -80,26 +98,48 @@ internal static class FindingText
         var framework = findings[0].Framework;
         var subjects = findings.Select(finding => finding.Subject);
         var shortest = subjects.MinBy(subject => subject.Length) ?? "";
-        var subject = shortest.Length > 0 && subjects.All(text => text.Contains(shortest))
-            ? WordsOf("subject", ShortId.Shorten(shortest), subjects.All(text => text == shortest))
-            : "";
-        return subject.Length > 0 && lint.Findings.All(finding => finding.Framework == framework)
-            ? subject
-            : $"{subject} {WordsOf("framework", framework, isWhole: true)}".Trim();
+        var subject = "";
+        if (shortest.Length > 0 && subjects.All(text => text.Contains(shortest)))
+        {
+            var isWhole = subjects.All(text => text == shortest);
+            subject = WordsOf("subject", ShortId.Shorten(shortest), isWhole);
+        }
+
+        if (subject.Length > 0 && lint.Findings.All(finding => finding.Framework == framework))
+        {
+            return subject;
+        }
+
+        return $"{subject} {WordsOf("framework", framework, isWhole: true)}".Trim();
     }
 
     public static string MessageOf(Finding finding) =>
         SafeText.Of(ShortId.Shorten(finding.Message));
 
     /// <summary>A filter has no quotes, so a text with spaces is asked for word by word.</summary>
-    private static string WordsOf(string column, string text, bool isWhole) =>
-        isWhole && SafeText.IsPlain(text) && !text.Contains(' ')
-            ? $"{column}:={text}"
-            : string.Join(' ', SafeText.Of(text).Split(' ')
-                .Select(word => word.TrimStart('=', '<', '>')).Where(word => word.Length > 0)
-                .Select(word => $"{column}:{word}"));
+    private static string WordsOf(string column, string text, bool isWhole)
+    {
+        if (isWhole && SafeText.IsPlain(text) && !text.Contains(' '))
+        {
+            return $"{column}:={text}";
+        }
+
+        var words = SafeText.Of(text).Split(' ')
+            .Select(word => word.TrimStart('=', '<', '>'))
+            .Where(word => word.Length > 0);
+        return string.Join(' ', words.Select(word => $"{column}:{word}"));
+    }
+
+    private static bool IsAbout(Finding finding, TaskView task)
+    {
+        var name = finding.Rule == "LAUNCH-NO-PAUSE" ? task.Info.Name : task.Id.Value;
+        return finding.Subject.Length > 0 && IsSame(finding.Subject, name);
+    }
 
     /// <summary>Compares with a text that the linter may have truncated.</summary>
-    private static bool IsSame(string kept, string whole) => kept == whole
-        || (kept is [_, .., '…'] && whole.AsSpan().StartsWith(kept.AsSpan(..^1)));
+    private static bool IsSame(string kept, string whole)
+    {
+        var isTruncated = kept.Length > 1 && kept.EndsWith('…');
+        return isTruncated ? whole.AsSpan().StartsWith(kept.AsSpan(..^1)) : kept == whole;
+    }
 }

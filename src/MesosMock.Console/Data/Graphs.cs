@@ -12,8 +12,17 @@ internal sealed class History(int length)
 
     public double Max => _values.Max();
 
-    public double Back(int steps) =>
-        steps < Count ? _values[(_next - 1 - steps + (2 * length)) % length] : 0;
+    /// <summary>The value so many steps before the newest; 0 if there is none.</summary>
+    public double Back(int steps)
+    {
+        if (steps >= Count)
+        {
+            return 0;
+        }
+
+        var index = _next - 1 - steps;
+        return _values[index < 0 ? index + length : index];
+    }
 
     public void Add(double value)
     {
@@ -25,6 +34,7 @@ internal sealed class History(int length)
 
 internal static class Graphs
 {
+    private const int BrailleBlank = 0x2800;
     private const string Eighths = " ▏▎▍▌▋▊▉█";
     private const string Blocks = " ▁▂▃▄▅▆▇█";
 
@@ -42,9 +52,18 @@ internal static class Graphs
         for (var i = 0; i < width; i++)
         {
             var part = Math.Clamp(eighths - (8 * i), 0, 8);
-            _ = i == marked ? line.In(Tone.Title, RowLook.Normal).Add('┃')
-                : part == 0 ? line.In(Tone.Dim, RowLook.Normal).Add('·')
-                : line.In(tone, RowLook.Normal).Add(Eighths[part]);
+            if (i == marked)
+            {
+                line.In(Tone.Title, RowLook.Normal).Add('┃');
+            }
+            else if (part == 0)
+            {
+                line.In(Tone.Dim, RowLook.Normal).Add('·');
+            }
+            else
+            {
+                line.In(tone, RowLook.Normal).Add(Eighths[part]);
+            }
         }
 
         return line;
@@ -55,7 +74,7 @@ internal static class Graphs
     {
         var full = (int)Math.Ceiling(Math.Clamp(share, 0, 1) * width);
 
-        // Only a bar that is nearly full gets the colour of trouble.
+        // Only a bar that is nearly full gets the colour of a warning.
         return line.InHeat(Math.Pow(share, 6)).Add(new string('■', full))
             .Add(Tone.Dim, new string('·', width - full));
     }
@@ -64,20 +83,36 @@ internal static class Graphs
         this TextLine line, int width, History history, GraphSymbols symbols)
     {
         var max = Math.Max(history.Max, 1e-9);
-        var isBraille = symbols == GraphSymbols.Braille;
         for (var steps = width - 1; steps >= 0; steps--)
         {
-            var share = history.Back(isBraille ? 2 * steps : steps) / max;
-            var older = isBraille ? history.Back((2 * steps) + 1) / max : 0;
-            var dots = Left[Level(older, 4)] | Right[Level(share, 4)];
-            var block = Blocks[Level(share, 8)];
-            _ = line.In(Tone.Graph).Add(
-                isBraille ? dots == 0 ? ' ' : (char)(0x2800 + dots)
-                : symbols == GraphSymbols.Ascii && block > '~' ? AsciiFallbacks.Of(new Rune(block))
-                : block);
+            line.In(Tone.Graph);
+            if (symbols == GraphSymbols.Braille)
+            {
+                // One character shows two values.
+                var newer = history.Back(2 * steps) / max;
+                var older = history.Back((2 * steps) + 1) / max;
+                line.Add(BrailleOf(older, newer));
+            }
+            else
+            {
+                line.Add(BlockOf(history.Back(steps) / max, symbols));
+            }
         }
 
         return line;
+    }
+
+    private static char BrailleOf(double left, double right)
+    {
+        var dots = Left[Level(left, levels: 4)] | Right[Level(right, levels: 4)];
+        return dots == 0 ? ' ' : (char)(BrailleBlank + dots);
+    }
+
+    private static char BlockOf(double share, GraphSymbols symbols)
+    {
+        var block = Blocks[Level(share, levels: 8)];
+        var needsFallback = symbols == GraphSymbols.Ascii && !char.IsAscii(block);
+        return needsFallback ? AsciiFallbacks.Of(new Rune(block)) : block;
     }
 
     /// <summary>Any value above 0 shows at least one dot.</summary>

@@ -24,14 +24,13 @@ internal static class InForceText
         Tone.Running => "●",
         Tone.Failed => "✖",
         Tone.Unreachable => "?",
-        _ => condition is AgentCondition.Restarting or AgentCondition.Awaited
-            or AgentCondition.Draining ? "◐" : "◌",
+        _ => IsInTransition(condition) ? "◐" : "◌",
     };
 
     public static string TitleOf(InForce item) => item switch
     {
         { Kind: InForceKind.Agent } => $"{SignOf(item.Condition)} {item.Text}",
-        { Kind: InForceKind.Clock, Text: "paused" } => $"‖ {item.Text}",
+        { Kind: InForceKind.Clock, EndLine: "time resume" } => $"‖ {item.Text}",
         _ => item.Text,
     };
 
@@ -45,12 +44,16 @@ internal static class InForceText
     /// <summary>Such as <c>0:52</c>; empty without an end.</summary>
     public static string Countdown(Instant? until, Instant now)
     {
-        if (until - now is not { } left)
+        if (until is not { } end)
         {
             return "";
         }
 
+        var left = end - now;
         var seconds = (long)Math.Ceiling(Math.Max(0, left.TotalSeconds));
         return seconds < 3600 ? $"{seconds / 60}:{seconds % 60:00}" : SpanText.Rough(left);
     }
+
+    private static bool IsInTransition(AgentCondition condition) =>
+        condition is AgentCondition.Restarting or AgentCondition.Awaited or AgentCondition.Draining;
 }

@@ -2,6 +2,16 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.Console.Data;
 
+/// <summary>Why a task, an agent or a framework is in its state.</summary>
+/// <param name="Title">The question that it answers.</param>
+/// <param name="Causes">The decisive entry and its causes, or why there are none.</param>
+/// <param name="LastEvents">The paragraph that follows, with its blank line; may be empty.</param>
+internal sealed record JournalExplanation(
+    string Title, IReadOnlyList<string> Causes, IReadOnlyList<string> LastEvents)
+{
+    public string Text => string.Join('\n', Causes.Concat(LastEvents));
+}
+
 /// <summary>Finds the causes of a state in the journal.</summary>
 internal static class JournalTrail
 {
@@ -19,13 +29,21 @@ internal static class JournalTrail
     public static IReadOnlyList<JournalEntry> CausesOf(JournalEntry entry, IClusterJournal journal)
     {
         List<JournalEntry> chain = [entry];
-        while (chain.Count < DepthMax && chain[^1].Cause is > 0 and var cause
-            && journal.Read(cause - 1, 1) is [var found] && found.Sequence == cause)
+        while (chain.Count < DepthMax
+            && chain[^1].Cause > 0
+            && FindEntry(chain[^1].Cause, journal) is { } found)
         {
             chain.Add(found);
         }
 
         return chain;
+    }
+
+    /// <summary>The entry with a number; null if the journal no longer has it.</summary>
+    public static JournalEntry? FindEntry(long sequence, IClusterJournal? journal)
+    {
+        var entries = journal?.Read(after: sequence - 1, 1);
+        return entries is [var entry] && entry.Sequence == sequence ? entry : null;
     }
 
     public static IReadOnlyList<JournalEntry> FindNewest(
@@ -51,11 +69,11 @@ internal static class JournalTrail
     }
 
     /// <summary>Explains the state of a task, an agent or a framework, given its name.</summary>
-    public static (string Title, string Text) Explain(string name, IClusterJournal? journal)
+    public static JournalExplanation Explain(string name, IClusterJournal? journal)
     {
         if (journal is null)
         {
-            return ("what happened?", "no journal yet");
+            return new("what happened?", ["no journal yet"], LastEvents: []);
         }
 
         var question = $"what happened to {ShortId.Of(name)}?";
@@ -63,39 +81,43 @@ internal static class JournalTrail
             journal, FoundMax, entry => IsAbout(entry, name) && IsDone(entry, journal));
         if (found.Count == 0)
         {
-            return (question, $"the journal has no entries about {name} any more");
+            var reason = $"the journal has no entries about {name} any more";
+            return new(question, [reason], LastEvents: []);
         }
 
         var isTask = found.Any(entry => entry.Task == name);
-        var decisive = FindNewest(
-            journal, 1, entry => isTask
-                ? IsStateOf(entry, name)
-                : IsEventOf(entry, name) && IsDone(entry, journal))
-            .FirstOrDefault(found[0]);
-        if (isTask && decisive.State?.Replace("TASK_", "", StringComparison.Ordinal) is { } state)
+        bool IsDecisive(JournalEntry entry) => isTask
+            ? IsStateOf(entry, name)
+            : IsEventOf(entry, name) && IsDone(entry, journal);
+
+        var decisive = FindNewest(journal, countMax: 1, IsDecisive).FirstOrDefault(found[0]);
+        if (isTask && decisive.State is not null)
         {
+            var state = decisive.State.Replace("TASK_", "", StringComparison.Ordinal);
             question = $"why is {name} {state}?";
         }
 
-        var chain = CausesOf(decisive, journal);
-        List<string> lines = [];
-        for (var i = 0; i < chain.Count; i++)
+        List<string> causes = [LineOf(decisive)];
+        var indent = "";
+        foreach (var cause in CausesOf(decisive, journal).Skip(1))
         {
-            lines.Add((i == 0 ? "" : "because ".PadLeft(6 + (2 * i))) + LineOf(chain[i]));
+            causes.Add($"{indent}because {LineOf(cause)}");
+            indent += "  ";
         }
 
-        lines.AddRange(["", "last events:", .. found.Select(LineOf)]);
-        return (question, string.Join('\n', lines));
+        return new(question, causes, LastEvents: ["", "last events:", .. found.Select(LineOf)]);
     }
 
     public static void WriteLine(in JournalEntry entry, string text, TextLine line)
     {
-        _ = line.In(Tone.Dim).Add(TimeOf(entry.Time), "HH:mm:ss.fff").Add(' ');
+        line.In(Tone.Dim).Add(TimeOf(entry.Time), "HH:mm:ss.fff").Add(' ');
         var word = WordOf(entry.Kind);
-        _ = text.StartsWith(word, StringComparison.Ordinal)
-            ? line
-            : line.Add(word).Add(' ');
-        _ = line.Add(ToneOf(entry), text);
+        if (!text.StartsWith(word, StringComparison.Ordinal))
+        {
+            line.Add(word).Add(' ');
+        }
+
+        line.Add(ToneOf(entry), text);
     }
 
     public static string LineOf(JournalEntry entry)
@@ -117,17 +139,27 @@ internal static class JournalTrail
         JournalKind.Operator => Tone.Key,
         JournalKind.Draw => Tone.Changing,
         JournalKind.End or JournalKind.Stream => Tone.Lost,
-        JournalKind.Event => TaskStateText.TroubleOf(entry.State),
+        JournalKind.Event => TaskStateText.ProblemToneOf(entry.State),
         _ => Tone.Text,
     };
 
     /// <summary>Leaves out the answers to RECONCILE, which only repeat known states.</summary>
-    private static bool IsAbout(in JournalEntry entry, string name) =>
-        entry.Reason != Reconciliation
-        && (entry.Task == name || entry.Agent == name || entry.Framework == name
-            || entry.Detail == name
-            || (entry.Kind is JournalKind.Action or JournalKind.Fault
-                && Mentions(entry.Text, name)));
+    private static bool IsAbout(in JournalEntry entry, string name)
+    {
+        if (entry.Reason == Reconciliation)
+        {
+            return false;
+        }
+
+        if (entry.Task == name || entry.Agent == name || entry.Framework == name
+            || entry.Detail == name)
+        {
+            return true;
+        }
+
+        return (entry.Kind is JournalKind.Action or JournalKind.Fault)
+            && Mentions(entry.Text, name);
+    }
 
     /// <summary>
     /// Whether a line contains the ID, not just a longer one that starts with it.
@@ -166,10 +198,15 @@ internal static class JournalTrail
 
     /// <summary>Whether the entry is about the agent or framework itself, not about its tasks or
     /// calls.</summary>
-    private static bool IsEventOf(in JournalEntry entry, string name) =>
-        entry.Task is null
-        && IsAbout(entry, name)
-        && (entry.Agent == name
+    private static bool IsEventOf(in JournalEntry entry, string name)
+    {
+        if (entry.Task is not null || !IsAbout(entry, name))
+        {
+            return false;
+        }
+
+        return entry.Agent == name
             || entry.Kind is JournalKind.Action or JournalKind.Stream or JournalKind.End
-            || entry.Type is "SUBSCRIBED" or "ERROR");
+            || entry.Type is "SUBSCRIBED" or "ERROR";
+    }
 }

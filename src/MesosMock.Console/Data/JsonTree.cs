@@ -29,7 +29,7 @@ internal sealed class JsonTree
         {
             using var document = JsonDocument.Parse(text);
             var tree = new JsonTree();
-            tree.Add("", document.RootElement, 0, "");
+            tree.Add(name: "", document.RootElement, depth: 0, comma: "");
             tree.Arrange();
             return tree;
         }
@@ -49,7 +49,8 @@ internal sealed class JsonTree
         var index = _shown[place];
         var (text, depth, end, children) = _all[index];
         var isFolded = _folded.Contains(index);
-        var mark = end > index ? isFolded ? "▸ " : "▾ " : "  ";
+        var arrow = isFolded ? "▸ " : "▾ ";
+        var mark = end > index ? arrow : "  ";
         var closing = text.EndsWith('[') ? "]" : "}";
         var rest = isFolded ? $" {children} {closing}" : "";
         return new string(' ', depth * 2) + mark + text + rest;
@@ -63,7 +64,11 @@ internal sealed class JsonTree
         }
 
         var index = _shown[place];
-        _ = _folded.Remove(index) || _folded.Add(index);
+        if (!_folded.Remove(index))
+        {
+            _folded.Add(index);
+        }
+
         Arrange();
         return true;
     }
@@ -74,7 +79,10 @@ internal sealed class JsonTree
         for (var i = 0; i < _all.Count; i++)
         {
             _shown.Add(i);
-            i = _folded.Contains(i) ? _all[i].End : i;
+            if (_folded.Contains(i))
+            {
+                i = _all[i].End;
+            }
         }
     }
 
@@ -92,24 +100,30 @@ internal sealed class JsonTree
 
         var start = _all.Count;
         var count = isObject ? element.GetPropertyCount() : element.GetArrayLength();
-        _all.Add((name + (isObject ? '{' : '['), depth, start, count));
+        var opening = isObject ? "{" : "[";
+        var closing = isObject ? "}" : "]";
+        _all.Add((name + opening, depth, start, count));
         var left = count;
         if (isObject)
         {
             foreach (var property in element.EnumerateObject())
             {
-                Add($"\"{property.Name}\": ", property.Value, depth + 1, --left > 0 ? "," : "");
+                left--;
+                Add($"\"{property.Name}\": ", property.Value, depth + 1, CommaBefore(left));
             }
         }
         else
         {
             foreach (var item in element.EnumerateArray())
             {
-                Add("", item, depth + 1, --left > 0 ? "," : "");
+                left--;
+                Add("", item, depth + 1, CommaBefore(left));
             }
         }
 
         _all[start] = _all[start] with { End = _all.Count };
-        _all.Add(((isObject ? "}" : "]") + comma, depth, _all.Count, 0));
+        _all.Add((closing + comma, depth, _all.Count, 0));
     }
+
+    private static string CommaBefore(int siblings) => siblings > 0 ? "," : "";
 }

@@ -7,11 +7,18 @@ internal static class MasterText
     public static ToneText DescribeLeader(ClusterView view)
     {
         var all = view.Master.All;
-        return all.FirstOrDefault(master => master.State == MasterState.Leading) is not { } leader
-                ? ToneText.Of(Tone.Failed, "no master leads")
-            : all.Any(master => master.State == MasterState.Deposed)
-                ? ToneText.Of(Tone.Failed, "split brain")
-            : ToneText.Of(Tone.Running, all.Count > 1 ? $"leader :{leader.Info.Port}" : "");
+        var leader = all.FirstOrDefault(master => master.State == MasterState.Leading);
+        if (leader is null)
+        {
+            return ToneText.Of(Tone.Failed, "no master leads");
+        }
+
+        if (all.Any(master => master.State == MasterState.Deposed))
+        {
+            return ToneText.Of(Tone.Failed, "split brain");
+        }
+
+        return ToneText.Of(Tone.Running, all.Count > 1 ? $"leader :{leader.Info.Port}" : "");
     }
 
     /// <summary>What a master does, and its port.</summary>
@@ -26,6 +33,6 @@ internal static class MasterText
             { Leader: { } leader } => (Tone.Text, $"follows {leader}"),
             _ => (Tone.Unreachable, "knows no leader"),
         };
-        _ = line.Add(tone, words).Add(Tone.Dim, $" :{master.Info.Port}");
+        line.Add(tone, words).Add(Tone.Dim, $" :{master.Info.Port}");
     }
 }

@@ -25,9 +25,16 @@ internal sealed class ObservedOutcomes
         Total = view.DrawnEnds.Sum(end => end.Value - CountOf(end.Key, _before));
     }
 
-    public double ShareOf(TaskState state) => Total > 0 && _view is { } view
-        ? (double)(CountOf(state, view.DrawnEnds) - CountOf(state, _before)) / Total
-        : 0;
+    public double ShareOf(TaskState state)
+    {
+        if (Total <= 0 || _view is null)
+        {
+            return 0;
+        }
+
+        var count = CountOf(state, _view.DrawnEnds) - CountOf(state, _before);
+        return (double)count / Total;
+    }
 
     private static long CountOf(
         TaskState state, IReadOnlyList<KeyValuePair<TaskState, long>> counts) =>

@@ -14,15 +14,17 @@ internal static class RatioShares
     public static int[] Only(
         IReadOnlyList<int> values, IReadOnlyList<bool> isLocked, int row)
     {
-        var room = Whole - LockedBesides(values, isLocked, row);
-        return [.. values.Select((value, i) => i == row ? room : isLocked[i] ? value : 0)];
+        int[] shares = [.. values.Select((value, i) => isLocked[i] ? value : 0)];
+        shares[row] = Whole - LockedBesides(values, isLocked, row);
+        return shares;
     }
 
     /// <summary>Makes all unlocked ratios equal, including FINISHED.</summary>
     public static int[] Even(IReadOnlyList<int> values, IReadOnlyList<bool> isLocked)
     {
         var parts = isLocked.Count(locked => !locked) + 1;
-        var part = (Whole - LockedBesides(values, isLocked, -1)) / parts;
+        var lockedSum = values.Where((_, i) => isLocked[i]).Sum();
+        var part = (Whole - lockedSum) / parts;
         return [.. values.Select((value, i) => isLocked[i] ? value : part)];
     }
 
@@ -35,24 +37,24 @@ internal static class RatioShares
             values[row] + step, Whole - LockedBesides(values, isLocked, row));
         int[] raised = [.. values];
         raised[row] = target;
-        int[] givers = [.. Enumerable.Range(0, raised.Length)
+        int[] others = [.. Enumerable.Range(0, raised.Length)
             .Where(i => i != row && !isLocked[i])];
-        Take(raised, givers, Math.Max(0, raised.Sum() - Whole));
+        Subtract(raised, others, Math.Max(0, raised.Sum() - Whole));
         return raised;
     }
 
     /// <summary>Takes a sum from several ratios in proportion. The largest rounding errors are
     /// corrected, so that the parts add up exactly.</summary>
-    private static void Take(int[] values, int[] givers, int sum)
+    private static void Subtract(int[] values, int[] others, int sum)
     {
-        long all = givers.Sum(i => values[i]);
+        long all = others.Sum(i => values[i]);
         if (sum == 0 || all == 0)
         {
             return;
         }
 
         var left = sum;
-        var parts = givers.Select(i => (Row: i, Exact: (long)values[i] * sum)).ToArray();
+        var parts = others.Select(i => (Row: i, Exact: (long)values[i] * sum)).ToArray();
         foreach (var (row, exact) in parts)
         {
             values[row] -= (int)(exact / all);

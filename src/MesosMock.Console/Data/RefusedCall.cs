@@ -18,9 +18,7 @@ internal static class RefusedCall
             return "(no body)";
         }
 
-        var type = record.Format == WireFormat.Json ? JsonText(record.Body.Span, "type"u8)
-            : record.Path == SchedulerPath ? BinaryType<Call>(record, call => NameOf(call.Type))
-            : BinaryType<MasterCall>(record, call => NameOf(call.Type));
+        var type = ReadType(record);
         return type is { Length: > 0 } ? type : "(unreadable)";
     }
 
@@ -28,11 +26,7 @@ internal static class RefusedCall
     /// itself.</summary>
     public static string? SenderOf(TrafficRecord record, ClusterView view)
     {
-        var id = record.Format == WireFormat.Json
-            ? JsonText(record.Body.Span, "framework_id"u8, "value"u8)
-            : WireCodec.TryRead<Call>(record.Body.Span, record.Format, out var call, out _)
-                ? call.FrameworkId?.Value
-                : null;
+        var id = ReadFrameworkId(record);
         var stream = record.StreamId ?? record.Headers.FirstOrDefault(header =>
             header.Key.Equals(StreamHeader, StringComparison.OrdinalIgnoreCase)).Value;
         foreach (var framework in view.Frameworks)
@@ -44,6 +38,30 @@ internal static class RefusedCall
         }
 
         return id;
+    }
+
+    private static string? ReadType(TrafficRecord record)
+    {
+        if (record.Format == WireFormat.Json)
+        {
+            return JsonText(record.Body.Span, "type"u8);
+        }
+
+        return record.Path == SchedulerPath
+            ? BinaryType<Call>(record, call => NameOf(call.Type))
+            : BinaryType<MasterCall>(record, call => NameOf(call.Type));
+    }
+
+    private static string? ReadFrameworkId(TrafficRecord record)
+    {
+        if (record.Format == WireFormat.Json)
+        {
+            return JsonText(record.Body.Span, "framework_id"u8, "value"u8);
+        }
+
+        return WireCodec.TryRead<Call>(record.Body.Span, record.Format, out var call, out _)
+            ? call.FrameworkId?.Value
+            : null;
     }
 
     /// <summary>A string property of the body, or of an object in it. The body may be cut

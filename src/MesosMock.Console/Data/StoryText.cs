@@ -16,20 +16,20 @@ internal static class StoryText
         .Add(Tone.Dim, $"#{story.Sequence} ").Add(Tone.Title, story.Effect)
         .Add(Tone.Dim, $"  {SpanText.Rough(now - story.Time)} ago").Finish();
 
-    public static ToneText LineOf(StoryStep step) => new TextLine()
-        .Add(Tone.Dim, string.Create(
-            CultureInfo.InvariantCulture, $"{step.After.TotalSeconds,7:+0.0}s"))
-        .Add(step.IsCaused ? " → " : " · ")
-        .Add(
-            step.Kind switch
-            {
-                StoryStepKind.Did => Tone.Accent,
-                StoryStepKind.Recovered => Tone.Running,
-                StoryStepKind.Finding => Tone.Failed,
-                _ => Tone.Text,
-            },
-            step.Text)
-        .Finish();
+    public static ToneText LineOf(StoryStep step)
+    {
+        var time = string.Create(
+            CultureInfo.InvariantCulture, $"{step.After.TotalSeconds,7:+0.0}s");
+        var link = step.IsCaused ? " → " : " · ";
+        var tone = step.Kind switch
+        {
+            StoryStepKind.Did => Tone.Accent,
+            StoryStepKind.Recovered => Tone.Running,
+            StoryStepKind.Finding => Tone.Failed,
+            _ => Tone.Text,
+        };
+        return new TextLine().Add(Tone.Dim, time).Add(link).Add(tone, step.Text).Finish();
+    }
 
     /// <summary>The end with its sign, and the actions that overlap.</summary>
     public static string EndOf(ActionStory story)
@@ -47,7 +47,12 @@ internal static class StoryText
     }
 
     /// <summary>The steps that fit: those that matter most, and of these the newest.</summary>
-    public static IEnumerable<StoryStep> Choose(ActionStory story, int count) => story.Steps.Index()
-        .OrderBy(step => step.Item.IsMinor).ThenByDescending(step => step.Index)
-        .Take(count).OrderBy(step => step.Index).Select(step => step.Item);
+    public static IEnumerable<StoryStep> Choose(ActionStory story, int count)
+    {
+        var chosen = story.Steps.Index()
+            .OrderBy(step => step.Item.IsMinor)
+            .ThenByDescending(step => step.Index)
+            .Take(count);
+        return chosen.OrderBy(step => step.Index).Select(step => step.Item);
+    }
 }

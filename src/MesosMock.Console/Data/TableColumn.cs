@@ -40,9 +40,16 @@ internal sealed record TableColumn<TRow>(string Title, int Width, Action<TRow, T
     /// <summary>How to sort rows by this column. Default: by number, or else by text.</summary>
     public Comparison<TRow>? Compare
     {
-        get => _compare ?? (Number is { } number
-            ? (left, right) => number(left).CompareTo(number(right))
-            : null);
+        get
+        {
+            if (_compare is null && Number is { } number)
+            {
+                return (left, right) => number(left).CompareTo(number(right));
+            }
+
+            return _compare;
+        }
+
         init => _compare = value;
     }
 

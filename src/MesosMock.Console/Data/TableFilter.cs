@@ -5,6 +5,8 @@ namespace MesosMock.Console.Data;
 /// <summary>Matches rows against a filter and reports errors in it.</summary>
 internal sealed class TableFilter<TRow>
 {
+    private const int AllColumns = -1;
+
     private readonly IReadOnlyList<TableColumn<TRow>> _columns;
     private readonly List<Word> _words = [];
     private readonly TextLine _line = new();
@@ -30,7 +32,9 @@ internal sealed class TableFilter<TRow>
     {
         foreach (var word in _words)
         {
-            if (Has(row, word) == word.IsNot)
+            var isFound = RowContains(row, word);
+            var isMet = word.IsNegated ? !isFound : isFound;
+            if (!isMet)
             {
                 return false;
             }
@@ -44,8 +48,13 @@ internal sealed class TableFilter<TRow>
     {
         var start = filter.LastIndexOfAny([' ', '!']) + 1;
         var typed = filter[start..];
-        var found = columns.FirstOrDefault(column => typed.Length > 0 && !typed.Contains(':')
-            && NameOf(column).StartsWith(typed, StringComparison.OrdinalIgnoreCase));
+        if (typed.Length == 0 || typed.Contains(':'))
+        {
+            return filter;
+        }
+
+        var found = columns.FirstOrDefault(
+            column => NameOf(column).StartsWith(typed, StringComparison.OrdinalIgnoreCase));
         return found is null ? filter : $"{filter[..start]}{NameOf(found)}:";
     }
 
@@ -54,41 +63,40 @@ internal sealed class TableFilter<TRow>
 
     private Word Read(string word)
     {
-        var isNot = word[0] == '!';
-        var text = isNot ? word[1..] : word;
+        var isNegated = word[0] == '!';
+        var text = isNegated ? word[1..] : word;
         var colon = text.IndexOf(':');
         if (colon <= 0)
         {
-            return new(text, isNot, -1);
+            return new(text, isNegated, AllColumns);
         }
 
         for (var i = 0; i < _columns.Count; i++)
         {
             if (_columns[i].Title.StartsWith(text[..colon], StringComparison.OrdinalIgnoreCase))
             {
-                return Read(text[(colon + 1)..], isNot, i);
+                return Read(text[(colon + 1)..], isNegated, i);
             }
         }
 
         // Addresses and IDs contain colons, too, so this is plain text.
-        if (text.AsSpan(0, colon).IndexOfAnyExceptInRange('a', 'z') < 0)
+        if (text[..colon].All(char.IsAsciiLetterLower))
         {
             var names = _columns.Select(NameOf).ToArray();
-            Problem = $"unknown column {text[..colon]}"
-                + (NearestName.Suggest(text[..colon], names) is { Length: > 0 } nearest
-                    ? nearest
-                    : $": {string.Join(", ", names)}");
+            var nearest = NearestName.Suggest(text[..colon], names);
+            var hint = nearest.Length > 0 ? nearest : $": {string.Join(", ", names)}";
+            Problem = $"unknown column {text[..colon]}{hint}";
         }
 
-        return new(text, isNot, -1);
+        return new(text, isNegated, AllColumns);
     }
 
-    private Word Read(string text, bool isNot, int place)
+    private Word Read(string text, bool isNegated, int place)
     {
         var column = _columns[place];
         if (text is not ['>' or '<', ..])
         {
-            return new(text, isNot, place);
+            return new(text, isNegated, place);
         }
 
         if (column.Number is null)
@@ -97,9 +105,9 @@ internal sealed class TableFilter<TRow>
         }
         else if (text.Length > 1)
         {
-            if (TryNumber(text[1..], column.IsDuration, out var bound))
+            if (TryParseNumber(text[1..], column.IsDuration, out var bound))
             {
-                return new(text, isNot, place, bound);
+                return new(text, isNegated, place, bound);
             }
 
             Problem = column.IsDuration
@@ -107,10 +115,10 @@ internal sealed class TableFilter<TRow>
                 : $"{text[1..]} is not a number; use 10, 1.5, 10k or 2m";
         }
 
-        return new(text, isNot, place);
+        return new(text, isNegated, place);
     }
 
-    private bool Has(TRow row, Word word)
+    private bool RowContains(TRow row, Word word)
     {
         if (word.Bound is { } bound)
         {
@@ -122,13 +130,13 @@ internal sealed class TableFilter<TRow>
         if (word.Column >= 0)
         {
             return word.Text is ['=', .. var exact]
-                ? Is(_columns[word.Column], row, exact)
-                : Has(_columns[word.Column], row, word.Text);
+                ? CellEquals(_columns[word.Column], row, exact)
+                : CellContains(_columns[word.Column], row, word.Text);
         }
 
         foreach (var column in _columns)
         {
-            if (Has(column, row, word.Text))
+            if (CellContains(column, row, word.Text))
             {
                 return true;
             }
@@ -137,13 +145,13 @@ internal sealed class TableFilter<TRow>
         return false;
     }
 
-    private bool Has(TableColumn<TRow> column, TRow row, string text)
+    private bool CellContains(TableColumn<TRow> column, TRow row, string text)
     {
         column.Write(row, _line.Clear());
         return _line.Span.Contains(text, StringComparison.OrdinalIgnoreCase);
     }
 
-    private bool Is(TableColumn<TRow> column, TRow row, ReadOnlySpan<char> text)
+    private bool CellEquals(TableColumn<TRow> column, TRow row, ReadOnlySpan<char> text)
     {
         column.Write(row, _line.Clear());
 
@@ -160,7 +168,7 @@ internal sealed class TableFilter<TRow>
         return false;
     }
 
-    private static bool TryNumber(string text, bool isDuration, out double number)
+    private static bool TryParseNumber(string text, bool isDuration, out double number)
     {
         var digits = text.TrimEnd('k', 'm', 'K', 'M');
         var isNumber = double.TryParse(
@@ -187,6 +195,7 @@ internal sealed class TableFilter<TRow>
         return isNumber && !double.IsNaN(number);
     }
 
-    /// <summary>A word of a filter. Column -1 means all; without a bound the text counts.</summary>
-    private readonly record struct Word(string Text, bool IsNot, int Column, double? Bound = null);
+    /// <summary>A word of a filter. Without a bound the text counts.</summary>
+    private readonly record struct Word(
+        string Text, bool IsNegated, int Column, double? Bound = null);
 }

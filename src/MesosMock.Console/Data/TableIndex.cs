@@ -20,11 +20,32 @@ internal sealed class TableIndex<TRow>
     /// <summary>A row that is no longer among them, and its place; null for none.</summary>
     public (TRow Row, int Place)? Kept { get; private init; }
 
-    public int Count => (_order?.Length ?? Rows.Count) + (Kept is null ? 0 : 1);
+    public int Count
+    {
+        get
+        {
+            var listed = _order?.Length ?? Rows.Count;
+            return Kept is null ? listed : listed + 1;
+        }
+    }
 
-    public TRow this[int place] => Kept is not { } kept || place < kept.Place ? Listed(place)
-        : place == kept.Place ? kept.Row
-        : Listed(place - 1);
+    public TRow this[int place]
+    {
+        get
+        {
+            if (Kept is not { } kept || place < kept.Place)
+            {
+                return Listed(place);
+            }
+
+            if (place == kept.Place)
+            {
+                return kept.Row;
+            }
+
+            return Listed(place - 1);
+        }
+    }
 
     /// <summary>The same rows with another one that is kept; null for none.</summary>
     public TableIndex<TRow> With((TRow Row, int Place)? kept) =>
@@ -37,15 +58,18 @@ internal sealed class TableIndex<TRow>
         var filter = new TableFilter<TRow>(columns, query.Filter);
         if (filter.IsEmpty && !isSorted)
         {
-            return new(rows, query, null);
+            return new(rows, query, order: null);
         }
 
         var order = new int[rows.Count];
         var count = 0;
         for (var i = 0; i < order.Length; i++)
         {
-            order[count] = i;
-            count += filter.Matches(rows[i]) ? 1 : 0;
+            if (filter.Matches(rows[i]))
+            {
+                order[count] = i;
+                count++;
+            }
         }
 
         Array.Resize(ref order, count);
@@ -82,9 +106,10 @@ internal sealed class TableIndex<TRow>
         if (column.Compare is { } compare)
         {
             Array.Sort(order, (left, right) =>
-                sign * compare(rows[left], rows[right]) is var outcome and not 0
-                    ? outcome
-                    : left.CompareTo(right));
+            {
+                var comparison = sign * compare(rows[left], rows[right]);
+                return comparison != 0 ? comparison : left.CompareTo(right);
+            });
             return;
         }
 
@@ -94,9 +119,11 @@ internal sealed class TableIndex<TRow>
             column.Write(rows[i], line.Clear());
             return (Text: line.ToString(), Place: i);
         });
-        Array.Sort(texts, order, Comparer<(string Text, int Place)>.Create((left, right) =>
-            sign * string.CompareOrdinal(left.Text, right.Text) is var outcome and not 0
-                ? outcome
-                : left.Place.CompareTo(right.Place)));
+        var byText = Comparer<(string Text, int Place)>.Create((left, right) =>
+        {
+            var comparison = sign * string.CompareOrdinal(left.Text, right.Text);
+            return comparison != 0 ? comparison : left.Place.CompareTo(right.Place);
+        });
+        Array.Sort(texts, order, byText);
     }
 }

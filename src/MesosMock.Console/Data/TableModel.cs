@@ -23,8 +23,8 @@ internal interface ITableModel
 
     bool IsMarked(int place);
 
-    /// <summary>The tone of a row that is in trouble; <see cref="Tone.Text"/> for others.</summary>
-    Tone TroubleOf(int place) => Tone.Text;
+    /// <summary>The tone of a row with a problem; <see cref="Tone.Text"/> for others.</summary>
+    Tone ProblemToneOf(int place) => Tone.Text;
 
     void Write(int place, int column, TextLine line);
 
@@ -74,7 +74,7 @@ internal sealed class TableModel<TRow>(
     /// <summary>Finds the current version of a row that has left the list.</summary>
     public Func<TRow, TRow> FindNewest { get; init; } = row => row;
 
-    public Func<TRow, Tone> FindTrouble { get; init; } = _ => Tone.Text;
+    public Func<TRow, Tone> FindProblemTone { get; init; } = _ => Tone.Text;
 
     public int Selected { get; private set; }
 
@@ -95,8 +95,19 @@ internal sealed class TableModel<TRow>(
     public int Marks => _marks.Count;
 
     /// <summary>Number of marked rows that the filter hides. Checks every row.</summary>
-    public int HiddenMarks =>
-        Marks - (Marks == 0 ? 0 : Enumerable.Range(0, Count).Count(i => IsMarked(_index[i])));
+    public int HiddenMarks
+    {
+        get
+        {
+            if (Marks == 0)
+            {
+                return 0;
+            }
+
+            var shown = Enumerable.Range(0, Count).Count(i => IsMarked(_index[i]));
+            return Marks - shown;
+        }
+    }
 
     public bool IsWorking => _work is not null;
 
@@ -109,16 +120,22 @@ internal sealed class TableModel<TRow>(
 
     public bool IsMarked(int place) => IsMarked(_index[place]);
 
-    public Tone TroubleOf(int place) => FindTrouble(_index[place]);
+    public Tone ProblemToneOf(int place) => FindProblemTone(_index[place]);
 
     public void Write(int place, int column, TextLine line) =>
         (OtherColumns ?? columns)[column].Write(_index[place], line);
 
     public void ToggleHidden(int column)
     {
-        if ((column > 0 || columns[0].IsHiddenAtFirst) && !_hidden.Remove(column))
+        var isAlwaysShown = column == 0 && !columns[0].IsHiddenAtFirst;
+        if (isAlwaysShown)
         {
-            _ = _hidden.Add(column);
+            return;
+        }
+
+        if (!_hidden.Remove(column))
+        {
+            _hidden.Add(column);
         }
     }
 
@@ -132,9 +149,20 @@ internal sealed class TableModel<TRow>(
     }
 
     /// <summary>The marked rows that still exist, or the selected row if none is marked.</summary>
-    public IReadOnlyList<TRow> Targets() => _marks.Count > 0
-        ? [.. _rows.Where(row => _marks.Contains(keyOf(row)))]
-        : TrySelected(out var row) ? [row] : [];
+    public IReadOnlyList<TRow> Targets()
+    {
+        if (_marks.Count > 0)
+        {
+            return [.. _rows.Where(row => _marks.Contains(keyOf(row)))];
+        }
+
+        if (TrySelected(out var row))
+        {
+            return [row];
+        }
+
+        return [];
+    }
 
     /// <summary>Takes new rows. The same list object means unchanged rows.</summary>
     public void Update(IReadOnlyList<TRow> rows)
@@ -148,9 +176,11 @@ internal sealed class TableModel<TRow>(
 
     public void Ask(TableQuery query)
     {
-        FilterProblem = query.Filter == Query.Filter
-            ? FilterProblem
-            : new TableFilter<TRow>(columns, query.Filter).Problem;
+        if (query.Filter != Query.Filter)
+        {
+            FilterProblem = new TableFilter<TRow>(columns, query.Filter).Problem;
+        }
+
         Query = query;
         Refresh();
     }
@@ -184,13 +214,18 @@ internal sealed class TableModel<TRow>(
         if (Count > 0)
         {
             place = Math.Clamp(place, 0, Count - 1);
-            (IsAtEnd, HasLostMarks) = (place == Count - 1, false);
+            IsAtEnd = place == Count - 1;
+            HasLostMarks = false;
             if (_index.Kept is { Place: var kept } && kept != place)
             {
-                (_index, place) = (_index.With(null), place > kept ? place - 1 : place);
+                _index = _index.With(kept: null);
+                if (place > kept)
+                {
+                    place--;
+                }
             }
 
-            Put(place);
+            MoveSelection(place);
         }
     }
 
@@ -199,8 +234,8 @@ internal sealed class TableModel<TRow>(
     {
         if (IsKeeping)
         {
-            _index = _index.With(null);
-            Put(Selected);
+            _index = _index.With(kept: null);
+            MoveSelection(Selected);
         }
     }
 
@@ -209,7 +244,10 @@ internal sealed class TableModel<TRow>(
         if (TrySelected(out var row))
         {
             _markedLast = keyOf(row);
-            _ = _marks.Remove(keyOf(row)) || _marks.Add(keyOf(row));
+            if (!_marks.Remove(keyOf(row)))
+            {
+                _marks.Add(keyOf(row));
+            }
         }
     }
 
@@ -217,9 +255,11 @@ internal sealed class TableModel<TRow>(
     public void MarkRange()
     {
         var from = PlaceOf(_index, _markedLast, Selected);
-        for (var i = Math.Min(from, Selected); i <= Math.Max(from, Selected) && i < Count; i++)
+        var first = Math.Min(from, Selected);
+        var last = Math.Max(from, Selected);
+        for (var i = first; i <= last && i < Count; i++)
         {
-            _ = _marks.Add(keyOf(_index[i]));
+            _marks.Add(keyOf(_index[i]));
         }
 
         _markedLast = _selectedKey;
@@ -229,7 +269,7 @@ internal sealed class TableModel<TRow>(
     {
         for (var i = 0; i < Count; i++)
         {
-            _ = _marks.Add(keyOf(_index[i]));
+            _marks.Add(keyOf(_index[i]));
         }
     }
 
@@ -244,25 +284,28 @@ internal sealed class TableModel<TRow>(
         }
 
         _isStale = false;
-        var (rows, query, key, place) = (_rows, Query, _selectedKey, Selected);
+        var rows = _rows;
+        var query = Query;
+        var key = _selectedKey;
+        var place = Selected;
         var isNewFilter = query.Filter != _index.Query.Filter;
         HashSet<TargetKey> marks = [.. _marks];
         if (rows.Count <= RowsAtOnceMax)
         {
-            Accept(Find());
+            Accept(BuildIndex());
         }
         else
         {
-            _work = Task.Run(Find);
+            _work = Task.Run(BuildIndex);
         }
 
-        Outcome Find()
+        Outcome BuildIndex()
         {
             var start = Stopwatch.GetTimestamp();
             var index = TableIndex<TRow>.Build(rows, columns, query);
             for (var i = 0; i < rows.Count && marks.Count > 0; i++)
             {
-                _ = marks.Remove(keyOf(rows[i]));
+                marks.Remove(keyOf(rows[i]));
             }
 
             place = PlaceOf(index, key, place);
@@ -273,28 +316,34 @@ internal sealed class TableModel<TRow>(
 
     private void Accept(Outcome outcome)
     {
-        var (index, wanted, place, named, unmarked, _) = outcome;
+        var (index, wanted, place, named, vanishedMarks, _) = outcome;
         var before = _index;
         _index = index;
-        if (_marks.Overlaps(unmarked))
+        if (_marks.Overlaps(vanishedMarks))
         {
-            _marks.ExceptWith(unmarked);
+            _marks.ExceptWith(vanishedMarks);
             HasLostMarks = _marks.Count == 0;
         }
 
         if (_selectedKey is not { } key)
         {
-            Put(Selected);
+            MoveSelection(Selected);
             return;
         }
 
         // The user may have selected another row in the meantime.
-        place = key == wanted ? place : PlaceOf(index, key, Selected);
+        if (key != wanted)
+        {
+            place = PlaceOf(index, key, Selected);
+        }
+
         var isThere = IsAt(index, place, key);
-        if (named is { } first && (!isThere || (key == wanted && first >= 0)))
+        var prefersNamedRow = key == wanted && named is >= 0;
+        var leavesRow = prefersNamedRow || !isThere;
+        if (named is { } first && leavesRow)
         {
             Top = 0;
-            Put(first);
+            MoveSelection(first);
             return;
         }
 
@@ -305,7 +354,14 @@ internal sealed class TableModel<TRow>(
             return;
         }
 
-        Put(before.Count > 0 && before.Query == index.Query ? Keep(before[Selected]) : Selected);
+        if (before.Count > 0 && before.Query == index.Query)
+        {
+            MoveSelection(Keep(before[Selected]));
+        }
+        else
+        {
+            MoveSelection(Selected);
+        }
     }
 
     /// <summary>Keeps the selected row, which has left the list, unless it has a successor there.
@@ -327,10 +383,13 @@ internal sealed class TableModel<TRow>(
 
     /// <summary>Moves the selection. Without rows it remembers the selected one, which may
     /// return.</summary>
-    private void Put(int place)
+    private void MoveSelection(int place)
     {
         Selected = Math.Clamp(place, 0, Math.Max(0, Count - 1));
-        _selectedKey = Count > 0 ? keyOf(_index[Selected]) : _selectedKey;
+        if (Count > 0)
+        {
+            _selectedKey = keyOf(_index[Selected]);
+        }
     }
 
     /// <summary>New position of a row, or its old position if it disappeared.</summary>
@@ -360,6 +419,6 @@ internal sealed class TableModel<TRow>(
         TargetKey? Wanted,
         int Place,
         int? Named,
-        HashSet<TargetKey> Unmarked,
+        HashSet<TargetKey> VanishedMarks,
         TimeSpan Cost);
 }

@@ -5,19 +5,21 @@ internal static class TaskExplanation
     public static (string Title, string Text) Of(
         TaskView task, ClusterView view, IClusterJournal? journal)
     {
-        var (question, why) = journal is null
-            ? ($"{task.Id.Value}", "")
+        var explanation = journal is null
+            ? new JournalExplanation(task.Id.Value, Causes: [], LastEvents: [""])
             : JournalTrail.Explain(task.Id.Value, journal);
         var agent = view.FindAgent(task.AgentId);
-        var wait = FindWait(task, view);
-        List<string> lines =
-        [
-            .. wait is null ? []
-                : (string[])[WaitWords.Tell(wait, view.Now), WaitWords.Advise(wait, view.Now), ""],
-            .. why.Split('\n').TakeWhile(line => line.Length > 0),
-            "",
-            "states, the newest first:",
-        ];
+        List<string> lines = [];
+        if (FindWait(task, view) is { } wait)
+        {
+            lines.Add(WaitWords.Tell(wait, view.Now));
+            lines.Add(WaitWords.Advise(wait, view.Now));
+            lines.Add("");
+        }
+
+        lines.AddRange(explanation.Causes);
+        lines.Add("");
+        lines.Add("states, the newest first:");
         var line = new TextLine();
         for (var i = 0; TaskHistory.WriteState(task, i, line.Clear()); i++)
         {
@@ -34,9 +36,9 @@ internal static class TaskExplanation
             $"role       {task.Role}",
             .. TaskFacts.RowsOf(task, view).SelectMany(row => row)
                 .Select(fact => $"{fact.Label,-9}  {fact.Value}"),
-            .. why.Split('\n').SkipWhile(text => text.Length > 0),
+            .. explanation.LastEvents,
         ]);
-        return (question, string.Join('\n', lines));
+        return (explanation.Title, string.Join('\n', lines));
     }
 
     /// <summary>An overdue action that the task waits for; null for none.</summary>

@@ -16,13 +16,21 @@ internal static class TaskFacts
         [("resources", task.Resources.Text), .. ProcessOf(task)],
     ];
 
-    private static (string Label, string Value)[] ProcessOf(TaskView task) => task.Process switch
+    private static (string Label, string Value)[] ProcessOf(TaskView task)
     {
-        null => [],
-        { Id: { } id, IsPaused: var isPaused } when task.HoldsResources =>
-            [("process", isPaused ? $"{id}, paused" : $"{id}")],
-        _ => [("process", "none now")],
-    };
+        if (task.Process is not { } process)
+        {
+            return [];
+        }
+
+        if (process.Id is not { } id || !task.HoldsResources)
+        {
+            return [("process", "none now")];
+        }
+
+        var text = process.IsPaused ? $"{id}, paused" : $"{id}";
+        return [("process", text)];
+    }
 
     private static string NameOf(TaskView task, ClusterView? view) =>
         view?.FindFramework(task.FrameworkId) is { } framework ? $"{framework.Info.Name}  " : "";

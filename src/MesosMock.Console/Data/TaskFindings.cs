@@ -6,29 +6,40 @@ internal sealed class TaskFindings(LintView lint)
 {
     // A list asks for each of its rows, so the few findings that may fit are looked up first.
     private readonly HashSet<string> _subjects = [.. lint.Findings.Select(found => found.Subject)];
-    private readonly string[] _cut =
+    private readonly string[] _truncatedSubjects =
     [
-        .. lint.Findings.Select(found => found.Subject).Where(subject => subject is [_, .., '…'])
-            .Select(subject => subject[..^1]).Distinct(),
+        .. lint.Findings.Select(found => found.Subject)
+            .Where(subject => subject.Length > 1 && subject.EndsWith('…'))
+            .Select(subject => subject[..^1])
+            .Distinct(),
     ];
 
     public LintView Lint => lint;
 
     /// <summary>The findings about a task that are not ignored, the worst first.</summary>
-    public Finding[] Of(TaskView task, ClusterView? view) =>
-        view is not null && (MayName(task.Id.Value) || MayName(task.Info.Name))
-            ? [.. FindingText.About(task, view).Where(finding => !finding.IsIgnored)]
-            : [];
-
-    public void WriteMark(TaskView task, ClusterView? view, TextLine line) =>
-        _ = Of(task, view) is [var worst, ..]
-            ? line.In(FindingText.ToneOf(worst)).Add(' ').Add(FindingText.SignOf(worst.Severity))
-                .Add(" lint")
-            : line;
-
-    private bool MayName(string text)
+    public Finding[] Of(TaskView task, ClusterView? view)
     {
-        foreach (var start in _cut)
+        var mayHaveFindings = MayBeSubject(task.Id.Value) || MayBeSubject(task.Info.Name);
+        if (view is null || !mayHaveFindings)
+        {
+            return [];
+        }
+
+        return [.. FindingText.About(task, view).Where(finding => !finding.IsIgnored)];
+    }
+
+    public void WriteMark(TaskView task, ClusterView? view, TextLine line)
+    {
+        if (Of(task, view) is [var worst, ..])
+        {
+            line.In(FindingText.ToneOf(worst)).Add(' ').Add(FindingText.SignOf(worst.Severity))
+                .Add(" lint");
+        }
+    }
+
+    private bool MayBeSubject(string text)
+    {
+        foreach (var start in _truncatedSubjects)
         {
             if (text.StartsWith(start, StringComparison.Ordinal))
             {

@@ -6,20 +6,21 @@ internal static class TaskHistory
 {
     // The line shows only the latest states; the opened detail shows all.
     private const int StatesMax = 6;
+    private const int StateColumns = 14;
 
     public static void WriteLine(TaskView task, Instant now, TextLine line)
     {
-        _ = line.Add(Tone.Dim, "history ");
+        line.Add(Tone.Dim, "history ");
         var statuses = task.History;
         var first = Math.Max(0, statuses.Count - StatesMax);
 
         // The master has no status for the launch, but some clusters send TASK_STAGING.
-        var isStaged = statuses.Count == 0 || statuses[0].Status.State != TaskState.Staging;
+        var addsStaging = statuses.Count == 0 || statuses[0].Status.State != TaskState.Staging;
         if (first > 0)
         {
-            _ = line.Add("…");
+            line.Add("…");
         }
-        else if (isStaged)
+        else if (addsStaging)
         {
             var end = statuses.Count > 0 ? statuses[0].Time : now;
             WriteTimeIn(TaskState.Staging, end - task.LaunchedAt, line);
@@ -27,11 +28,16 @@ internal static class TaskHistory
 
         for (var i = first; i < statuses.Count; i++)
         {
-            _ = i > 0 || isStaged ? line.Add(Tone.Dim, " → ") : line;
+            if (i > 0 || addsStaging)
+            {
+                line.Add(Tone.Dim, " → ");
+            }
+
             var state = statuses[i].Status.State;
             var isLast = i == statuses.Count - 1;
             var end = isLast ? now : statuses[i + 1].Time;
-            WriteTimeIn(state, isLast && IsOver(state) ? null : end - statuses[i].Time, line);
+            TimeSpan? duration = isLast && IsOver(state) ? null : end - statuses[i].Time;
+            WriteTimeIn(state, duration, line);
         }
     }
 
@@ -46,31 +52,40 @@ internal static class TaskHistory
         }
 
         var (status, time) = history[place];
-        var start = line.In(Tone.Dim)
-            .Add(JournalTrail.TimeOf(time), "HH:mm:ss.fff").Add("  ").Span.Length;
+        line.In(Tone.Dim).Add(JournalTrail.TimeOf(time), "HH:mm:ss.fff").Add("  ");
+        var start = line.Span.Length;
         TaskStateText.WriteState(status.State, line);
-        _ = line.PadTo(start + 14).Add(Tone.Text, " ").Add(FirstLineOf(status.Message));
+        line.PadTo(start + StateColumns).Add(Tone.Text, " ").Add(FirstLineOf(status.Message));
         if (status.Reason is { } reason)
         {
-            _ = line.Add(Tone.Dim, "  reason ").Add(Tone.Text, TaskStateText.WordOf(reason));
+            line.Add(Tone.Dim, "  reason ").Add(Tone.Text, TaskStateText.WordOf(reason));
         }
 
         if (status.Healthy is { } isHealthy)
         {
-            _ = isHealthy ? line.Add(Tone.Running, "  healthy")
-                : line.Add(Tone.Failed, "  unhealthy");
+            if (isHealthy)
+            {
+                line.Add(Tone.Running, "  healthy");
+            }
+            else
+            {
+                line.Add(Tone.Failed, "  unhealthy");
+            }
         }
 
         return true;
     }
 
     /// <summary>Later lines can be long, such as the statistics of a container.</summary>
-    private static ReadOnlySpan<char> FirstLineOf(ReadOnlySpan<char> message) =>
-        message.IndexOf('\n') is >= 0 and var end ? message[..end] : message;
+    private static ReadOnlySpan<char> FirstLineOf(ReadOnlySpan<char> message)
+    {
+        var end = message.IndexOf('\n');
+        return end < 0 ? message : message[..end];
+    }
 
     private static void WriteTimeIn(TaskState state, TimeSpan? time, TextLine line)
     {
-        _ = line.Add(TaskStateText.ToneOf(state), TaskStateText.WordOf(state));
+        line.Add(TaskStateText.ToneOf(state), TaskStateText.WordOf(state));
         if (time is { } held)
         {
             AddTime(line.Add(Tone.Text, " "), held);
@@ -83,12 +98,17 @@ internal static class TaskHistory
     /// <summary>Adds a duration in short form: <c>1.0s</c>, <c>5m39s</c>, <c>2h05m</c>.</summary>
     private static void AddTime(TextLine line, TimeSpan time)
     {
-        _ = time switch
+        if (time.TotalMinutes < 1)
         {
-            { TotalMinutes: < 1 } => line.Add(Math.Max(0, time.TotalSeconds), "0.0").Add('s'),
-            { TotalHours: < 1 } => line.Add(time.Minutes).Add('m').Add(time.Seconds, "00")
-                .Add('s'),
-            _ => line.Add((int)time.TotalHours).Add('h').Add(time.Minutes, "00").Add('m'),
-        };
+            line.Add(Math.Max(0, time.TotalSeconds), "0.0").Add('s');
+        }
+        else if (time.TotalHours < 1)
+        {
+            line.Add(time.Minutes).Add('m').Add(time.Seconds, "00").Add('s');
+        }
+        else
+        {
+            line.Add((int)time.TotalHours).Add('h').Add(time.Minutes, "00").Add('m');
+        }
     }
 }

@@ -22,11 +22,11 @@ internal sealed class TaskRows(TimeProvider time)
     /// <summary>A task as it is now; the given one if the master has forgotten it.</summary>
     public static TaskView FindNewest(TaskView task, ClusterView view)
     {
-        var framework = view.FindFramework(task.FrameworkId);
-        return (view.FindAgent(task.AgentId)?.Tasks ?? default)
+        var onAgent = view.FindAgent(task.AgentId)?.Tasks ?? default;
+        var completed = view.FindFramework(task.FrameworkId)?.CompletedTasks ?? default;
+        return onAgent
             .Concat(view.FindUnreachableTasks(task.AgentId))
-            .Concat((framework?.CompletedTasks ?? default)
-                .Where(other => other.LaunchedAt == task.LaunchedAt))
+            .Concat(completed.Where(other => other.LaunchedAt == task.LaunchedAt))
             .FirstOrDefault(other => KeyOf(other) == KeyOf(task), task);
     }
 
@@ -40,14 +40,23 @@ internal sealed class TaskRows(TimeProvider time)
         HashSet<string> shared = [];
         foreach (var other in all.Concat(tasks))
         {
-            var (id, name) = (other.Id.Value, other.Info.Name);
-            _ = owners.TryGetValue(id, out var owner) && owner != other.FrameworkId
-                && shared.Add(id);
-            _ = name != id && owners.ContainsKey(name) && shared.Add(name);
+            var id = other.Id.Value;
+            var name = other.Info.Name;
+            if (owners.TryGetValue(id, out var owner) && owner != other.FrameworkId)
+            {
+                shared.Add(id);
+            }
+
+            if (name != id && owners.ContainsKey(name))
+            {
+                shared.Add(name);
+            }
         }
 
-        return [.. tasks.Select(
-            task => shared.Contains(task.Id.Value) ? KeyOf(task) : new(task.Id.Value))];
+        return [.. tasks.Select(SelectorKeyOf)];
+
+        TargetKey SelectorKeyOf(TaskView task) =>
+            shared.Contains(task.Id.Value) ? KeyOf(task) : new TargetKey(task.Id.Value);
     }
 
     /// <summary>The tasks; the same list object if nothing has changed.</summary>
@@ -58,9 +67,17 @@ internal sealed class TaskRows(TimeProvider time)
         var isChanged = view.Frameworks.Count != _frameworks.Count;
         foreach (var framework in view.Frameworks)
         {
-            var isKnown = _frameworks.TryGetValue(framework.Id, out var tasks);
-            tasks ??= new();
-            isChanged |= tasks.Update(framework, view, withEnded, now) || !isKnown;
+            if (!_frameworks.TryGetValue(framework.Id, out var tasks))
+            {
+                tasks = new FrameworkTasks();
+                isChanged = true;
+            }
+
+            if (tasks.Update(framework, view, withEnded, now))
+            {
+                isChanged = true;
+            }
+
             frameworks.Add(framework.Id, tasks);
         }
 
@@ -89,7 +106,7 @@ internal sealed class FrameworkTasks
     // When each recently ended task leaves its position, or left it.
     private Dictionary<TaskView, TimeSpan> _leaveAt = [];
     private FrameworkView? _framework;
-    private TimeSpan? _until;
+    private TimeSpan? _nextLeave;
     private bool _withEnded;
 
     /// <summary>Active and recently ended tasks.</summary>
@@ -102,12 +119,14 @@ internal sealed class FrameworkTasks
     /// changed.</summary>
     public bool Update(FrameworkView framework, ClusterView view, bool withEnded, TimeSpan now)
     {
-        if (framework == _framework && withEnded == _withEnded && !(now >= _until))
+        var isLeaveDue = _nextLeave is { } leave && now >= leave;
+        if (framework == _framework && withEnded == _withEnded && !isLeaveDue)
         {
             return false;
         }
 
-        (_framework, _withEnded) = (framework, withEnded);
+        _framework = framework;
+        _withEnded = withEnded;
         Ended = SortEnded(framework, view, now);
         TaskView[] living = [.. framework.Tasks, .. framework.UnreachableTasks];
         Listed = _justEnded.Count > 0 ? WithJustEnded(living) : living;
@@ -121,11 +140,15 @@ internal sealed class FrameworkTasks
         List<TaskView> ended = [];
         Dictionary<TaskView, TimeSpan> leaveAt = [];
         _justEnded.Clear();
-        _until = null;
+        _nextLeave = null;
         foreach (var task in framework.CompletedTasks)
         {
             var isKnown = _leaveAt.TryGetValue(task, out var until);
-            until = isKnown ? until : now + StayTime - AgeOf(task, view);
+            if (!isKnown)
+            {
+                until = now + StayTime - AgeOf(task, view);
+            }
+
             if (isKnown || until > now)
             {
                 leaveAt[task] = until;
@@ -134,7 +157,10 @@ internal sealed class FrameworkTasks
             if (until > now)
             {
                 _justEnded[TaskRows.KeyOf(task)] = task;
-                _until = until < _until ? until : _until ?? until;
+                if (_nextLeave is null || until < _nextLeave)
+                {
+                    _nextLeave = until;
+                }
             }
             else if (_withEnded)
             {
@@ -161,10 +187,10 @@ internal sealed class FrameworkTasks
         var next = 0;
         foreach (var before in Listed)
         {
-            if (next < living.Length && (before == living[next]
-                || TaskRows.KeyOf(before) == TaskRows.KeyOf(living[next])))
+            if (next < living.Length && IsSameTask(before, living[next]))
             {
-                rows.Add(living[next++]);
+                rows.Add(living[next]);
+                next++;
             }
             else if (_justEnded.Remove(TaskRows.KeyOf(before), out var ended))
             {
@@ -174,4 +200,7 @@ internal sealed class FrameworkTasks
 
         return [.. rows, .. living[next..], .. _justEnded.Values];
     }
+
+    private static bool IsSameTask(TaskView left, TaskView right) =>
+        left == right || TaskRows.KeyOf(left) == TaskRows.KeyOf(right);
 }

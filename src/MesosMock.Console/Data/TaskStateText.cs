@@ -15,14 +15,19 @@ internal static class TaskStateText
         _ => Tone.Failed,
     };
 
-    /// <summary>The tone of a state as the journal has it; plain for a state without trouble.
+    /// <summary>The tone of a state as the journal has it; plain for a state without a problem.
     /// </summary>
-    public static Tone TroubleOf(string? state) =>
-        state is not null && EnumNames<TaskState>.TryParse(state, out var known) && IsTrouble(known)
-            ? ToneOf(known)
-            : Tone.Text;
+    public static Tone ProblemToneOf(string? state)
+    {
+        if (state is null || !EnumNames<TaskState>.TryParse(state, out var known))
+        {
+            return Tone.Text;
+        }
 
-    public static bool IsTrouble(TaskState state) =>
+        return IsProblem(known) ? ToneOf(known) : Tone.Text;
+    }
+
+    public static bool IsProblem(TaskState state) =>
         ToneOf(state) is Tone.Failed or Tone.Lost or Tone.Unreachable;
 
     public static bool IsUnhealthy(TaskView task) =>
@@ -40,18 +45,23 @@ internal static class TaskStateText
 
     /// <summary>Writes a state. Healthy states have no symbol.</summary>
     public static void WriteState(TaskState state, TextLine line) =>
-        _ = line.In(ToneOf(state)).Add(MarkOf(state)).Add(WordOf(state));
+        line.In(ToneOf(state)).Add(MarkOf(state)).Add(WordOf(state));
 
     /// <summary>Writes a state with padding, so that words in a column are aligned.</summary>
     public static void WriteAligned(TaskState state, TextLine line, bool isUnhealthy = false)
     {
         if (isUnhealthy)
         {
-            _ = line.In(Tone.Failed).Add(MarkOf(TaskState.Failed)).Add(WordOf(state));
+            line.In(Tone.Failed).Add(MarkOf(TaskState.Failed)).Add(WordOf(state));
             return;
         }
 
-        WriteState(state, MarkOf(state).Length > 0 ? line : line.Add("  "));
+        if (MarkOf(state).Length == 0)
+        {
+            line.Add("  ");
+        }
+
+        WriteState(state, line);
     }
 
     /// <summary><c>GONE_BY_OPERATOR</c>: the state without its prefix.</summary>
@@ -60,8 +70,11 @@ internal static class TaskStateText
     public static string WordOf(TaskStatusReason reason) =>
         EnumNames<TaskStatusReason>.ShortName(reason);
 
-    private static string MarkOf(TaskState state) =>
-        ToneOf(state) is not (Tone.Running or Tone.Away) and var tone ? $"{SignOf(tone)} " : "";
+    private static string MarkOf(TaskState state)
+    {
+        var tone = ToneOf(state);
+        return tone is Tone.Running or Tone.Away ? "" : $"{SignOf(tone)} ";
+    }
 }
 
 internal static class ResourceWords

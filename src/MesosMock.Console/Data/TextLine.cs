@@ -21,20 +21,24 @@ internal sealed record ToneText(string Text, TextRun[] Runs)
     {
         const string Indent = "    ";
         var first = wrap(Text, width)[0];
-        var start = 0;
-        foreach (var part in first.Length == Text.Length ? [first]
-            : wrap(Text[first.Length..].TrimStart(), width - Indent.Length).Prepend(first))
+        List<string> parts = [first];
+        if (first.Length != Text.Length)
         {
-            var indent = start > 0 ? Indent : "";
-            var from = start = Text.IndexOf(part, start, StringComparison.Ordinal);
-            start += part.Length;
-            yield return new(indent + part,
-            [
-                .. Runs.Select(run => run with
-                {
-                    Start = run.Start <= from ? 0 : run.Start - from + indent.Length,
-                }),
-            ]);
+            var rest = Text[first.Length..].TrimStart();
+            parts.AddRange(wrap(rest, width - Indent.Length));
+        }
+
+        var end = 0;
+        foreach (var part in parts)
+        {
+            var indent = end > 0 ? Indent : "";
+            var start = Text.IndexOf(part, end, StringComparison.Ordinal);
+            end = start + part.Length;
+            var shiftedRuns = Runs.Select(run => run with
+            {
+                Start = run.Start <= start ? 0 : run.Start - start + indent.Length,
+            });
+            yield return new ToneText(indent + part, [.. shiftedRuns]);
         }
     }
 
@@ -68,7 +72,8 @@ internal sealed class TextLine
         get
         {
             var words = Span.TrimStart(Signs).TrimStart();
-            return words.Length < _length && Span[^(words.Length + 1)] == ' ' ? words : Span;
+            var prefix = Span[..^words.Length];
+            return prefix.EndsWith(' ') ? words : Span;
         }
     }
 
@@ -109,7 +114,7 @@ internal sealed class TextLine
         {
             var end = place + 1 < text.Runs.Length ? text.Runs[place + 1].Start : int.MaxValue;
             var start = Math.Min(run.Start, text.Text.Length);
-            _ = In(run with { Start = _length })
+            In(run with { Start = _length })
                 .Copy(text.Text.AsSpan(start, Math.Min(end, text.Text.Length) - start));
         }
 
@@ -121,7 +126,8 @@ internal sealed class TextLine
     public TextLine Add<T>(T value, ReadOnlySpan<char> format = default)
         where T : ISpanFormattable
     {
-        _ = Copy([]);
+        // Copying nothing starts the first run, and makes room for the value.
+        Copy([]);
         if (value.TryFormat(_text.AsSpan(_length), out var written, format, null))
         {
             _length += written;
@@ -142,15 +148,19 @@ internal sealed class TextLine
             return Add((int)time.TotalDays).Add("d ").Add(time.Hours, "00").Add('h');
         }
 
-        var line = time.TotalHours >= 1 ? Add((int)time.TotalHours).Add(':') : this;
-        return line.Add(time.Minutes, "00").Add(':').Add(time.Seconds, "00");
+        if (time.TotalHours >= 1)
+        {
+            Add((int)time.TotalHours).Add(':');
+        }
+
+        return Add(time.Minutes, "00").Add(':').Add(time.Seconds, "00");
     }
 
     public TextLine PadTo(int length)
     {
         while (_length < Math.Min(length, LengthMax))
         {
-            _ = Add(' ');
+            Add(' ');
         }
 
         return this;

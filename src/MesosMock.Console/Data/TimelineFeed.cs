@@ -66,16 +66,20 @@ internal sealed class TimelineFeed(int rowsMax)
     /// visible.</summary>
     private void MakeRoom()
     {
-        var excess = _rows.Count - rowsMax;
-        var (old, frequent) = (excess + rowsMax / 2, IsAll ? 0 : excess);
-        excess -= _rows.RemoveAll(row =>
-            old-- > 0 && IsFrequent(row.Entry) && frequent-- > 0);
-        _rows.RemoveRange(0, excess);
+        if (!IsAll)
+        {
+            var excess = _rows.Count - rowsMax;
+            var older = _rows.Take(excess + (rowsMax / 2));
+            var frequent = older.Where(row => IsFrequent(row.Entry)).Take(excess).ToHashSet();
+            _rows.RemoveAll(frequent.Contains);
+        }
+
+        _rows.RemoveRange(0, _rows.Count - rowsMax);
     }
 
     private void Add(in JournalEntry entry)
     {
-        if (_action?.TakeEffect(entry) == true)
+        if (_action is not null && _action.TryAddEffect(entry))
         {
             _action = null;
         }
@@ -85,7 +89,8 @@ internal sealed class TimelineFeed(int rowsMax)
             return;
         }
 
-        if (!IsAll && (IsNotable(entry) || entry is { Kind: JournalKind.Note, Agent: not null }))
+        var isCounted = IsNotable(entry) || entry is { Kind: JournalKind.Note, Agent: not null };
+        if (isCounted && !IsAll)
         {
             Count(entry);
         }
@@ -93,7 +98,11 @@ internal sealed class TimelineFeed(int rowsMax)
         {
             _counted.Clear();
             var row = new TimelineRow(entry);
-            _action = entry.Kind == JournalKind.Action ? row : _action;
+            if (entry.Kind == JournalKind.Action)
+            {
+                _action = row;
+            }
+
             Add(row);
         }
     }
@@ -125,11 +134,12 @@ internal sealed class TimelineFeed(int rowsMax)
     private bool IsRepeated(in JournalEntry entry)
     {
         var (state, isDrawn) = _states.GetValueOrDefault((entry.Framework, entry.Task));
-        var isTrouble = IsTrouble(entry.State);
-        Remember(entry, entry.State, isDrawn && !isTrouble);
+        var isProblem = IsProblem(entry.State);
+        Remember(entry, entry.State, isDrawn && !isProblem);
 
         // A TASK_ERROR is never retried: another one is about another task with the same ID.
-        return (state == entry.State && state != "TASK_ERROR") || (isDrawn && isTrouble);
+        var isRetry = state == entry.State && state != "TASK_ERROR";
+        return isRetry || (isDrawn && isProblem);
     }
 
     private void Remember(in JournalEntry entry, string? state, bool isDrawn)
@@ -171,10 +181,10 @@ internal sealed class TimelineFeed(int rowsMax)
 
     /// <summary>Whether an update is more than a step on the way to TASK_RUNNING.</summary>
     private static bool IsNotable(in JournalEntry entry) => IsUpdate(entry)
-        && (IsTrouble(entry.State)
+        && (IsProblem(entry.State)
             || entry.State is "TASK_RUNNING" or "TASK_FINISHED" or "TASK_KILLED");
 
-    private static bool IsTrouble(string? state) =>
+    private static bool IsProblem(string? state) =>
         state is not ("TASK_STAGING" or "TASK_STARTING" or "TASK_RUNNING" or "TASK_KILLING"
             or "TASK_FINISHED" or "TASK_KILLED" or null);
 }

@@ -19,27 +19,35 @@ internal sealed class TimelineRow(JournalEntry entry)
 
     public string Id { get; } = $"{entry.Sequence}";
 
-    public string Text => _text ??= _count == 1
-        ? ShortId.Shorten(entry.Text + _effect)
-        : entry.Kind == JournalKind.Note ? $"{_count:N0} agents: each {WordsOfNote(entry)}"
-        : $"{entry.Type} ×{_count:N0} {entry.State} of {entry.Framework}";
+    public string Text => _text ??= CreateText();
 
     /// <summary>The subject of the entry; the framework if there are several entries.</summary>
     public string Subject => _count == 1 ? entry.Subject : entry.Framework ?? "";
 
     /// <summary>What a note says after the name of its agent.</summary>
-    public static string? WordsOfNote(in JournalEntry note) =>
-        note.Detail?[(note.Detail.IndexOf(") ", StringComparison.Ordinal) + 2)..];
+    public static string? WordsOfNote(in JournalEntry note)
+    {
+        const string EndOfName = ") ";
+        if (note.Detail is not { } detail)
+        {
+            return null;
+        }
+
+        var start = detail.IndexOf(EndOfName, StringComparison.Ordinal) + EndOfName.Length;
+        return detail[start..];
+    }
 
     /// <summary>Adds the result of an action, if the note contains it.</summary>
-    public bool TakeEffect(in JournalEntry note)
+    public bool TryAddEffect(in JournalEntry note)
     {
         if (ActionNote.Read(entry, note) is not { } effect)
         {
             return false;
         }
 
-        (_effect, _text) = ($" {(effect.IsRefusal ? '✖' : '✓')} {effect.Text}", null);
+        var sign = effect.IsRefusal ? '✖' : '✓';
+        _effect = $" {sign} {effect.Text}";
+        _text = null;
         return true;
     }
 
@@ -52,5 +60,17 @@ internal sealed class TimelineRow(JournalEntry entry)
 
         _count++;
         _text = null;
+    }
+
+    private string CreateText()
+    {
+        if (_count == 1)
+        {
+            return ShortId.Shorten(entry.Text + _effect);
+        }
+
+        return entry.Kind == JournalKind.Note
+            ? $"{_count:N0} agents: each {WordsOfNote(entry)}"
+            : $"{entry.Type} ×{_count:N0} {entry.State} of {entry.Framework}";
     }
 }

@@ -16,8 +16,10 @@ internal sealed class TrafficMeter(ConsoleSources sources)
         }
 
         // Older traffic does not belong to the first second.
-        var (since, before) = _start ??= (sources.Time.GetTimestamp(), totals);
-        if (sources.Time.GetElapsedTime(since) is var passed && passed >= Interval)
+        _start ??= (sources.Time.GetTimestamp(), totals);
+        var (since, before) = _start.Value;
+        var passed = sources.Time.GetElapsedTime(since);
+        if (passed >= Interval)
         {
             _start = (sources.Time.GetTimestamp(), totals);
             _rates = (
@@ -28,7 +30,14 @@ internal sealed class TrafficMeter(ConsoleSources sources)
     }
 
     /// <summary>The rates of the last second, for a title; empty before the first.</summary>
-    public string Describe() => _rates is var (calls, acknowledgements, events)
-        ? $" · {calls:N0} calls/s, {acknowledgements:N0} acks/s, {events:N0} events/s"
-        : "";
+    public string Describe()
+    {
+        if (_rates is null)
+        {
+            return "";
+        }
+
+        var (calls, acknowledgements, events) = _rates.Value;
+        return $" · {calls:N0} calls/s, {acknowledgements:N0} acks/s, {events:N0} events/s";
+    }
 }

@@ -7,7 +7,7 @@ internal sealed class TrafficRow(TrafficRecord record, string? sender = null)
 {
     private const string TaskPrefix = "TASK_";
 
-    private Words? _words;
+    private ParsedMessage? _parsed;
     private string? _id;
 
     public TrafficRecord Record => record;
@@ -36,19 +36,22 @@ internal sealed class TrafficRow(TrafficRecord record, string? sender = null)
     /// <summary>Whether it was neither refused nor hit by a fault.</summary>
     public bool IsUndisturbed => record is { Interference: null, Status: < 300 };
 
-    private Words Parsed => _words ??= Read();
+    private ParsedMessage Parsed => _parsed ??= Read();
 
-    private Words Read()
+    private ParsedMessage Read()
     {
         var entry = record.Message?.Describe() ?? default;
-        var hasState = entry.State?.StartsWith(TaskPrefix, StringComparison.Ordinal) == true;
-        return new(
-            entry,
-            entry.Type ?? RefusedCall.TypeOf(record),
-            hasState ? entry.State![TaskPrefix.Length..] : "", // it has one
-            [.. record.Message?.TaskIds ?? []]);
+        var type = entry.Type ?? RefusedCall.TypeOf(record);
+        var state = "";
+        if (entry.State is { } name && name.StartsWith(TaskPrefix, StringComparison.Ordinal))
+        {
+            state = name[TaskPrefix.Length..];
+        }
+
+        var taskIds = record.Message?.TaskIds ?? [];
+        return new ParsedMessage(entry, type, state, [.. taskIds]);
     }
 
-    private sealed record Words(
+    private sealed record ParsedMessage(
         JournalEntry Entry, string Type, string State, IReadOnlyList<string> TaskIds);
 }

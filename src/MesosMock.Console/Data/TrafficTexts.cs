@@ -18,21 +18,32 @@ internal static class TrafficTexts
     public static void WriteLine(TrafficRow row, TextLine line)
     {
         var record = row.Record;
-        _ = line.In(Tone.Dim).Add(record.Time, "HH:mm:ss.fff")
+        line.In(Tone.Dim).Add(record.Time, "HH:mm:ss.fff")
             .Add(record.IsCall ? " → " : " ← ").Add(Tone.Text, row.Type);
-        _ = row.State.Length > 0 ? line.Add(' ').Add(row.State) : line;
-        for (var i = 0; i < row.TaskIds.Count; i++)
+        if (row.State.Length > 0)
         {
-            _ = line.Add(' ').Add(row.TaskIds[i]);
+            line.Add(' ').Add(row.State);
         }
 
-        _ = row.Framework.Length > 0 ? line.Add(' ').Add(row.Framework) : line;
+        for (var i = 0; i < row.TaskIds.Count; i++)
+        {
+            line.Add(' ').Add(row.TaskIds[i]);
+        }
 
-        _ = record.Interference is { } fault ? line.Add(Tone.Lost, $" ({fault})") : line;
+        if (row.Framework.Length > 0)
+        {
+            line.Add(' ').Add(row.Framework);
+        }
+
+        if (record.Interference is { } fault)
+        {
+            line.Add(Tone.Lost, $" ({fault})");
+        }
+
         if (record.Status > 0)
         {
-            _ = line.Add(' ').Add(record.Status >= 400 ? Tone.Failed : Tone.Dim, "")
-                .Add(record.Status).Add(' ').Add(record.Answer);
+            var tone = record.Status >= 400 ? Tone.Failed : Tone.Dim;
+            line.Add(' ').In(tone).Add(record.Status).Add(' ').Add(record.Answer);
         }
     }
 
@@ -82,14 +93,18 @@ internal static class TrafficTexts
         {
             if (!OwnHeaders.Contains(name, StringComparer.OrdinalIgnoreCase))
             {
-                _ = text.Append(" \\\n  -H ").Append(Quote($"{name}: {value}"));
+                text.Append(" \\\n  -H ").Append(Quote($"{name}: {value}"));
             }
         }
 
-        _ = text.Append(" \\\n  --data-raw ").Append(Quote(Json(record)));
-        return Missing(record) is { Length: > 0 } missing
-            ? text.Append("\n# ").Append(missing).ToString()
-            : text.ToString();
+        text.Append(" \\\n  --data-raw ").Append(Quote(Json(record)));
+        var missing = Missing(record);
+        if (missing.Length > 0)
+        {
+            text.Append("\n# ").Append(missing);
+        }
+
+        return text.ToString();
     }
 
     /// <summary>Sixteen bytes as a line of a hex dump.</summary>

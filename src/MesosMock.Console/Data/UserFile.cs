@@ -16,9 +16,12 @@ internal static class UserFile
     public static void Write(string path, ReadOnlySpan<byte> content)
     {
         // /dev/stdout is a link to a pipe, which has no path.
-        var target = Path.Exists(path) && !IsDevice(path)
-            ? File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path
-            : path;
+        var target = path;
+        if (Path.Exists(path) && !IsDevice(path))
+        {
+            target = File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path;
+        }
+
         if (IsDevice(target) || !TryWriteBeside(target, content, replaces: true))
         {
             WriteInPlace(target, content);
@@ -33,18 +36,25 @@ internal static class UserFile
         TryWriteBeside(path, content, replaces: false);
 
     /// <summary>Whether a path stands for a stream, not for a file.</summary>
-    public static bool IsDevice(string path) =>
-        (path.StartsWith("/dev/", StringComparison.Ordinal)
-            && !path.StartsWith("/dev/shm/", StringComparison.Ordinal))
-        || path.StartsWith("/proc/", StringComparison.Ordinal);
+    public static bool IsDevice(string path)
+    {
+        if (path.StartsWith("/dev/shm/", StringComparison.Ordinal))
+        {
+            return false;
+        }
+
+        return path.StartsWith("/dev/", StringComparison.Ordinal)
+            || path.StartsWith("/proc/", StringComparison.Ordinal);
+    }
 
     /// <returns>Whether it is done; false where the folder takes no new file, or the file is a
     /// mount of its own, as in containers.</returns>
     private static bool TryWriteBeside(string path, ReadOnlySpan<byte> content, bool replaces)
     {
-        var isThere = replaces && File.Exists(path);
+        var isReplacing = replaces && File.Exists(path);
         var beside = $"{path}.{Environment.ProcessId}.new";
-        if (Open(beside, isThere ? path : null) is not { } file)
+        var file = Open(beside, replaced: isReplacing ? path : null);
+        if (file is null)
         {
             return false;
         }
@@ -75,7 +85,7 @@ internal static class UserFile
         {
             // A shared folder may let users write a file of others, but not replace it.
             File.Delete(beside);
-            if (isThere)
+            if (isReplacing)
             {
                 return false;
             }

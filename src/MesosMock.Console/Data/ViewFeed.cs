@@ -6,41 +6,42 @@ namespace MesosMock.Console.Data;
 internal sealed class ViewFeed(IClusterConsole cluster, TimeProvider time)
 {
     // Snapshots and rows use at most 1% of a processor, but the pause never exceeds this time.
-    private const int RestShare = 100;
-    private static readonly TimeSpan RestMax = TimeSpan.FromSeconds(2);
+    private const int PauseFactor = 100;
+    private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(2);
 
     private ClusterView? _view;
-    private bool _isAsked;
-    private long _asked;
-    private long _came;
-    private TimeSpan _rest;
+    private bool _isPending;
+    private long _requestedAt;
+    private long _receivedAt;
+    private TimeSpan _pause;
 
     /// <summary>Returns the new snapshot; null if none has arrived.</summary>
     public ClusterView? Take() => Interlocked.Exchange(ref _view, null);
 
     public void Rest(TimeSpan cost)
     {
-        var all = cost + time.GetElapsedTime(_asked, _came);
-        _rest = all * RestShare < RestMax ? all * RestShare : RestMax;
-        _isAsked = false;
+        var work = cost + time.GetElapsedTime(_requestedAt, _receivedAt);
+        var pause = work * PauseFactor;
+        _pause = pause < PauseMax ? pause : PauseMax;
+        _isPending = false;
     }
 
     /// <summary>Ends the pause, because the user waits for the effect of an action.</summary>
-    public void EndPause() => _rest = TimeSpan.Zero;
+    public void EndPause() => _pause = TimeSpan.Zero;
 
     public void Ask(TimeSpan interval)
     {
-        var passed = time.GetElapsedTime(_asked);
-        if (_isAsked || passed < interval || passed < _rest)
+        var passed = time.GetElapsedTime(_requestedAt);
+        if (_isPending || passed < interval || passed < _pause)
         {
             return;
         }
 
-        _isAsked = true;
-        _asked = time.GetTimestamp();
+        _isPending = true;
+        _requestedAt = time.GetTimestamp();
         cluster.TakeView(view =>
         {
-            _came = time.GetTimestamp();
+            _receivedAt = time.GetTimestamp();
             Volatile.Write(ref _view, view);
         });
     }

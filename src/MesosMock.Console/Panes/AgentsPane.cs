@@ -47,8 +47,8 @@ internal sealed class AgentsPane : TablePane<AgentView>
                 Priority = 3,
                 Number = row => row.Used.Mem,
             },
-            OfNumber("TASKS", 6, row => row.Tasks.Count),
-            OfNumber("OFFERS", 6, row => row.Offers.Count, priority: 1),
+            NumberColumn("TASKS", 6, row => row.Tasks.Count),
+            NumberColumn("OFFERS", 6, row => row.Offers.Count, priority: 1),
             new("ATTRIBUTES", 16, (agent, line) => line.Add(AgentFacts.AttributesOf(agent)))
             {
                 Priority = 2,
@@ -78,7 +78,10 @@ internal sealed class AgentsPane : TablePane<AgentView>
     public override void WriteNote(TextLine line)
     {
         base.WriteNote(line);
-        _ = IsMap ? line.Add(" · █ runs ▒ changes ✖ failed ? away") : line;
+        if (IsMap)
+        {
+            line.Add(" · █ runs ▒ changes ✖ failed ? away");
+        }
     }
 
     public override void Watch(ClusterView view)
@@ -90,7 +93,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
         }
     }
 
-    protected override string EmptyText => "no agents";
+    protected override Placeholder EmptyText => new("no agents");
 
     protected override IReadOnlyList<AgentView> RowsOf(ClusterView view)
     {
@@ -105,43 +108,40 @@ internal sealed class AgentsPane : TablePane<AgentView>
         switch (index)
         {
             case 0:
-                _ = line.Add(row.Hostname).Add("  ").Add(row.Ip).Add(':').Add(row.Port);
+                line.Add(row.Hostname).Add("  ").Add(row.Ip).Add(':').Add(row.Port);
                 WriteState(row, line.Add("  "));
-                _ = row.ReturnsAt is { } back && View is { } view && back > view.Now
-                    ? line.Add(Tone.Dim, "  back in ").In(Tone.Text).AddTime(back - view.Now)
-                    : line;
+                if (row.ReturnsAt is { } back && View is { } view && back > view.Now)
+                {
+                    line.Add(Tone.Dim, "  back in ").In(Tone.Text).AddTime(back - view.Now);
+                }
+
                 _faults.WriteNames(row, line);
                 return true;
             case 1:
-                _ = line.Add(Tone.Dim, "total ").Add(Tone.Text, row.Total.Text);
+                line.Add(Tone.Dim, "total ").Add(Tone.Text, row.Total.Text);
                 return true;
             case 2:
-                _ = line.Add(Tone.Dim, "used  ").Add(Tone.Text, ResourceWords.Of(row.Used));
-                _ = AgentFacts.AttributesOf(row) is [_, ..] attributes
-                    ? line.Add(Tone.Dim, "  attributes ").Add(Tone.Text, attributes)
-                    : line;
+                line.Add(Tone.Dim, "used  ").Add(Tone.Text, ResourceWords.Of(row.Used));
+                var attributes = AgentFacts.AttributesOf(row);
+                if (attributes.Length > 0)
+                {
+                    line.Add(Tone.Dim, "  attributes ").Add(Tone.Text, attributes);
+                }
+
                 return true;
             case 3:
-                _ = line.Add(Tone.Dim, "tasks ").In(Tone.Text).AddCount(row.Tasks.Count)
-                    .Add(Tone.Dim, "  executors ").In(Tone.Text).AddCount(row.Executors.Count)
-                    .Add(Tone.Dim, "  offers ").In(Tone.Text).AddCount(row.Offers.Count)
-                    .Add(Tone.Dim, row.UnreachableAt is null
-                        ? "  registered for "
-                        : "  unreachable for ")
-                    .In(Tone.Text)
-                    .AddTime(View is null
-                        ? TimeSpan.Zero
-                        : View.Now - (row.UnreachableAt ?? row.RegisteredAt));
+                WriteCounts(row, line);
                 return true;
             default:
                 return WriteTask(row, index - 4, line);
         }
     }
 
-    protected override Tone TroubleOf(AgentView row) =>
-        InForceText.ToneOf(row.Condition) is (Tone.Failed or Tone.Unreachable) and var tone
-            ? tone
-            : Tone.Text;
+    protected override Tone ProblemToneOf(AgentView row)
+    {
+        var tone = InForceText.ToneOf(row.Condition);
+        return tone is Tone.Failed or Tone.Unreachable ? tone : Tone.Text;
+    }
 
     protected override AgentView FindNewest(AgentView row) => View?.FindAgent(row.Id) ?? row;
 
@@ -155,6 +155,17 @@ internal sealed class AgentsPane : TablePane<AgentView>
             context => context.Open(ChaosMenus.FormOf("agents add", context))),
     ];
 
+    private void WriteCounts(AgentView agent, TextLine line)
+    {
+        var label = agent.UnreachableAt is null ? "  registered for " : "  unreachable for ";
+        var since = agent.UnreachableAt ?? agent.RegisteredAt;
+        var duration = View is null ? TimeSpan.Zero : View.Now - since;
+        line.Add(Tone.Dim, "tasks ").In(Tone.Text).AddCount(agent.Tasks.Count);
+        line.Add(Tone.Dim, "  executors ").In(Tone.Text).AddCount(agent.Executors.Count);
+        line.Add(Tone.Dim, "  offers ").In(Tone.Text).AddCount(agent.Offers.Count);
+        line.Add(Tone.Dim, label).In(Tone.Text).AddTime(duration);
+    }
+
     private bool WriteTask(AgentView agent, int index, TextLine line)
     {
         // Tasks of an unreachable agent return with it, so they are listed as well.
@@ -167,7 +178,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
         }
 
         var task = lost.Count > 0 ? lost[index] : agent.Tasks[index];
-        _ = line.Add(Tone.Dim, "task  ").Add(Tone.Text, task.Id.Value).Add(' ');
+        line.Add(Tone.Dim, "task  ").Add(Tone.Text, task.Id.Value).Add(' ');
         TaskStateText.WriteState(task.State, line);
         return true;
     }
@@ -189,17 +200,23 @@ internal sealed class AgentsPane : TablePane<AgentView>
             { IsWithheld: true } => (Tone.Changing, "◐ ", "registered · withheld"),
             _ => (Tone.Running, "● ", "registered"),
         };
-        var isDead = agent.Condition == AgentCondition.Dead;
-        _ = line.In(isDead ? Tone.Failed : tone).Add(isDead ? "✖ dead · " : mark).Add(word);
-        _ = agent is { Status: AgentStatus.Unreachable, Condition: AgentCondition.CutOff }
-            ? line.Add(" · cut off")
-            : line;
+        if (agent.Condition == AgentCondition.Dead)
+        {
+            tone = Tone.Failed;
+            mark = "✖ dead · ";
+        }
+
+        line.In(tone).Add(mark).Add(word);
+        if (agent is { Status: AgentStatus.Unreachable, Condition: AgentCondition.CutOff })
+        {
+            line.Add(" · cut off");
+        }
     }
 
     private static void WriteShare(TextLine line, double used, double total)
     {
         var share = total > 0 ? used / total : 0;
-        _ = line.AddBar(BarColumns, share, share > 0.9 ? Tone.Changing : Tone.Running)
-            .Add(Tone.Text, " ").Add(share, "0%");
+        var tone = share > 0.9 ? Tone.Changing : Tone.Running;
+        line.AddBar(BarColumns, share, tone).Add(Tone.Text, " ").Add(share, "0%");
     }
 }

@@ -27,17 +27,17 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
                 Priority = 2,
             },
             new("STATE", 19, WriteState) { WidthMin = 14 },
-            OfNumber("TASKS", 7, row => row.Tasks.Count),
-            OfNumber("OFFERS", 6, row => row.Offers.Count),
-            OfNumber("ENDED", 6, row => row.CompletedTasks.Count, priority: 1),
-            OfNumber("CPU", 7, row => row.Used.Cpus, "0.0#", priority: 1),
+            NumberColumn("TASKS", 7, row => row.Tasks.Count),
+            NumberColumn("OFFERS", 6, row => row.Offers.Count),
+            NumberColumn("ENDED", 6, row => row.CompletedTasks.Count, priority: 1),
+            NumberColumn("CPU", 7, row => row.Used.Cpus, "0.0#", priority: 1),
         ];
     }
 
     protected override IReadOnlyList<TableColumn<FrameworkView>> Columns { get; }
 
-    protected override string EmptyText =>
-        $"no frameworks; subscribe one at {_sources.Url}/api/v1/scheduler";
+    protected override Placeholder EmptyText =>
+        new("no frameworks", $"subscribe one at {_sources.Url}/api/v1/scheduler");
 
     protected override IReadOnlyList<FrameworkView> RowsOf(ClusterView view)
     {
@@ -61,39 +61,43 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
             case 0:
                 WriteState(row, line);
                 _faults.WriteNames(row, line);
-                _ = row.IsRecovered
-                    ? line.Add(Tone.Dim, "  known from its agents")
-                    : line.Add(Tone.Dim, "  registered for ").In(Tone.Text)
+                if (row.IsRecovered)
+                {
+                    line.Add(Tone.Dim, "  known from its agents");
+                }
+                else
+                {
+                    line.Add(Tone.Dim, "  registered for ").In(Tone.Text)
                         .AddTime((View?.Now ?? row.RegisteredAt) - row.RegisteredAt);
-                _ = line.Add(Tone.Dim, "  stream ").Add(Tone.Text, row.StreamId ?? "none");
+                }
+
+                line.Add(Tone.Dim, "  stream ").Add(Tone.Text, row.StreamId ?? "none");
                 return true;
             case 1:
-                _ = line.Add(Tone.Dim, "roles");
+                line.Add(Tone.Dim, "roles");
                 for (var i = 0; i < row.Roles.Count; i++)
                 {
                     var role = row.Roles[i];
-                    _ = line.Add(Tone.Text, " ").Add(role.Role)
+                    line.Add(Tone.Text, " ").Add(role.Role)
                         .Add(Tone.Away, role.IsSuppressed ? " (suppressed)" : "");
                 }
 
                 return true;
             case 2:
-                _ = line.Add(Tone.Dim, "used  ").Add(Tone.Text, ResourceWords.Of(row.Used));
+                line.Add(Tone.Dim, "used  ").Add(Tone.Text, ResourceWords.Of(row.Used));
                 return true;
             case 3:
-                _ = line.Add(Tone.Dim, "offered  ").Add(Tone.Text, ResourceWords.Of(row.Offered));
+                line.Add(Tone.Dim, "offered  ").Add(Tone.Text, ResourceWords.Of(row.Offered));
                 return true;
-            case 4 when View is { } view && FindingsOf(row, view).ToArray() is [var worst, ..] all:
-                _ = line.Add(Tone.Dim, "lint  ")
-                    .Add(FindingText.ToneOf(worst), (view.Lint with { Findings = all }).Summarize())
-                    .Add(Tone.Dim, "; e explains");
-                return true;
+            case 4 when View is { } view:
+                return WriteFindings(row, view, line);
             default:
                 return false;
         }
     }
 
-    protected override Tone TroubleOf(FrameworkView row) => row.IsConnected ? Tone.Text : Tone.Lost;
+    protected override Tone ProblemToneOf(FrameworkView row) =>
+        row.IsConnected ? Tone.Text : Tone.Lost;
 
     protected override FrameworkView FindNewest(FrameworkView row) =>
         View?.FindFramework(row.Id) ?? row;
@@ -108,16 +112,31 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
         context.Goto("tasks /" + string.Join(' ', words.Select(word => column + word)));
     }
 
+    private bool WriteFindings(FrameworkView framework, ClusterView view, TextLine line)
+    {
+        var findings = FindingsOf(framework, view).ToArray();
+        if (findings.Length == 0)
+        {
+            return false;
+        }
+
+        var lint = view.Lint with { Findings = findings };
+        line.Add(Tone.Dim, "lint  ")
+            .Add(FindingText.ToneOf(findings[0]), lint.Summarize())
+            .Add(Tone.Dim, "; e explains");
+        return true;
+    }
+
     private void WriteState(FrameworkView framework, TextLine line)
     {
         if (!framework.IsConnected)
         {
-            _ = line.Add(
+            line.Add(
                 Tone.Lost, framework.UnregisteredAt is null ? "! disconnected" : "◌ removed");
         }
         else if (framework.IsStarved)
         {
-            _ = line.Add(Tone.Changing, "◐ connected · no offers");
+            line.Add(Tone.Changing, "◐ connected · no offers");
         }
         else
         {

@@ -2,7 +2,7 @@ namespace MesosMock.Console.Panes;
 
 internal sealed class HeldPage(ConsoleContext context) : Page
 {
-    private int _number;
+    private int _selectedNumber;
 
     public override string Title => $"held messages · {Held.Count:N0}";
 
@@ -10,7 +10,8 @@ internal sealed class HeldPage(ConsoleContext context) : Page
 
     private ViewList<HeldMessageView> Held => context.View?.HeldMessages ?? default;
 
-    private HeldMessageView? Chosen => Held.FirstOrDefault(held => held.Number == _number);
+    private HeldMessageView? Chosen =>
+        Held.FirstOrDefault(held => held.Number == _selectedNumber);
 
     public static void Open(ConsoleContext context)
     {
@@ -22,7 +23,7 @@ internal sealed class HeldPage(ConsoleContext context) : Page
         }
         else
         {
-            context.Say(
+            context.Notify(
                 "no messages are held; x m on a framework holds them, or :messages hold",
                 Tone.Lost);
         }
@@ -32,13 +33,15 @@ internal sealed class HeldPage(ConsoleContext context) : Page
     {
         if (place >= Held.Count || context.View is not { } view)
         {
-            _ = line.Add(Tone.Dim, "no messages are held any more");
+            line.Add(Tone.Dim, "no messages are held any more");
             return;
         }
 
         var held = Held[place];
-        _ = line.Add(Tone.Dim, "").Add(held.Number).PadTo(6)
-            .Add(held.IsCall ? Tone.Accent : Tone.Text, held.IsCall ? "→ " : "← ")
+        var tone = held.IsCall ? Tone.Accent : Tone.Text;
+        var arrow = held.IsCall ? "→ " : "← ";
+        line.In(Tone.Dim).Add(held.Number).PadTo(6)
+            .Add(tone, arrow)
             .Add(held.Text).Add(' ').Add(held.Way)
             .Add(Tone.Dim, "  ").AddTime(view.Now - held.Since);
     }
@@ -46,21 +49,21 @@ internal sealed class HeldPage(ConsoleContext context) : Page
     public override void Select(int place)
     {
         base.Select(place);
-        _number = Selected < Held.Count ? Held[Selected].Number : 0;
+        _selectedNumber = Selected < Held.Count ? Held[Selected].Number : 0;
     }
 
     /// <summary>Keeps the same message selected when the list changes.</summary>
     public override void Synchronize() =>
-        Select(Held.TakeWhile(held => held.Number < _number).Count());
+        Select(Held.TakeWhile(held => held.Number < _selectedNumber).Count());
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        .. HeldKeys.Of(() => Chosen, _ => { }).Prepend(new(
-            "open", "Enter", "reads", "shows the message",
-            _ => context.Open(new HeldMessagePage(Chosen!))) // else it does not apply
+        new("open", "Enter", "reads", "shows the message",
+            _ => context.Open(new HeldMessagePage(Chosen!))) // Applies has checked for null.
         {
             Applies = () => Chosen is not null,
-        }),
+        },
+        .. HeldKeys.Of(() => Chosen, before: _ => { }),
     ];
 }
 
@@ -96,7 +99,7 @@ internal static class HeldKeys
             new(name, key, word, help, context =>
             {
                 before(context);
-                run(find()!, context); // else it does not apply
+                run(find()!, context); // Applies has checked for null.
             })
             {
                 Applies = () => find() is not null,

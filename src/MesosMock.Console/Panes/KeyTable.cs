@@ -9,6 +9,9 @@ internal static class KeyTable
     public static IEnumerable<(string Place, KeyBinding Binding)> Rows()
     {
         var app = new ConsoleApp(PaneTable.Create, TimeProvider.System);
+
+        // A page needs a message, but its keys are the same for any.
+        var row = new TrafficRow(new TrafficRecord());
         var message = new TrafficMessage.ToScheduler(new Event());
         var held = new HeldMessageView(0, new(""), "", 0, default, message);
         (string Place, IReadOnlyList<KeyBinding> Bindings)[] places =
@@ -16,10 +19,16 @@ internal static class KeyTable
             ("everywhere", app.Context.Everywhere),
             .. app.Deck.Panes.Select(pane => (pane.Title, pane.Bindings)),
             ("a page", new TextPage("", "").Bindings),
-            ("a message", new MessagePage(new(new()), [], "").Bindings),
+            ("a message", new MessagePage(row, conversation: [], url: "").Bindings),
             ("held messages", new HeldPage(app.Context).Bindings),
             ("held messages", new HeldMessagePage(held).Bindings),
         ];
-        return places.SelectMany(place => place.Bindings.Select(binding => (place.Place, binding)));
+        foreach (var (place, bindings) in places)
+        {
+            foreach (var binding in bindings)
+            {
+                yield return (place, binding);
+            }
+        }
     }
 }

@@ -2,7 +2,7 @@ namespace MesosMock.Console.Panes;
 
 /// <summary>What frameworks did wrong, the worst first.</summary>
 internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
-    : TablePane<Finding>('9', "Lint", null)
+    : TablePane<Finding>('9', "Lint", targets: null)
 {
     private Func<string, IReadOnlyList<string>> _wrap = text => [text];
     private int _width;
@@ -22,7 +22,7 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
         new("RULE", 23, (row, line) => line.Add(row.Rule)) { WidthMin = 14 },
         new("FRAMEWORK", 12, (row, line) => line.Add(row.Framework)) { Priority = 1 },
         new("SUBJECT", 12, WriteSubject) { Priority = 1 },
-        OfNumber("COUNT", 6, row => row.Count, priority: 2),
+        NumberColumn("COUNT", 6, row => row.Count, priority: 2),
         new("LAST", 8, (row, line) =>
             line.In(Tone.Dim).Add(JournalTrail.TimeOf(row.Last), "HH:mm:ss"))
         {
@@ -36,27 +36,31 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
         },
     ];
 
-    protected override string EmptyText => View?.Lint switch
+    protected override Placeholder EmptyText => View?.Lint switch
     {
-        null => NoDataText,
-        { IsEnabled: false } => "the linter is off; [lint] enabled = true turns it on",
-        _ => "nothing found; mistakes of frameworks appear here",
+        null => new(NoDataText),
+        { IsEnabled: false } => new("the linter is off", "[lint] enabled = true turns it on"),
+        _ => new("nothing found", "mistakes of frameworks appear here"),
     };
+
+    private bool HasFilter => !string.IsNullOrEmpty(Filter);
 
     public override void WriteNote(TextLine line)
     {
-        var dropped = View?.Lint.Dropped is > 0 and var count ? $" · {count:N0} dropped" : "";
+        var count = View?.Lint.Dropped ?? 0;
+        var dropped = count > 0 ? $" · {count:N0} dropped" : "";
         line.Room -= dropped.Length;
         base.WriteNote(line);
         line.Room += dropped.Length;
-        _ = line.Add(dropped);
+        line.Add(dropped);
     }
 
     public override void FitDetail(int width, Func<string, int, IReadOnlyList<string>> wrap)
     {
         if (_width != width)
         {
-            (_width, _wrap) = (width, text => wrap(text, width));
+            _width = width;
+            _wrap = text => wrap(text, width);
         }
     }
 
@@ -80,7 +84,7 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
             _folded = (view.Lint, [.. findings.DistinctBy(KindOf)]);
         }
 
-        return Filter is [_, ..] ? findings : _folded.Rows;
+        return HasFilter ? findings : _folded.Rows;
     }
 
     protected override string IdOf(Finding row) => $"{row.Number}";
@@ -94,11 +98,14 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
         if (_written != wanted)
         {
             _written = wanted;
-            _detail = [.. FindingText.LinesOf(row, sources.Journal)
-                .SelectMany(part => _wrap(part.Text).Select(text => (part.Tone, text)))];
+            _detail = [.. FindingText.LinesOf(row, sources.Journal).SelectMany(Wrap)];
         }
 
-        _ = index < _detail.Length ? line.Add(_detail[index].Tone, _detail[index].Text) : line;
+        if (index < _detail.Length)
+        {
+            line.Add(_detail[index].Tone, _detail[index].Text);
+        }
+
         return index < _detail.Length;
     }
 
@@ -114,12 +121,20 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
     private static (string Rule, string Framework) KindOf(Finding finding) =>
         (finding.Rule, finding.Framework);
 
+    private IEnumerable<(Tone Tone, string Text)> Wrap((Tone Tone, string Text) line) =>
+        _wrap(line.Text).Select(text => (line.Tone, text));
+
     private void WriteSubject(Finding row, TextLine line)
     {
-        var more = Filter is [_, ..] ? 0 : _siblings.GetValueOrDefault(KindOf(row)) - 1;
-        _ = more > 0
-            ? line.AddCount(more + 1).Add(" subjects")
-            : line.Add(ShortId.Shorten(row.Subject));
+        var subjects = _siblings.GetValueOrDefault(KindOf(row));
+        if (subjects > 1 && !HasFilter)
+        {
+            line.AddCount(subjects).Add(" subjects");
+        }
+        else
+        {
+            line.Add(ShortId.Shorten(row.Subject));
+        }
     }
 
     private void Open(Finding row, ConsoleContext context) => context.Open(new TextPage(
@@ -128,23 +143,37 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
 
     private void ShowEvidence(Finding row, ConsoleContext context)
     {
+        bool IsOwnEntry(JournalEntry entry) => entry.Kind == JournalKind.Lint
+            && entry.Type == row.Rule
+            && entry.Framework == row.Framework
+            && entry.Detail == row.Message;
+
+        var showsEvidence = row.Evidence is [.., var last]
+            && timeline.Reveal(entry => entry.Sequence == last);
+
         // The finding's own entry stays in the timeline longer than calls and events.
-        if ((row.Evidence is [.., var last] && timeline.Reveal(entry => entry.Sequence == last))
-            || timeline.Reveal(entry => entry.Kind == JournalKind.Lint && entry.Type == row.Rule
-                && entry.Framework == row.Framework && entry.Detail == row.Message))
+        if (showsEvidence || timeline.Reveal(IsOwnEntry))
         {
             context.Goto("timeline");
         }
         else
         {
-            context.Say("the timeline has no entry of this finding", Tone.Lost);
+            context.Notify("the timeline has no entry of this finding", Tone.Lost);
         }
     }
 
     private static int RankOf(Finding finding) => finding.IsIgnored ? -1 : (int)finding.Severity;
 
-    private static void WriteSeverity(Finding row, TextLine line) => _ = row.IsIgnored
-        ? line.Add(Tone.Away, "◌ ignored")
-        : line.In(FindingText.ToneOf(row)).Add(FindingText.SignOf(row.Severity)).Add(' ')
-            .Add(Severities.NameOf(row.Severity));
+    private static void WriteSeverity(Finding row, TextLine line)
+    {
+        if (row.IsIgnored)
+        {
+            line.Add(Tone.Away, "◌ ignored");
+        }
+        else
+        {
+            line.In(FindingText.ToneOf(row)).Add(FindingText.SignOf(row.Severity)).Add(' ')
+                .Add(Severities.NameOf(row.Severity));
+        }
+    }
 }

@@ -14,8 +14,15 @@ internal sealed class MessagePage(
     private int _view;
     private bool _isWhole = row.Record.Message is null || row.Record.Size <= BytesMax;
 
-    public override string Title => $"{row.Id} {(row.Record.IsCall ? '→' : '←')} {row.Type}  "
-        + string.Join(' ', Views.Select((view, i) => i == _view ? $"[{view}]" : view));
+    public override string Title
+    {
+        get
+        {
+            var arrow = row.Record.IsCall ? '→' : '←';
+            var tabs = Views.Select((view, i) => i == _view ? $"[{view}]" : view);
+            return $"{row.Id} {arrow} {row.Type}  {string.Join(' ', tabs)}";
+        }
+    }
 
     public override int Count
     {
@@ -55,7 +62,8 @@ internal sealed class MessagePage(
             _ => Show((_view + Views.Length - 1) % Views.Length)),
         new("fold", "Enter Space", "folds", "folds or unfolds the JSON object", context =>
         {
-            if (_tree?.Toggle(Selected) != true && Selected < Count)
+            var isToggled = _tree is not null && _tree.Toggle(Selected);
+            if (!isToggled && Selected < Count)
             {
                 context.Open(new TextPage(row.Type, LineAt(Selected).Trim()));
             }
@@ -77,7 +85,9 @@ internal sealed class MessagePage(
 
     private void Show(int view)
     {
-        (_view, _lines, _tree) = (view, null, null);
+        _view = view;
+        _lines = null;
+        _tree = null;
         Select(0);
     }
 
@@ -110,13 +120,15 @@ internal sealed class MessagePage(
 
     private IReadOnlyList<string> RawLines()
     {
+        const int BytesPerLine = 16;
         var bytes = TrafficTexts.Raw(row.Record);
-        return
-        [
-            .. Enumerable.Range(0, (bytes.Length + 15) / 16)
-                .Select(i => TrafficTexts.Hex(bytes, i * 16)),
-            .. Missing(),
-        ];
+        List<string> lines = [];
+        for (var offset = 0; offset < bytes.Length; offset += BytesPerLine)
+        {
+            lines.Add(TrafficTexts.Hex(bytes, offset));
+        }
+
+        return [.. lines, .. Missing()];
     }
 
     private string[] Missing() =>

@@ -4,7 +4,7 @@ internal sealed class OffersPane : TablePane<OfferView>
 {
     private const int NamesMax = 3;
 
-    private string _emptyText = "no offers";
+    private string _whyNone = "";
 
     public OffersPane()
         : base('5', "Offers", TargetKind.Offer)
@@ -19,19 +19,23 @@ internal sealed class OffersPane : TablePane<OfferView>
             },
             new("AGENT", 6, (offer, line) => line.Add(ShortId.Of(offer.AgentId.Value))),
             new("ROLE", 12, (offer, line) => line.Add(offer.Role)) { Priority = 2 },
-            OfNumber("CPU", 7, row => row.Resources.Cpus, "0.0#"),
-            OfNumber("MEM", 9, row => row.Resources.Mem),
+            NumberColumn("CPU", 7, row => row.Resources.Cpus, "0.0#"),
+            NumberColumn("MEM", 9, row => row.Resources.Mem),
         ];
     }
 
     protected override IReadOnlyList<TableColumn<OfferView>> Columns { get; }
 
-    protected override string EmptyText => _emptyText;
+    protected override Placeholder EmptyText => new("no offers", _whyNone);
 
     protected override IReadOnlyList<OfferView> RowsOf(ClusterView view)
     {
         OfferView[] rows = [.. view.Frameworks.SelectMany(framework => framework.Offers)];
-        _emptyText = rows.Length == 0 ? WhyNone(view) : _emptyText;
+        if (rows.Length == 0)
+        {
+            _whyNone = WhyNone(view);
+        }
+
         return rows;
     }
 
@@ -39,23 +43,33 @@ internal sealed class OffersPane : TablePane<OfferView>
     {
         if (view.Frameworks.Count == 0)
         {
-            return "no offers; a framework has to subscribe";
+            return "a framework has to subscribe";
         }
 
-        var quiet = view.Frameworks
+        var suppressing = view.Frameworks
             .Where(framework => framework.Roles.All(role => role.IsSuppressed))
             .Select(framework => framework.Info.Name).ToArray();
-        return quiet.Length == 0
-            ? "no offers; offers are declined, or nothing is free"
-            : $"no offers; {string.Join(", ", quiet.Take(NamesMax))}"
-                + (quiet.Length > NamesMax ? $" and {quiet.Length - NamesMax:N0} others" : "")
-                + (quiet.Length == 1 ? " has" : " have") + " suppressed all roles";
+        if (suppressing.Length == 0)
+        {
+            return "offers are declined, or nothing is free";
+        }
+
+        var names = string.Join(", ", suppressing.Take(NamesMax));
+        if (suppressing.Length > NamesMax)
+        {
+            names += $" and {suppressing.Length - NamesMax:N0} others";
+        }
+
+        var verb = suppressing.Length == 1 ? "has" : "have";
+        return $"{names} {verb} suppressed all roles";
     }
 
     /// <summary>Offers change all the time, so the cursor stays with the agent.</summary>
-    protected override OfferView FindNewest(OfferView row) =>
-        (View?.FindAgent(row.AgentId)?.Offers ?? default)
-            .FirstOrDefault(offer => offer.FrameworkId == row.FrameworkId, row);
+    protected override OfferView FindNewest(OfferView row)
+    {
+        var offers = View?.FindAgent(row.AgentId)?.Offers ?? default;
+        return offers.FirstOrDefault(offer => offer.FrameworkId == row.FrameworkId, row);
+    }
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() => [];
 
@@ -66,16 +80,16 @@ internal sealed class OffersPane : TablePane<OfferView>
         switch (index)
         {
             case 0:
-                _ = line.Add(Tone.Dim, "framework ")
+                line.Add(Tone.Dim, "framework ")
                     .Add(Tone.Text, NameOf(row.FrameworkId)).Add("  ").Add(row.FrameworkId.Value);
                 return true;
             case 1:
-                _ = line.Add(Tone.Dim, "agent ")
+                line.Add(Tone.Dim, "agent ")
                     .Add(Tone.Text, View?.FindAgent(row.AgentId)?.Hostname ?? "").Add("  ")
                     .Add(row.AgentId.Value);
                 return true;
             case 2:
-                _ = line.Add(Tone.Dim, "resources ").Add(Tone.Text, row.Resources.Text);
+                line.Add(Tone.Dim, "resources ").Add(Tone.Text, row.Resources.Text);
                 return true;
             default:
                 return false;

@@ -5,7 +5,8 @@ internal static class PaneTable
 {
     public static IReadOnlyList<Pane> Create(ConsoleSources sources)
     {
-        var (ratios, timeline) = (new RatiosPane(sources), new TimelinePane(sources));
+        var ratios = new RatiosPane(sources);
+        var timeline = new TimelinePane(sources);
         return
         [
             new BoardPane(sources, ratios),

@@ -6,11 +6,15 @@ internal sealed class RatiosPane : TablePane<RatioRow>
 {
     private const int BarColumn = 1;
 
+    // The fields of the form.
+    private const int ValueField = 0;
+    private const int DurationField = 1;
+
     private readonly RatioValues _values;
     private readonly ObservedOutcomes _seen = new();
 
     public RatiosPane(ConsoleSources sources)
-        : base('6', "Ratios", null)
+        : base('6', "Ratios", targets: null)
     {
         _values = new(sources.Time);
         Columns =
@@ -36,11 +40,11 @@ internal sealed class RatiosPane : TablePane<RatioRow>
 
     protected override IReadOnlyList<TableColumn<RatioRow>> Columns { get; }
 
-    protected override string EmptyText => NoDataText;
+    protected override Placeholder EmptyText => new(NoDataText);
 
     public override void Watch(ClusterView view) => _seen.Watch(view);
 
-    public override void WriteNote(TextLine line) => _ = line
+    public override void WriteNote(TextLine line) => line
         .Add(_values.Shares.Sum() / (double)RatioShares.Percent, "0.##")
         .Add("% set · ┃ marks the ")
         .AddCount(_seen.Total).Add(_seen.Total == 1 ? " outcome drawn" : " outcomes drawn");
@@ -60,7 +64,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         if (context.View is { } view)
         {
             Update(view);
-            Ask(RatioRow.Shares[0], 0, context);
+            OpenForm(RatioRow.Shares[0], ValueField, context);
         }
     }
 
@@ -83,7 +87,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
         new("open", "Enter", "type", "asks for a value, permanent or temporary",
-            OnRow((row, context) => Ask(row, 0, context))),
+            OnRow((row, context) => OpenForm(row, ValueField, context))),
         new("less", "Left h", "-1", "subtracts 1% or 1 s; turns a switch off", Step(-10)),
         new("more", "Right l", "+1", "adds 1% or 1 s; turns a switch on", Step(10)),
         new("presets", "P", "presets", "applies a preset: calm, flaky or storm", OpenPresets),
@@ -100,15 +104,12 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         KeyBinding.Rare("little-less", "<", "subtracts 0.1% or 0.1 s", Step(-1)),
         KeyBinding.Rare("little-more", ">", "adds 0.1% or 0.1 s", Step(1)),
         KeyBinding.Rare("for-a-time", "t", "sets the value for a limited time",
-            OnRow((row, context) => Ask(row, 1, context))),
+            OnRow((row, context) => OpenForm(row, DurationField, context))),
         KeyBinding.Rare("only", "o", "gives this ratio the whole unlocked share", OnShare(GiveAll)),
         KeyBinding.Rare("even", "=", "makes all unlocked ratios equal, including FINISHED",
             OnShare((_, context) => Set(RatioShares.Even(_values.Shares, _values.Locks), context))),
         KeyBinding.Rare("raise", "+", "adds 1%; if the sum is 100%, the other ratios shrink",
-            OnShare((_, context) => Set(
-                RatioShares.Raise(
-                    _values.Shares, _values.Locks, Model.Selected, RatioShares.Percent),
-                context))),
+            OnShare(Raise)),
         KeyBinding.Rare("lock", "L",
             "locks or unlocks the ratio; other changes leave a locked one alone",
             OnShare((row, _) => _values.ToggleLock(row))),
@@ -122,7 +123,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         {
             if (row == RatioRow.Rest)
             {
-                SayRest(context);
+                RefuseRest(context);
                 return;
             }
 
@@ -134,7 +135,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         {
             if (!row.IsShare)
             {
-                context.Say("only the six ratios of task outcomes share 100%", Tone.Lost);
+                context.Notify("only the six ratios of task outcomes share 100%", Tone.Lost);
                 return;
             }
 
@@ -145,13 +146,22 @@ internal sealed class RatiosPane : TablePane<RatioRow>
     {
         if (View is not null)
         {
-            context.Open(new Menu("presets", "sets all ratios at once",
-                [.. RatioPreset.All.Select(preset => new MenuEntry(
-                    preset.Letter, preset.Name, () => _values.Set(preset.Values, context))
-                {
-                    Note = preset.Note,
-                })]));
+            var entries = RatioPreset.All.Select(preset => EntryOf(preset, context));
+            context.Open(new Menu("presets", "sets all ratios at once", [.. entries]));
         }
+    }
+
+    private MenuEntry EntryOf(RatioPreset preset, ConsoleContext context) =>
+        new(preset.Letter, preset.Name, () => _values.Set(preset.Values, context))
+        {
+            Note = preset.Note,
+        };
+
+    private void Raise(RatioRow row, ConsoleContext context)
+    {
+        var next = RatioShares.Raise(
+            _values.Shares, _values.Locks, Model.Selected, RatioShares.Percent);
+        Set(next, context);
     }
 
     private void GiveAll(RatioRow row, ConsoleContext context)
@@ -166,50 +176,76 @@ internal sealed class RatiosPane : TablePane<RatioRow>
     private void Set(int[] shares, ConsoleContext context) =>
         _values.Set(RatioRow.Shares.Zip(shares), context);
 
-    private static void SayRest(ConsoleContext context) =>
-        context.Say("FINISHED is the remainder of the other ratios", Tone.Lost);
+    private static void RefuseRest(ConsoleContext context) =>
+        context.Notify("FINISHED is the remainder of the other ratios", Tone.Lost);
 
-    private void Ask(RatioRow row, int first, ConsoleContext context)
+    private void OpenForm(RatioRow row, int first, ConsoleContext context)
     {
         if (row == RatioRow.Rest)
         {
-            SayRest(context);
+            RefuseRest(context);
             return;
         }
 
         var value = _values.TextOf(row);
-        var (name, unit, help) = _values.ShareOf(row) is not null
-            ? ("percent", "%", "percent, from 0 to 100")
-            : ("value", "", _values.IsSwitch(row)
-                ? "on or off"
-                : "2s, 500ms, 5s +- 2s, uniform(1s,9s), exp(mean=10s)");
+        var unit = _values.ShareOf(row) is null ? "" : "%";
+        var duration = first == DurationField ? "30s" : "";
         var span = $"how long: 30s, 5m; then back to {_values.LastingOf(row)}{unit}; "
             + "empty: permanent";
         context.Open(new Form(
             $"{row.Name} {value}{unit}",
-            [new(name, help, value), new("for", span, first == 0 ? "" : "30s")],
-            texts => _values.Type(row, texts[0], texts[1], context))
+            [CreateValueField(row, value), new FormField("for", span, duration)],
+            texts => _values.Type(row, texts[ValueField], texts[DurationField], context))
         { First = first });
+    }
+
+    private FormField CreateValueField(RatioRow row, string value)
+    {
+        if (_values.ShareOf(row) is not null)
+        {
+            return new FormField("percent", "percent, from 0 to 100", value);
+        }
+
+        var help = _values.IsSwitch(row)
+            ? "on or off"
+            : "2s, 500ms, 5s +- 2s, uniform(1s,9s), exp(mean=10s)";
+        return new FormField("value", help, value);
     }
 
     private void WriteName(RatioRow row, TextLine line)
     {
-        _ = line.Add(_values.ShareOf(row) is null ? Tone.Dim : Tone.Text, row.Name);
-        _ = _values.IsLocked(row) ? line.Add(Tone.Key, " lock") : line;
+        line.Add(_values.ShareOf(row) is null ? Tone.Dim : Tone.Text, row.Name);
+        if (_values.IsLocked(row))
+        {
+            line.Add(Tone.Key, " lock");
+        }
     }
 
-    private void WriteBar(RatioRow row, TextLine line) => _ = _values.ShareOf(row) is { } share
-        ? line.AddBar(line.Room, share, Tone.Graph, SeenOf(row))
-        : line.Add(Tone.Title, _values.TextOf(row));
+    private void WriteBar(RatioRow row, TextLine line)
+    {
+        if (_values.ShareOf(row) is { } share)
+        {
+            line.AddBar(line.Room, share, Tone.Graph, SeenOf(row));
+        }
+        else
+        {
+            line.Add(Tone.Title, _values.TextOf(row));
+        }
+    }
 
-    private static void WritePercent(double? share, Tone tone, TextLine line) =>
-        _ = share is { } value ? line.In(tone).Add(value * 100, "0.00") : line;
+    private static void WritePercent(double? share, Tone tone, TextLine line)
+    {
+        if (share is { } value)
+        {
+            line.In(tone).Add(value * 100, "0.00");
+        }
+    }
 
     private void WriteTime(RatioRow row, TextLine line)
     {
         if (_values.TemporaryOf(row) is { } held && View is { } view)
         {
-            _ = line.In(Tone.Changing).AddTime(held.Until - view.Now).Add(" → ")
+            line.In(Tone.Changing).AddTime(held.Until - view.Now).Add(" → ")
                 .Add(RatioValues.TextOf(held.Lasting));
         }
     }

@@ -12,7 +12,7 @@ internal sealed class TasksPane : TablePane<TaskView>
 
     private TaskFindings _findings = new(LintView.Off);
     private bool _withEnded;
-    private (ClusterView? View, string Filter, string Text) _unmatched = (null, "", "");
+    private (ClusterView? View, string Filter, Placeholder Text) _unmatched = (null, "", new(""));
 
     public TasksPane(ConsoleSources sources)
         : base('4', "Tasks", TargetKind.Task)
@@ -43,8 +43,8 @@ internal sealed class TasksPane : TablePane<TaskView>
             {
                 Priority = 1,
             },
-            OfNumber("CPU", 6, row => row.Resources.Cpus, "0.0#", priority: 3),
-            OfNumber("MEM", 8, row => row.Resources.Mem, priority: 4),
+            NumberColumn("CPU", 6, row => row.Resources.Cpus, "0.0#", priority: 3),
+            NumberColumn("MEM", 8, row => row.Resources.Mem, priority: 4),
             new("SINCE", 8, (task, line) => line.AddTime(SinceOf(task)))
             {
                 IsRight = true,
@@ -61,11 +61,23 @@ internal sealed class TasksPane : TablePane<TaskView>
 
     protected override IReadOnlyList<TableColumn<TaskView>> Columns { get; }
 
-    protected override string EmptyText => View is { AwaitedAgents.Count: > 0 and var count }
-        ? $"no tasks until agents re-register with the new master; {count:N0} are missing"
-        : "no tasks; a framework has to launch some. a shows ended ones";
+    protected override Placeholder EmptyText
+    {
+        get
+        {
+            var awaited = View?.AwaitedAgents.Count ?? 0;
+            if (awaited == 0)
+            {
+                return new("no tasks", "a framework has to launch some. a shows ended ones");
+            }
 
-    protected override string NoMatchText
+            return new(
+                "no tasks until agents re-register with the new master",
+                $"{awaited:N0} are missing");
+        }
+    }
+
+    protected override Placeholder NoMatchText
     {
         get
         {
@@ -81,7 +93,11 @@ internal sealed class TasksPane : TablePane<TaskView>
     protected override IReadOnlyList<TaskView> RowsOf(ClusterView view)
     {
         _faults.Update(view);
-        _findings = ReferenceEquals(_findings.Lint, view.Lint) ? _findings : new(view.Lint);
+        if (!ReferenceEquals(_findings.Lint, view.Lint))
+        {
+            _findings = new TaskFindings(view.Lint);
+        }
+
         return _rows.Of(view, _withEnded || AsksForEnded(Model.Query.Filter));
     }
 
@@ -101,27 +117,45 @@ internal sealed class TasksPane : TablePane<TaskView>
     protected override TaskView FindNewest(TaskView row) =>
         View is { } view ? TaskRows.FindNewest(row, view) : row;
 
-    protected override Tone TroubleOf(TaskView row) => TaskStateText.IsUnhealthy(row) ? Tone.Failed
-        : TaskStateText.IsTrouble(row.State) ? TaskStateText.ToneOf(row.State)
-        : Tone.Text;
+    protected override Tone ProblemToneOf(TaskView row)
+    {
+        if (TaskStateText.IsUnhealthy(row))
+        {
+            return Tone.Failed;
+        }
+
+        if (TaskStateText.IsProblem(row.State))
+        {
+            return TaskStateText.ToneOf(row.State);
+        }
+
+        return Tone.Text;
+    }
 
     protected override IEnumerable<Finding> FindingsOf(TaskView row, ClusterView view) =>
         FindingText.About(row, view);
 
-    private static bool AsksForEnded(string filter) => filter.Split(' ').Any(word =>
-        word.StartsWith("state:", StringComparison.OrdinalIgnoreCase)
-        && EndedStates.Any(state => word.Contains(state, StringComparison.OrdinalIgnoreCase)));
+    private static bool AsksForEnded(string filter) => filter.Split(' ').Any(NamesEndedState);
 
-    private string CountEnded()
+    private static bool NamesEndedState(string word) =>
+        word.StartsWith("state:", StringComparison.OrdinalIgnoreCase)
+        && EndedStates.Any(state => word.Contains(state, StringComparison.OrdinalIgnoreCase));
+
+    private Placeholder CountEnded()
     {
+        if (_withEnded || View is null)
+        {
+            return base.NoMatchText;
+        }
+
         var filter = new TableFilter<TaskView>(Columns, Model.Query.Filter);
-        var count = _withEnded || View is null ? 0
-            : View.Frameworks.Sum(framework => framework.CompletedTasks.Count(filter.Matches));
+        var count = View.Frameworks.Sum(
+            framework => framework.CompletedTasks.Count(filter.Matches));
         return count switch
         {
             0 => base.NoMatchText,
-            1 => "1 ended task matches; a shows ended ones",
-            _ => $"{count:N0} ended tasks match; a shows ended ones",
+            1 => new("1 ended task matches", "a shows ended ones"),
+            _ => new($"{count:N0} ended tasks match", "a shows ended ones"),
         };
     }
 
@@ -129,7 +163,7 @@ internal sealed class TasksPane : TablePane<TaskView>
 
     protected override TargetKey KeyOf(TaskView row) => TaskRows.KeyOf(row);
 
-    protected override IReadOnlyList<TargetKey> Name(IReadOnlyList<TaskView> rows) =>
+    protected override IReadOnlyList<TargetKey> SelectorKeysOf(IReadOnlyList<TaskView> rows) =>
         TaskRows.NamesOf(rows, View is { } view ? RowsOf(view) : []);
 
     // A list with a row has a snapshot.
@@ -150,92 +184,122 @@ internal sealed class TasksPane : TablePane<TaskView>
         _withEnded = !_withEnded;
         Show(View is { } view ? RowsOf(view) : []);
         ReleaseRow();
-        context.Say(_withEnded ? "ended tasks are shown, too" : "ended tasks are hidden");
+        context.Notify(_withEnded ? "ended tasks are shown, too" : "ended tasks are hidden");
     }
 
     private void ShowFindings(TaskView row, ClusterView view, ConsoleContext context)
     {
-        if (FindingsOf(row, view).ToArray() is [_, ..] findings)
+        if (FindingsOf(row, view).ToArray() is { Length: > 0 } findings)
         {
             Explanations.ShowFindings(findings, view, context);
+            return;
+        }
+
+        if (!view.Lint.IsEnabled)
+        {
+            context.Notify("the linter is off; [lint] enabled = true turns it on");
             return;
         }
 
         var others = view.FindFramework(row.FrameworkId) is { } framework
             ? FindingText.About(framework, view).Count()
             : 0;
-        context.Say(!view.Lint.IsEnabled ? "the linter is off; [lint] enabled = true turns it on"
-            : others == 0 ? "the linter has found nothing about this task"
+        context.Notify(others == 0
+            ? "the linter has found nothing about this task"
             : $"no finding about this task; 9 shows {others:N0} about its framework");
     }
 
     protected override bool WriteDetail(TaskView row, int index, TextLine line)
     {
-        // A mistake of the framework is the likely reason for all that follows.
-        if (index > 0 && _findings.Of(row, View) is [_, ..] findings)
+        const int FindingLines = 2;
+        if (index == 0)
         {
-            if (index <= 2)
+            WriteSummary(row, line);
+            return true;
+        }
+
+        // Each section either writes the wanted line, or subtracts its own lines.
+        var remaining = index - 1;
+
+        // A mistake of the framework is the likely reason for all that follows.
+        var findings = _findings.Of(row, View);
+        if (findings.Length > 0)
+        {
+            if (remaining < FindingLines)
             {
-                WriteFinding(findings, isRemedy: index == 2, line);
+                WriteFinding(findings, isRemedy: remaining == 1, line);
                 return true;
             }
 
-            index -= 2;
+            remaining -= FindingLines;
         }
 
         // The overdue action that blocks the task matters most.
         if (View is { } view && TaskExplanation.FindWait(row, view) is { } wait)
         {
-            if (index == 1)
+            if (remaining == 0)
             {
-                _ = line.Add(Tone.Changing, WaitWords.Tell(wait, view.Now));
+                line.Add(Tone.Changing, WaitWords.Tell(wait, view.Now));
                 return true;
             }
 
-            index -= index > 0 ? 1 : 0;
+            remaining--;
         }
 
-        switch (index)
+        if (remaining == 0)
         {
-            case 0:
-                TaskStateText.WriteState(row.State, line);
-                _ = TaskStateText.IsUnhealthy(row) ? line.Add(Tone.Failed, " unhealthy") : line;
-                _ = line.Add(Tone.Dim, "  for ").In(Tone.Text).AddTime(SinceOf(row))
-                    .Add(Tone.Dim, "  agent ").Add(Tone.Text, ShortId.Of(row.AgentId.Value))
-                    .Add(' ').Add(View?.FindAgent(row.AgentId)?.Hostname ?? "")
-                    .Add(Tone.Dim, "  role ").Add(Tone.Text, row.Role);
-                _ = row.ExecutorId is { } executor
-                    ? line.Add(Tone.Dim, "  executor ").Add(Tone.Text, executor.Value)
-                    : line;
-                _faults.WriteNames(row, line);
-                return true;
-            case 1:
-                TaskHistory.WriteLine(row, View?.Now ?? default, line);
-                return true;
+            TaskHistory.WriteLine(row, View?.Now ?? default, line);
+            return true;
         }
 
+        remaining--;
         var facts = TaskFacts.RowsOf(row, View);
-        return index - 2 < facts.Count
-            ? WriteFacts(facts[index - 2], line)
-            : TaskHistory.WriteState(row, index - 2 - facts.Count, line);
+        return remaining < facts.Count
+            ? WriteFacts(facts[remaining], line)
+            : TaskHistory.WriteState(row, remaining - facts.Count, line);
+    }
+
+    private void WriteSummary(TaskView task, TextLine line)
+    {
+        TaskStateText.WriteState(task.State, line);
+        if (TaskStateText.IsUnhealthy(task))
+        {
+            line.Add(Tone.Failed, " unhealthy");
+        }
+
+        line.Add(Tone.Dim, "  for ").In(Tone.Text).AddTime(SinceOf(task));
+        line.Add(Tone.Dim, "  agent ").Add(Tone.Text, ShortId.Of(task.AgentId.Value));
+        line.Add(' ').Add(View?.FindAgent(task.AgentId)?.Hostname ?? "");
+        line.Add(Tone.Dim, "  role ").Add(Tone.Text, task.Role);
+        if (task.ExecutorId is { } executor)
+        {
+            line.Add(Tone.Dim, "  executor ").Add(Tone.Text, executor.Value);
+        }
+
+        _faults.WriteNames(task, line);
     }
 
     private static void WriteFinding(Finding[] findings, bool isRemedy, TextLine line)
     {
         var worst = findings[0];
         var more = findings.Length > 1 ? $" and {findings.Length - 1:N0} more" : "";
-        _ = isRemedy
-            ? line.Add(Tone.Key, "l").Add(Tone.Dim, " evidence  remedy ")
-                .Add(Tone.Text, worst.Remedy)
-            : line.Add(FindingText.ToneOf(worst), $"{FindingText.TitleOf(worst)}{more}: ")
+        if (isRemedy)
+        {
+            line.Add(Tone.Key, "l").Add(Tone.Dim, " evidence  remedy ")
+                .Add(Tone.Text, worst.Remedy);
+        }
+        else
+        {
+            line.Add(FindingText.ToneOf(worst), $"{FindingText.TitleOf(worst)}{more}: ")
                 .Add(FindingText.MessageOf(worst));
+        }
     }
 
     private static bool WriteFacts((string Label, string Value)[] facts, TextLine line)
     {
         for (var i = 0; i < facts.Length; i++)
         {
-            _ = line.Add(Tone.Dim, i > 0 ? "  " : "").Add(facts[i].Label).Add(' ')
+            line.Add(Tone.Dim, i > 0 ? "  " : "").Add(facts[i].Label).Add(' ')
                 .Add(Tone.Text, facts[i].Value);
         }
 

@@ -2,7 +2,7 @@ namespace MesosMock.Console.Panes;
 
 /// <summary>Actions and their consequences, with the newest at the end.</summary>
 internal sealed class TimelinePane(ConsoleSources sources)
-    : TablePane<TimelineRow>('8', "Timeline", null)
+    : TablePane<TimelineRow>('8', "Timeline", targets: null)
 {
     public const int RowsMax = 4_096;
 
@@ -19,8 +19,11 @@ internal sealed class TimelinePane(ConsoleSources sources)
     private readonly JournalEntry[] _page = new JournalEntry[PageSize];
     private TimelineFeed _feed = new(RowsMax);
     private IReadOnlyList<TimelineRow> _shown = [];
-    private (long Sequence, long End, IReadOnlyList<TimelineRow> Causes,
-        IReadOnlyList<TimelineRow> Effects) _trail = (0, 0, [], []);
+
+    // The detail of the selected row, and the row and the journal's end that it was made for.
+    private IReadOnlyList<TimelineRow> _causes = [];
+    private IReadOnlyList<TimelineRow> _effects = [];
+    private (long Sequence, long End) _detailMadeFor;
 
     private long _last;
 
@@ -46,20 +49,12 @@ internal sealed class TimelinePane(ConsoleSources sources)
         },
         new("KIND", 8, (row, line) =>
             line.In(JournalTrail.ToneOf(row.Entry)).Add(JournalTrail.WordOf(row.Entry.Kind))),
-        new("WHAT", 45, (row, line) => line.Add(
-            row.Entry.Kind is JournalKind.Lint or JournalKind.Event
-                ? JournalTrail.ToneOf(row.Entry)
-                : Tone.Text,
-            row.Text))
-        {
-            IsWide = true,
-        },
+        new("WHAT", 45, WriteText) { IsWide = true },
         new("SUBJECT", 16, (row, line) => line.Add(ShortId.Of(row.Subject)))
         {
             Priority = 3,
         },
-        new("CAUSE", 8, (row, line) =>
-            _ = row.Entry.Cause > 0 ? line.In(Tone.Dim).Add(row.Entry.Cause) : line)
+        new("CAUSE", 8, WriteCause)
         {
             IsRight = true,
             IsHiddenAtFirst = true,
@@ -70,15 +65,20 @@ internal sealed class TimelinePane(ConsoleSources sources)
     public override IEnumerable<long> MarkedEntries =>
         Model.Marks > 0 ? Model.Targets().Select(row => row.Entry.Sequence) : [];
 
-    protected override string EmptyText =>
-        "nothing has happened yet; a shows every entry of the journal";
+    protected override Placeholder EmptyText =>
+        new("nothing has happened yet", "a shows every entry of the journal");
 
     public override bool Follows => true;
 
-    protected override string MissingRows => _feed.Made > _feed.Rows.Count
-        || (_feed.IsAll && _feed.Rows.Count > 0 && _feed.Rows[0].Entry.Sequence > 1)
-            ? TableNote.OlderDropped
-            : "";
+    protected override string MissingRows
+    {
+        get
+        {
+            var rows = _feed.Rows;
+            var lacksFirstEntry = _feed.IsAll && rows.Count > 0 && rows[0].Entry.Sequence > 1;
+            return _feed.Made > rows.Count || lacksFirstEntry ? TableNote.OlderDropped : "";
+        }
+    }
 
     protected override long Newer
     {
@@ -104,7 +104,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
     public override void Watch(ClusterView view)
     {
-        if (sources.Journal?.Last < _last)
+        if (sources.Journal is { } journal && journal.Last < _last)
         {
             // A remote mock was restarted, and its numbers begin at 1 again.
             _last = 0;
@@ -116,25 +116,26 @@ internal sealed class TimelinePane(ConsoleSources sources)
     /// all entries and the important ones. False if neither has it.</summary>
     public bool Reveal(Func<JournalEntry, bool> isWanted)
     {
-        bool Has(TimelineRow row) => row.Entries.Any(isWanted);
+        bool IsMatch(TimelineRow row) => row.Entries.Any(isWanted);
         Show(ReadNew());
-        if (!_shown.Any(Has))
+        if (!_shown.Any(IsMatch))
         {
             var other = new TimelineFeed(RowsMax);
             other.Begin(!_feed.IsAll);
             Read(other, 0, _last);
-            if (!other.Rows.Any(Has))
+            if (!other.Rows.Any(IsMatch))
             {
                 return false;
             }
 
             _feed = other;
-            Show(_shown = [.. _feed.Rows]);
+            ShowFeed();
         }
 
         UseFilter("");
         ReleaseRow();
-        Model.Select(Enumerable.Range(0, Model.Count).Last(place => Has(Model.RowAt(place))));
+        var newest = Enumerable.Range(0, Model.Count).Last(place => IsMatch(Model.RowAt(place)));
+        Model.Select(newest);
         return true;
     }
 
@@ -155,15 +156,21 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
     private void Read(TimelineFeed feed, long after, long end)
     {
-        after = Math.Max(after, end - (feed.IsAll ? RowsMax : EntriesMax));
-        while (after < end
-            && sources.Journal?.Read(after, _page) is > 0 and var count)
+        var countMax = feed.IsAll ? RowsMax : EntriesMax;
+        after = Math.Max(after, end - countMax);
+        while (after < end)
         {
+            var count = sources.Journal?.Read(after, _page) ?? 0;
+            if (count == 0)
+            {
+                return;
+            }
+
             // If entries were dropped from the journal, newer ones than requested are returned.
             var next = _page.AsSpan(0, count);
             after = next[^1].Sequence;
-            var late = (int)Math.Clamp(after - end, 0, count);
-            feed.Add(next[..^late], withoutFrequent: after <= end - EntriesAtOnceMax);
+            var beyondEnd = (int)Math.Clamp(after - end, 0, count);
+            feed.Add(next[..^beyondEnd], withoutFrequent: after <= end - EntriesAtOnceMax);
         }
     }
 
@@ -180,24 +187,33 @@ internal sealed class TimelinePane(ConsoleSources sources)
             return false;
         }
 
-        if (_trail.Sequence != row.Entry.Sequence || _trail.End != journal.Last)
+        var isGroup = row.Entries.Count > 1;
+        var wanted = (row.Entry.Sequence, journal.Last);
+        if (_detailMadeFor != wanted)
         {
-            _trail = (row.Entry.Sequence, journal.Last,
-                [row, .. CausesOf(row, journal)],
-                [.. (row.Entries.Count > 1 ? row.Entries : EffectsOf(row.Entry, journal))
-                    .Take(EffectsMax).Select(entry => new TimelineRow(entry))]);
+            _detailMadeFor = wanted;
+            _causes = [row, .. CausesOf(row, journal)];
+            var entries = isGroup ? row.Entries : EffectsOf(row.Entry, journal);
+            _effects = [.. entries.Take(EffectsMax).Select(entry => new TimelineRow(entry))];
         }
 
-        var (_, _, causes, effects) = _trail;
-        if (index >= causes.Count + effects.Count)
+        if (index >= _causes.Count + _effects.Count)
         {
             return false;
         }
 
-        var isCause = index < causes.Count;
-        _ = line.Add(Tone.Dim, index == 0 ? ""
-            : isCause ? "because " : row.Entries.Count > 1 ? "such as " : "led to ");
-        var shown = isCause ? causes[index] : effects[index - causes.Count];
+        TimelineRow shown;
+        if (index < _causes.Count)
+        {
+            line.Add(Tone.Dim, index == 0 ? "" : "because ");
+            shown = _causes[index];
+        }
+        else
+        {
+            line.Add(Tone.Dim, isGroup ? "such as " : "led to ");
+            shown = _effects[index - _causes.Count];
+        }
+
         JournalTrail.WriteLine(shown.Entry, shown.Text, line);
         return true;
     }
@@ -213,9 +229,9 @@ internal sealed class TimelinePane(ConsoleSources sources)
     {
         _feed.Begin(!_feed.IsAll);
         Read(_feed, 0, _last);
-        Show(_shown = [.. _feed.Rows]);
+        ShowFeed();
         ReleaseRow();
-        context.Say(_feed.IsAll
+        context.Notify(_feed.IsAll
             ? "every entry of the journal"
             : "actions, faults, findings, and changes of frameworks, agents and tasks");
     }
@@ -238,7 +254,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
             }
         }
 
-        context.Say(row.Entry.Cause == 0
+        context.Notify(row.Entry.Cause == 0
             ? "this entry has no cause"
             : "the cause is hidden; a shows all entries");
     }
@@ -250,5 +266,25 @@ internal sealed class TimelinePane(ConsoleSources sources)
     {
         const int Window = 500;
         return journal.Read(row.Sequence, Window).Where(entry => entry.Cause == row.Sequence);
+    }
+
+    private void ShowFeed()
+    {
+        _shown = [.. _feed.Rows];
+        Show(_shown);
+    }
+
+    private static void WriteText(TimelineRow row, TextLine line)
+    {
+        var isColored = row.Entry.Kind is JournalKind.Lint or JournalKind.Event;
+        line.Add(isColored ? JournalTrail.ToneOf(row.Entry) : Tone.Text, row.Text);
+    }
+
+    private static void WriteCause(TimelineRow row, TextLine line)
+    {
+        if (row.Entry.Cause > 0)
+        {
+            line.In(Tone.Dim).Add(row.Entry.Cause);
+        }
     }
 }

@@ -4,7 +4,7 @@ namespace MesosMock.Console.Panes;
 
 /// <summary>Calls and events, with the newest at the end.</summary>
 internal sealed class TrafficPane(ConsoleSources sources)
-    : TablePane<TrafficRow>('7', "Traffic", null)
+    : TablePane<TrafficRow>('7', "Traffic", targets: null)
 {
     // The room in the title for the time that an acknowledgement took.
     private const int DelayRoom = 34;
@@ -13,7 +13,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
     private readonly List<TrafficRow> _rows = [];
     private readonly Dictionary<Bytes, TrafficRow> _unacknowledged = [];
     private IReadOnlyList<TrafficRow> _shown = [];
-    private (TrafficRow? Row, IReadOnlyList<TrafficRow>? Of, IReadOnlyList<TrafficRow> Rows)
+    private (TrafficRow? Row, IReadOnlyList<TrafficRow>? Shown, IReadOnlyList<TrafficRow> Rows)
         _conversation = (null, null, []);
 
     private long _last;
@@ -37,14 +37,11 @@ internal sealed class TrafficPane(ConsoleSources sources)
         new("TYPE", 12, (row, line) => line.In(ToneOf(row)).Add(row.Type)),
         new("FRAMEWORK", 12, (row, line) => line.Add(row.Framework)) { Priority = 3 },
         new("TASK", 14, WriteTasks) { WidthMin = 11 },
-        new("STATE", 11, (row, line) => line.Add(TaskStateText.TroubleOf(row.State), row.State)),
-        new("CODE", 4, (row, line) =>
-            _ = row.Record.Status > 0 ? line.In(ToneOf(row)).Add(row.Record.Status) : line)
-        {
-            Priority = 2,
-        },
+        new("STATE", 11, (row, line) =>
+            line.Add(TaskStateText.ProblemToneOf(row.State), row.State)),
+        new("CODE", 4, WriteStatus) { Priority = 2 },
         new("RESULT", 35, WriteResult) { IsWide = true },
-        OfNumber("SIZE", 8, row => row.Record.Size, priority: 4),
+        NumberColumn("SIZE", 8, row => row.Record.Size, priority: 4),
         new("LATENCY", 9, WriteDelay)
         {
             IsRight = true,
@@ -55,18 +52,34 @@ internal sealed class TrafficPane(ConsoleSources sources)
         },
     ];
 
-    protected override string EmptyText => sources.Traffic?.Totals.Messages > 0
-        ? "messages are recorded from now on; earlier ones are not available"
-        : "no messages yet; a framework has to subscribe";
+    protected override Placeholder EmptyText => sources.Traffic is { Totals.Messages: > 0 }
+        ? new("messages are recorded from now on", "earlier ones are not available")
+        : new("no messages yet", "a framework has to subscribe");
 
     public override bool Follows => true;
 
-    protected override string MissingRows =>
-        _held > 0 ? $"{_held:N0} held (h)"
-        : _shown.Count == 0 ? ""
-        : sources.Traffic?.Missed > _shown[0].Record.Missed ? "some were dropped"
-        : sources.Traffic?.First > 1 ? TableNote.OlderDropped
-        : "";
+    protected override string MissingRows
+    {
+        get
+        {
+            if (_held > 0)
+            {
+                return $"{_held:N0} held (h)";
+            }
+
+            if (_shown.Count == 0 || sources.Traffic is not { } traffic)
+            {
+                return "";
+            }
+
+            if (traffic.Missed > _shown[0].Record.Missed)
+            {
+                return "some were dropped";
+            }
+
+            return traffic.First > 1 ? TableNote.OlderDropped : "";
+        }
+    }
 
     protected override long Newer => (sources.Traffic?.Totals.Messages ?? _seen) - _seen;
 
@@ -75,8 +88,13 @@ internal sealed class TrafficPane(ConsoleSources sources)
     public override void WriteNote(TextLine line)
     {
         base.WriteNote(line);
-        var figures = (_hidesRoutine ? " · without routine" : "") + _meter.Describe();
-        _ = line.Span.Length + figures.Length <= line.Room ? line.Add(figures) : line;
+        var routine = _hidesRoutine ? " · without routine" : "";
+        var figures = routine + _meter.Describe();
+        if (line.Span.Length + figures.Length <= line.Room)
+        {
+            line.Add(figures);
+        }
+
         if (_acknowledged is { } update && line.Span.Length + DelayRoom <= line.Room)
         {
             WriteDelay(update, line.Add(" · last acknowledged in "));
@@ -93,7 +111,13 @@ internal sealed class TrafficPane(ConsoleSources sources)
     {
         _held = view.HeldMessages.Count;
         _seen = sources.Traffic?.Totals.Messages ?? 0;
-        if (sources.Traffic is not { } traffic || traffic.Read(_last) is not { Count: > 0 } records)
+        if (sources.Traffic is not { } traffic)
+        {
+            return _shown;
+        }
+
+        var records = traffic.Read(_last);
+        if (records.Count == 0)
         {
             return _shown;
         }
@@ -107,13 +131,21 @@ internal sealed class TrafficPane(ConsoleSources sources)
 
         _last = records[^1].Sequence;
         Forget(traffic.First);
-        return Choose();
+        return RefreshShown();
     }
 
     protected override string IdOf(TrafficRow row) => row.Id;
 
-    protected override void WriteTitle(TrafficRow row, TextLine line) =>
-        WriteTasks(row, line.Add(row.Type).Add(row.TaskIds.Count > 0 ? " " : ""));
+    protected override void WriteTitle(TrafficRow row, TextLine line)
+    {
+        line.Add(row.Type);
+        if (row.TaskIds.Count > 0)
+        {
+            line.Add(' ');
+        }
+
+        WriteTasks(row, line);
+    }
 
     protected override string? JsonOf(TrafficRow row)
     {
@@ -125,7 +157,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
     {
         if (index == 0)
         {
-            _ = line.Add(Tone.Title, row.Type).Add(Tone.Dim, "  ").Add(row.Record.Path)
+            line.Add(Tone.Title, row.Type).Add(Tone.Dim, "  ").Add(row.Record.Path)
                 .Add("  stream ").Add(row.Record.StreamId ?? "none")
                 .Add(row.Record.Format == WireFormat.Json ? "  JSON" : "  protobuf");
             return true;
@@ -133,12 +165,13 @@ internal sealed class TrafficPane(ConsoleSources sources)
 
         if (index == 1 && row.Record.Answer.Length > 0)
         {
-            _ = line.Add(Tone.Failed, row.Record.Answer);
+            line.Add(Tone.Failed, row.Record.Answer);
             return true;
         }
 
         var others = Conversation(row);
-        var place = index - (row.Record.Answer.Length > 0 ? 2 : 1);
+        var headerLines = row.Record.Answer.Length > 0 ? 2 : 1;
+        var place = index - headerLines;
         if (place < others.Count)
         {
             TrafficTexts.WriteLine(others[place], line);
@@ -147,11 +180,16 @@ internal sealed class TrafficPane(ConsoleSources sources)
         return place < others.Count;
     }
 
-    protected override Tone TroubleOf(TrafficRow row) =>
+    protected override Tone ProblemToneOf(TrafficRow row) =>
         row.Record.Interference is { IsWithheld: true } ? Tone.Lost : Tone.Text;
 
-    protected override void OpenCopyMenu(ConsoleContext context) =>
-        OnRow((row, _) => context.Open(MessagePage.CopyMenuOf(row, context)))(context);
+    protected override void OpenCopyMenu(ConsoleContext context)
+    {
+        if (Model.TrySelected(out var row))
+        {
+            context.Open(MessagePage.CopyMenuOf(row, context));
+        }
+    }
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
@@ -163,13 +201,14 @@ internal sealed class TrafficPane(ConsoleSources sources)
             {
                 _hidesRoutine = !_hidesRoutine;
                 ShowAgain();
-                context.Say($"routine messages are {(_hidesRoutine ? "hidden" : "shown")}");
+                var state = _hidesRoutine ? "hidden" : "shown";
+                context.Notify($"routine messages are {state}");
             }),
         new("held", "h", "held", "lists the held messages", HeldPage.Open),
         new("next-of-task", "]", "", "goes to the next message of the same task",
-            OnRow((row, _) => Walk(row, 1))),
+            OnRow((row, _) => SelectNextOfTask(row, 1))),
         new("previous-of-task", "[", "", "goes to the previous message of the same task",
-            OnRow((row, _) => Walk(row, -1))),
+            OnRow((row, _) => SelectNextOfTask(row, -1))),
     ];
 
     /// <summary>Whether it is routine. A message that was refused or hit by a fault never is.
@@ -180,41 +219,48 @@ internal sealed class TrafficPane(ConsoleSources sources)
 
     /// <summary>Acknowledgements are shown in their updates, unless a filter asks for them.
     /// </summary>
-    private IReadOnlyList<TrafficRow> Choose()
+    private IReadOnlyList<TrafficRow> RefreshShown()
     {
-        var wantsAll = Filter?.Contains("ack", StringComparison.OrdinalIgnoreCase) == true;
-        return _shown =
-        [
-            .. _rows.Where(row =>
-                (wantsAll || !row.IsFolded) && !(_hidesRoutine && IsRoutine(row))),
-        ];
+        IEnumerable<TrafficRow> rows = _rows;
+        if (!Model.Query.Filter.Contains("ack", StringComparison.OrdinalIgnoreCase))
+        {
+            rows = rows.Where(row => !row.IsFolded);
+        }
+
+        if (_hidesRoutine)
+        {
+            rows = rows.Where(row => !IsRoutine(row));
+        }
+
+        _shown = [.. rows];
+        return _shown;
     }
 
     private void ShowAgain()
     {
-        Show(Choose());
+        Show(RefreshShown());
         ReleaseRow();
     }
 
     /// <summary>All messages about the same task; without a task only the message itself.</summary>
     private IReadOnlyList<TrafficRow> Conversation(TrafficRow row)
     {
-        if (_conversation.Row != row || _conversation.Of != _shown)
+        if (_conversation.Row != row || _conversation.Shown != _shown)
         {
-            _conversation = (row, _shown, Gather(row));
+            _conversation = (row, _shown, FindConversation(row));
         }
 
         return _conversation.Rows;
     }
 
-    private IReadOnlyList<TrafficRow> Gather(TrafficRow row)
+    private IReadOnlyList<TrafficRow> FindConversation(TrafficRow row)
     {
         // A RECONCILE call may contain every task.
         var ids = row.TaskIds.ToHashSet(StringComparer.Ordinal);
         return ids.Count > 0 ? [.. _rows.Where(other => other.TaskIds.Any(ids.Contains))] : [row];
     }
 
-    private void Walk(TrafficRow from, int step)
+    private void SelectNextOfTask(TrafficRow from, int step)
     {
         var ids = from.TaskIds.ToHashSet(StringComparer.Ordinal);
         for (var i = Model.Selected + step; i >= 0 && i < Model.Count; i += step)
@@ -235,15 +281,17 @@ internal sealed class TrafficPane(ConsoleSources sources)
             return;
         }
 
-        if (!row.Record.IsCall && row.Record.Interference?.Kind
-            is not (InterferenceKind.Lost or InterferenceKind.Swallowed))
+        var interference = row.Record.Interference?.Kind;
+        var isLost = interference is InterferenceKind.Lost or InterferenceKind.Swallowed;
+        if (!row.Record.IsCall && !isLost)
         {
             _unacknowledged[uuid] = row;
         }
         else if (row is { Record.IsCall: true, IsUndisturbed: true }
             && _unacknowledged.Remove(uuid, out var update))
         {
-            (update.Delay, row.IsFolded) = (row.Record.Time - update.Record.Time, true);
+            update.Delay = row.Record.Time - update.Record.Time;
+            row.IsFolded = true;
             _acknowledged = update;
         }
     }
@@ -255,22 +303,37 @@ internal sealed class TrafficPane(ConsoleSources sources)
         var count = 0;
         while (count < _rows.Count && _rows[count].Record.Sequence < first)
         {
-            var row = _rows[count++];
+            var row = _rows[count];
+            count++;
             if (row.Record.Message?.UpdateUuid is { } uuid
                 && _unacknowledged.GetValueOrDefault(uuid) == row)
             {
-                _ = _unacknowledged.Remove(uuid);
+                _unacknowledged.Remove(uuid);
             }
         }
 
         _rows.RemoveRange(0, count);
     }
 
-    private static Tone ToneOf(TrafficRow row) => row.Record.Status >= 400 || row.Type == "ERROR"
-        ? Tone.Failed
-        : row.Type is "HEARTBEAT" or "OFFERS" or "DECLINE" or "ACKNOWLEDGE" ? Tone.Dim
-        : row.Record.IsCall ? Tone.Accent
-        : Tone.Text;
+    private static Tone ToneOf(TrafficRow row)
+    {
+        if (row.Record.Status >= 400 || row.Type == "ERROR")
+        {
+            return Tone.Failed;
+        }
+
+        if (row.Type is "HEARTBEAT" or "OFFERS" or "DECLINE" or "ACKNOWLEDGE")
+        {
+            return Tone.Dim;
+        }
+
+        if (row.Record.IsCall)
+        {
+            return Tone.Accent;
+        }
+
+        return Tone.Text;
+    }
 
     /// <summary>What became of a message: what a fault did, a refusal, or its acknowledgement.
     /// </summary>
@@ -279,14 +342,19 @@ internal sealed class TrafficPane(ConsoleSources sources)
         var record = row.Record;
         if (record.Interference is { } fault)
         {
-            _ = fault.IsWithheld
-                ? line.Add(Tone.Lost, $"✖ {fault} ")
-                : line.Add(Tone.Changing, $"◐ {fault} ");
+            if (fault.IsWithheld)
+            {
+                line.Add(Tone.Lost, $"✖ {fault} ");
+            }
+            else
+            {
+                line.Add(Tone.Changing, $"◐ {fault} ");
+            }
         }
 
         if (record.Status >= 400)
         {
-            _ = line.Add(Tone.Failed, $"✖ {record.Status} {record.Answer}");
+            line.Add(Tone.Failed, $"✖ {record.Status} {record.Answer}");
         }
         else if (row is { Record.IsCall: false, Delay: not null })
         {
@@ -294,7 +362,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
         }
         else if (record is { IsCall: false, Interference: null, Message.UpdateUuid: not null })
         {
-            _ = line.Add(Tone.Changing, "◐ not acknowledged");
+            line.Add(Tone.Changing, "◐ not acknowledged");
         }
     }
 
@@ -302,16 +370,16 @@ internal sealed class TrafficPane(ConsoleSources sources)
     {
         if (row.TaskIds.Count > 0)
         {
-            _ = line.Add(row.TaskIds[0]);
+            line.Add(row.TaskIds[0]);
         }
 
         if (row.TaskIds.Count > 1)
         {
-            _ = line.Add(" +").Add(row.TaskIds.Count - 1);
+            line.Add(" +").Add(row.TaskIds.Count - 1);
         }
         else if (row.TaskIds.Count == 0 && row.Entry.Count > 0)
         {
-            _ = line.Add(Tone.Dim, "×").Add(row.Entry.Count);
+            line.Add(Tone.Dim, "×").Add(row.Entry.Count);
         }
     }
 
@@ -319,9 +387,22 @@ internal sealed class TrafficPane(ConsoleSources sources)
     {
         if (row.Delay is { } delay)
         {
-            _ = delay.TotalSeconds < 1
-                ? line.Add(delay.TotalMilliseconds, "0.0").Add(" ms")
-                : line.Add(delay.TotalSeconds, "N2").Add(" s");
+            if (delay.TotalSeconds < 1)
+            {
+                line.Add(delay.TotalMilliseconds, "0.0").Add(" ms");
+            }
+            else
+            {
+                line.Add(delay.TotalSeconds, "N2").Add(" s");
+            }
+        }
+    }
+
+    private static void WriteStatus(TrafficRow row, TextLine line)
+    {
+        if (row.Record.Status > 0)
+        {
+            line.In(ToneOf(row)).Add(row.Record.Status);
         }
     }
 }

@@ -13,13 +13,19 @@ internal sealed class RemoteActions(ControlClient control, RemoteAddress address
         try
         {
             var report = await control.ActAsync(line, cancellation).ConfigureAwait(false);
+            if (report.Sequence <= 0)
+            {
+                throw new JsonException("no action");
+            }
+
+            var touched = report.Touched.Select(
+                target => new TouchedTarget(ParseEnum<TargetKind>(target.Kind), target.Id));
             var result = new ActionResult(
-                report.Sequence > 0 ? report.Sequence : throw new JsonException("no action"),
+                report.Sequence,
                 report.Action,
                 report.Effect,
-                [.. report.Touched.Select(
-                    target => new TouchedTarget(WordOf<TargetKind>(target.Kind), target.Id))],
-                WordOf<UndoKind>(report.Undo),
+                [.. touched],
+                ParseEnum<UndoKind>(report.Undo),
                 report.UndoAction);
             return new(200, result.Effect, new ReplyContent.Action(result));
         }
@@ -35,11 +41,16 @@ internal sealed class RemoteActions(ControlClient control, RemoteAddress address
         try
         {
             var checks = await control.ExamineAsync(lines, cancellation).ConfigureAwait(false);
-            return checks.Reasons is not null ? checks : throw new JsonException("no reasons");
+            if (checks.Reasons is null)
+            {
+                throw new JsonException("no reasons");
+            }
+
+            return checks;
         }
         catch (Exception error) when (RefusalOf(error, cancellation) is { } refusal)
         {
-            return new([.. lines.Select(_ => refusal.Message)], null);
+            return new([.. lines.Select(_ => refusal.Message)], Forecasts: null);
         }
     }
 
@@ -60,7 +71,7 @@ internal sealed class RemoteActions(ControlClient control, RemoteAddress address
     }
 
     // A newer mock may send values that this console does not know.
-    private static T WordOf<T>(string word)
+    private static T ParseEnum<T>(string word)
         where T : struct, Enum =>
         Enum.TryParse<T>(word, ignoreCase: true, out var value) ? value : default;
 

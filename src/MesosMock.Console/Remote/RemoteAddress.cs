@@ -7,7 +7,7 @@ internal sealed class RemoteAddress(Uri url)
 
     public bool IsHttps { get; } = url.Scheme == Uri.UriSchemeHttps;
 
-    /// <summary>Says why a request failed. Only trouble with TLS has a cause worth telling.
+    /// <summary>Says why a request failed. Only a TLS error has a useful message.
     /// </summary>
     public string Explain(Exception error) =>
         error is HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError }

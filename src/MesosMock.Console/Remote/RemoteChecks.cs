@@ -13,7 +13,7 @@ internal sealed class RemoteChecks(
     ControlClient control, RemoteAddress address, Action<Func<CancellationToken, Task>> post)
     : ICheckRunner
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(15);
 
     private volatile CheckList? _list;
     private volatile CheckRun[] _runs = [];
@@ -33,9 +33,10 @@ internal sealed class RemoteChecks(
             var listing = await control
                 .GetChecksAsync(framework.Value, after: long.MaxValue, cancellation)
                 .ConfigureAwait(false);
-            _list = new(framework, [.. listing.Checks?.Select(EntryOf) ?? []]);
+            var entries = listing.Checks?.Select(EntryOf) ?? [];
+            _list = new CheckList(framework, [.. entries]);
         }
-        catch (Exception error) when (error is ControlException || IsOfConnection(error))
+        catch (Exception error) when (error is ControlException || IsConnectionError(error))
         {
             // The framework or the mock has gone, which the snapshots show.
         }
@@ -71,13 +72,13 @@ internal sealed class RemoteChecks(
             return;
         }
 
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        patience.CancelAfter(Patience);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        timeout.CancelAfter(RequestTimeout);
         var ended = Array.FindAll(_runs, run => run.IsOver);
         var after = ended is [.., var last] ? last.Number : 0;
         try
         {
-            var listing = await snapshots.GetChecksAsync(null, after, patience.Token)
+            var listing = await snapshots.GetChecksAsync(null, after, timeout.Token)
                 .ConfigureAwait(false);
             var newer = listing.Runs?.Select(RunOf) ?? [];
             _runs = [.. ended.Concat(newer).TakeLast(CheckRun.KeptMax)];
@@ -87,13 +88,13 @@ internal sealed class RemoteChecks(
         {
             _unavailable = "no checks: the mock is older than this console; upgrade the mock";
         }
-        catch (Exception error) when (error is ControlException || IsOfConnection(error))
+        catch (Exception error) when (error is ControlException || IsConnectionError(error))
         {
             // If this lasts, the request for the next snapshot reports it.
         }
     }
 
-    private static bool IsOfConnection(Exception error) =>
+    private static bool IsConnectionError(Exception error) =>
         error is HttpRequestException or JsonException or IOException or OperationCanceledException;
 
     private static CheckEntry EntryOf(ListedCheck check) => new(check.Id, check.Description)
@@ -103,7 +104,7 @@ internal sealed class RemoteChecks(
     };
 
     private static CheckRun RunOf(ListedRun run) =>
-        new(new(run.Check, run.Description), run.Framework)
+        new(new CheckEntry(run.Check, run.Description), run.Framework)
         {
             Number = run.Number,
             FrameworkId = new(run.FrameworkId),
@@ -137,7 +138,7 @@ internal sealed class RemoteChecks(
         {
             _refusal = refused.Message;
         }
-        catch (Exception error) when (IsOfConnection(error))
+        catch (Exception error) when (IsConnectionError(error))
         {
             _refusal = address.Explain(error);
         }

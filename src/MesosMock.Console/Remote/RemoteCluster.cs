@@ -14,7 +14,7 @@ internal sealed class RemoteCluster : IClusterConsole, ITaskOutputs, IAsyncDispo
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(16);
 
     // An action may advance simulated time by a large amount.
-    private static readonly TimeSpan ActionPatience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan ActionTimeout = TimeSpan.FromMinutes(2);
 
     private readonly Lock _lock = new();
     private readonly CancellationTokenSource _stop = new();
@@ -42,12 +42,12 @@ internal sealed class RemoteCluster : IClusterConsole, ITaskOutputs, IAsyncDispo
         _snapshots = new(url, access, handler => KeepOpen(handler, connectionsMax: 1));
         _calls = new(url, access, handler => KeepOpen(handler, connectionsMax: 4))
         {
-            Timeout = ActionPatience,
+            Timeout = ActionTimeout,
         };
         _address = new(url);
         _time = time;
         _actions = new(_calls, _address);
-        _checks = new(_calls, _address, request => Post(() => request(_stop.Token)));
+        _checks = new(_calls, _address, PostRequest);
     }
 
     /// <summary>Reports the current connection problem on any thread; empty text if there is
@@ -112,6 +112,9 @@ internal sealed class RemoteCluster : IClusterConsole, ITaskOutputs, IAsyncDispo
     private static void Answer<T>(Action<T> take, T answer) =>
         ThreadPool.UnsafeQueueUserWorkItem(_ => take(answer), null);
 
+    private void PostRequest(Func<CancellationToken, Task> request) =>
+        Post(() => request(_stop.Token));
+
     private void Post<T>(Func<Task<T>> call, Action<T> take) =>
         Post(async () => take(await call().ConfigureAwait(false)));
 
@@ -138,10 +141,14 @@ internal sealed class RemoteCluster : IClusterConsole, ITaskOutputs, IAsyncDispo
         {
             var feed = new SnapshotFeed(_snapshots, _address);
             var problem = await FollowAsync(feed).ConfigureAwait(false);
-            pause = feed.Run.Length > 0 ? PauseMin : pause;
+            if (feed.Run.Length > 0)
+            {
+                pause = PauseMin;
+            }
+
             if (!_stop.IsCancellationRequested)
             {
-                Say($"{problem}; trying again in {pause.TotalSeconds:0} s");
+                ReportProblem($"{problem}; trying again in {pause.TotalSeconds:0} s");
                 await Task.Delay(pause, _time, _stop.Token)
                     .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 pause = pause * 2 < PauseMax ? pause * 2 : PauseMax;
@@ -163,8 +170,8 @@ internal sealed class RemoteCluster : IClusterConsole, ITaskOutputs, IAsyncDispo
             while (true)
             {
                 var snapshot = await feed.NextAsync(_stop.Token).ConfigureAwait(false);
-                Take(snapshot, feed.Run);
-                Say(feed.Lack);
+                ApplySnapshot(snapshot, feed.Run);
+                ReportProblem(feed.Mismatch);
                 await _checks.RefreshAsync(_snapshots, _stop.Token).ConfigureAwait(false);
                 await Task.Delay(Interval, _time, _stop.Token).ConfigureAwait(false);
             }
@@ -182,16 +189,16 @@ internal sealed class RemoteCluster : IClusterConsole, ITaskOutputs, IAsyncDispo
         }
     }
 
-    private void Take(ClusterSnapshot snapshot, string run)
+    private void ApplySnapshot(ClusterSnapshot snapshot, string run)
     {
         if (run != _mockRun)
         {
-            var isKnown = _mockRun.Length > 0;
+            var isRestart = _mockRun.Length > 0;
             _mockRun = run;
             _journal.Clear();
             _traffic.BeginRun();
             _checks.BeginRun();
-            if (isKnown)
+            if (isRestart)
             {
                 Restarted?.Invoke();
             }
@@ -211,7 +218,7 @@ internal sealed class RemoteCluster : IClusterConsole, ITaskOutputs, IAsyncDispo
         }
     }
 
-    private void Say(string problem)
+    private void ReportProblem(string problem)
     {
         if (problem != _problem)
         {

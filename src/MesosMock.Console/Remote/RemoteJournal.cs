@@ -57,11 +57,19 @@ internal sealed class RemoteJournal : IClusterJournal
 
     private int PlaceAfter(long after)
     {
-        var (low, high) = (0, _entries.Count);
+        var low = 0;
+        var high = _entries.Count;
         while (low < high)
         {
             var middle = (low + high) / 2;
-            (low, high) = _entries[middle].Sequence > after ? (low, middle) : (middle + 1, high);
+            if (_entries[middle].Sequence > after)
+            {
+                high = middle;
+            }
+            else
+            {
+                low = middle + 1;
+            }
         }
 
         return low;

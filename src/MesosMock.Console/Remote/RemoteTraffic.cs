@@ -68,7 +68,7 @@ internal sealed class RemoteTraffic : IClusterTraffic
                 }
             }
 
-            Forget();
+            DropOldest();
         }
     }
 
@@ -77,7 +77,9 @@ internal sealed class RemoteTraffic : IClusterTraffic
     {
         lock (_lock)
         {
-            (_lastBefore, _missedBefore, _totalsBefore) = (_last, Missed, Totals);
+            _lastBefore = _last;
+            _missedBefore = Missed;
+            _totalsBefore = Totals;
             _records.Clear();
             _bytes = 0;
         }
@@ -85,15 +87,18 @@ internal sealed class RemoteTraffic : IClusterTraffic
 
     private static long CostOf(TrafficRecord record) => record.Size + record.Body.Length;
 
-    private void Forget()
+    private void DropOldest()
     {
         var count = 0;
-        while (_records.Count - count > RecordsMax
-            || (_bytes > BytesMax && _records.Count - count > 1))
+        while (IsOverLimit(_records.Count - count))
         {
-            _bytes -= CostOf(_records[count++]);
+            _bytes -= CostOf(_records[count]);
+            count++;
         }
 
         _records.RemoveRange(0, count);
     }
+
+    private bool IsOverLimit(int records) =>
+        records > RecordsMax || (_bytes > BytesMax && records > 1);
 }

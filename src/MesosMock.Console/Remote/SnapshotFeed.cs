@@ -9,7 +9,7 @@ namespace MesosMock.Console.Remote;
 internal sealed class SnapshotFeed(ControlClient control, RemoteAddress address)
 {
     // A busy mock sends at least a part of its data within a few seconds.
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(15);
 
     private SnapshotReader _reader = new();
     private string _part = "";
@@ -20,19 +20,19 @@ internal sealed class SnapshotFeed(ControlClient control, RemoteAddress address)
     public string Run { get; private set; } = "";
 
     /// <summary>Features that only the mock or only the console has; may be empty.</summary>
-    public string Lack
+    public string Mismatch
     {
         get
         {
             string[] known = [.. ActionCatalogue.Infos.Select(info => info.Name)];
-            string[] lacks =
+            string[] parts =
             [
-                .. Say("this console cannot show", _reader.Unknown),
-                .. Say("this console has no action", _actions.Except(known)),
-                .. Say("the mock has no", _reader.Untold),
-                .. Say("the mock has no action", known.Except(_actions)),
+                .. ListNames("this console cannot show", _reader.Unknown),
+                .. ListNames("this console has no action", _actions.Except(known)),
+                .. ListNames("the mock has no", _reader.Untold),
+                .. ListNames("the mock has no action", known.Except(_actions)),
             ];
-            return lacks.Length == 0 ? "" : $"{Versions}: {string.Join("; ", lacks)}";
+            return parts.Length == 0 ? "" : $"{Versions}: {string.Join("; ", parts)}";
         }
     }
 
@@ -56,23 +56,23 @@ internal sealed class SnapshotFeed(ControlClient control, RemoteAddress address)
         return snapshots[^1];
     }
 
-    private static IEnumerable<string> Say(string lack, IEnumerable<string> names)
+    private static IEnumerable<string> ListNames(string prefix, IEnumerable<string> names)
     {
         var list = string.Join(", ", names.Where(name => name.Length > 0));
-        return list.Length == 0 ? [] : [$"{lack} {list}"];
+        return list.Length == 0 ? [] : [$"{prefix} {list}"];
     }
 
     private async Task<byte[]> ReadPartAsync(CancellationToken cancellation)
     {
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        patience.CancelAfter(Patience);
-        using var response = await control.OpenAsync($"console?after={_part}", patience.Token)
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        timeout.CancelAfter(ReadTimeout);
+        using var response = await control.OpenAsync($"console?after={_part}", timeout.Token)
             .ConfigureAwait(false);
         if (response.StatusCode != HttpStatusCode.OK
             || HeaderOf(response, SnapshotHeaders.Format) is not { } format)
         {
             throw new ConnectionProblemException(
-                await ExplainAsync(response, patience.Token).ConfigureAwait(false));
+                await ExplainAsync(response, timeout.Token).ConfigureAwait(false));
         }
 
         _version = HeaderOf(response, SnapshotHeaders.Version) ?? "unknown";
@@ -84,26 +84,33 @@ internal sealed class SnapshotFeed(ControlClient control, RemoteAddress address)
 
         Run = HeaderOf(response, SnapshotHeaders.Run) ?? "";
         _part = HeaderOf(response, SnapshotHeaders.Part) ?? "";
+
+        // The first part of a connection refers to nothing that the reader has.
         if (_part.EndsWith(".1", StringComparison.Ordinal))
         {
             _reader = new();
         }
 
-        return await ReadAsync(response.Content, patience).ConfigureAwait(false);
+        return await ReadAsync(response.Content, timeout).ConfigureAwait(false);
     }
 
     /// <summary>Reads a body. The timeout restarts with each received part.</summary>
     private static async Task<byte[]> ReadAsync(
-        HttpContent content, CancellationTokenSource patience)
+        HttpContent content, CancellationTokenSource timeout)
     {
-        using var source = await content.ReadAsStreamAsync(patience.Token).ConfigureAwait(false);
+        using var source = await content.ReadAsStreamAsync(timeout.Token).ConfigureAwait(false);
         using var body = new MemoryStream();
         var buffer = new byte[64 * 1024];
-        while (await source.ReadAsync(buffer, patience.Token).ConfigureAwait(false)
-            is > 0 and var count)
+        while (true)
         {
+            var count = await source.ReadAsync(buffer, timeout.Token).ConfigureAwait(false);
+            if (count == 0)
+            {
+                break;
+            }
+
             body.Write(buffer, 0, count);
-            patience.CancelAfter(Patience);
+            timeout.CancelAfter(ReadTimeout);
         }
 
         return body.ToArray();
@@ -137,11 +144,13 @@ internal sealed class SnapshotFeed(ControlClient control, RemoteAddress address)
         try
         {
             using var document = JsonDocument.Parse(json);
-            return document.RootElement.ValueKind == JsonValueKind.Object
-                && document.RootElement.TryGetProperty(name, out var value)
-                && value.ValueKind == JsonValueKind.String
-                    ? value.GetString()
-                    : null;
+            var root = document.RootElement;
+            if (root.ValueKind != JsonValueKind.Object || !root.TryGetProperty(name, out var value))
+            {
+                return null;
+            }
+
+            return value.ValueKind == JsonValueKind.String ? value.GetString() : null;
         }
         catch (JsonException)
         {

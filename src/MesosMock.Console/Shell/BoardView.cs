@@ -20,21 +20,25 @@ internal sealed class BoardView : FramedView
     private int[] _changed = [];
 
     public BoardView(BoardPane pane, ConsoleApp app, Func<Look> look)
-        : base(look) => (_pane, _app) = (pane, app);
+        : base(look)
+    {
+        _pane = pane;
+        _app = app;
+    }
 
     public void Show(Rectangle area)
     {
         var isFocused = _app.Pane == _pane;
-        _ = Arrange(area, isFocused);
+        Arrange(area, isFocused);
 
         var picture = _pane.Draw(new(area.Width - 2, area.Height - 2));
-        _rows = picture.Texts.Select(text => isFocused || text.RowLook != RowLook.Selected
-            ? text
-            : text with { RowLook = RowLook.Normal }).ToLookup(text => text.Y);
+        var texts = isFocused ? picture.Texts : picture.Texts.Select(WithoutSelection);
+        _rows = texts.ToLookup(text => text.Y);
         int[] hashes = [.. Enumerable.Range(0, area.Height).Select(HashOf)];
         int[] changed = [.. Enumerable.Range(0, hashes.Length)
             .Where(y => hashes[y] != _hashes.ElementAtOrDefault(y))];
-        (_changed, _hashes) = (NeedsDraw ? [] : changed, hashes);
+        _changed = NeedsDraw ? [] : changed;
+        _hashes = hashes;
         if (changed.Length > 0)
         {
             SetNeedsDraw();
@@ -52,16 +56,17 @@ internal sealed class BoardView : FramedView
     protected override bool OnDrawingContent(DrawContext? context)
     {
         var look = CurrentLook();
-        foreach (var y in _changed.Length > 0 ? _changed : Enumerable.Range(0, Viewport.Height))
+        var rowsToDraw = _changed.Length > 0 ? _changed : Enumerable.Range(0, Viewport.Height);
+        foreach (var y in rowsToDraw)
         {
-            _ = Move(0, y);
-            _ = SetAttribute(look.Window.Normal);
+            Move(0, y);
+            SetAttribute(look.Window.Normal);
             AddStr(new string(' ', Viewport.Width));
             foreach (var (x, _, width, text, row) in _rows[y])
             {
                 var fitted = ToneDrawing.Fit(text.Text, width);
                 var spaces = row == RowLook.Normal ? 0 : Math.Max(0, width - fitted.GetColumns());
-                _ = Move(x, y);
+                Move(x, y);
                 this.DrawRuns(fitted + new string(' ', spaces), text.Runs, look, row);
             }
         }
@@ -73,8 +78,8 @@ internal sealed class BoardView : FramedView
     protected override bool OnMouseEvent(Mouse mouse)
     {
         var isRight = mouse.Flags.HasFlag(MouseFlags.RightButtonClicked);
-        if (mouse.Position is not { } place
-            || !(isRight || mouse.Flags.HasFlag(MouseFlags.LeftButtonPressed)))
+        var isClick = isRight || mouse.Flags.HasFlag(MouseFlags.LeftButtonPressed);
+        if (!isClick || mouse.Position is not { } place)
         {
             return false;
         }
@@ -87,6 +92,9 @@ internal sealed class BoardView : FramedView
 
         return true;
     }
+
+    private static PlacedText WithoutSelection(PlacedText text) =>
+        text.RowLook == RowLook.Selected ? text with { RowLook = RowLook.Normal } : text;
 
     private int HashOf(int y)
     {

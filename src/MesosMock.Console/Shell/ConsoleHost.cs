@@ -19,9 +19,9 @@ internal interface ITerminalKeeper : IDisposable
 
     /// <summary>Waits until there is input, without reading it. Without support it waits for a
     /// shorter time and returns false.</summary>
-    bool WaitForInput(TimeSpan patience)
+    bool WaitForInput(TimeSpan timeout)
     {
-        Thread.Sleep(TurnInterval < patience ? TurnInterval : patience);
+        Thread.Sleep(TurnInterval < timeout ? TurnInterval : timeout);
         return false;
     }
 
@@ -70,7 +70,7 @@ internal sealed class ConsoleHost : IDisposable
 
     // For this time after a key, more keys or a double click are likely.
     private static readonly TimeSpan BusyTime = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan RestTimeMax = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan IdleTimeMax = TimeSpan.FromMilliseconds(100);
 
     // Without input or changes, only expiring messages and clocks need a new frame.
     private static readonly TimeSpan QuietInterval = TimeSpan.FromMilliseconds(500);
@@ -88,9 +88,9 @@ internal sealed class ConsoleHost : IDisposable
         new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Thread _thread;
     private volatile bool _isStopped;
-    private volatile bool _isAway;
+    private volatile bool _hasStoppedItself;
     private bool _isSuspended;
-    private bool _begins;
+    private bool _restartsLibrary;
     private IApplication? _gui;
     private ConsoleScreen? _screen;
     private Look _look;
@@ -106,7 +106,9 @@ internal sealed class ConsoleHost : IDisposable
 
     public ConsoleHost(ConsoleOptions options, ITerminalKeeper terminal, TimeProvider time)
     {
-        (_options, _terminal, _time) = (options, terminal, time);
+        _options = options;
+        _terminal = terminal;
+        _time = time;
         _look = new Look(options.Theme, options.Colors, options.IsAscii);
         _app = new ConsoleApp(PaneTable.Create, time);
         _app.Context.Facts = options.Facts;
@@ -128,7 +130,8 @@ internal sealed class ConsoleHost : IDisposable
     {
         // The shell starts slowly, so the first frame and the server must not wait for it.
         _terminal.Guard();
-        (_cluster, _views) = (cluster, new(cluster, _time));
+        _cluster = cluster;
+        _views = new ViewFeed(cluster, _time);
         traffic.Watch();
         _app.Context.Sources.Traffic = traffic;
         _app.Context.Sources.Journal = journal;
@@ -158,7 +161,7 @@ internal sealed class ConsoleHost : IDisposable
     }
 
     /// <summary>Shows a warning for some seconds.</summary>
-    public void Warn(string text) => Post(() => _app.Context.Say(text, Tone.Lost));
+    public void Warn(string text) => Post(() => _app.Context.Notify(text, Tone.Lost));
 
     /// <summary>Suspends the process, and redraws the screen afterwards.</summary>
     public void Suspend() => Post(() =>
@@ -173,7 +176,7 @@ internal sealed class ConsoleHost : IDisposable
     public void Resume()
     {
         // If the user suspended the process in the console, the screen is already redrawn.
-        if (!Interlocked.Exchange(ref _isAway, false))
+        if (!Interlocked.Exchange(ref _hasStoppedItself, false))
         {
             Post(() => Leave(isSuspended: false));
         }
@@ -197,15 +200,16 @@ internal sealed class ConsoleHost : IDisposable
         {
             do
             {
-                _begins = false;
+                _restartsLibrary = false;
                 RunLibrary();
                 if (_isSuspended)
                 {
-                    (_isSuspended, _isAway) = (false, true);
+                    _isSuspended = false;
+                    _hasStoppedItself = true;
                     _terminal.Stop();
                 }
             }
-            while (_begins && !_isStopped);
+            while (_restartsLibrary && !_isStopped);
         }
         catch (Exception error)
         {
@@ -213,7 +217,14 @@ internal sealed class ConsoleHost : IDisposable
             fault = error;
         }
 
-        _ = fault is null ? _ended.TrySetResult() : _ended.TrySetException(fault);
+        if (fault is null)
+        {
+            _ended.TrySetResult();
+        }
+        else
+        {
+            _ended.TrySetException(fault);
+        }
     }
 
     /// <summary>Runs the library once, until the terminal is returned.</summary>
@@ -227,28 +238,38 @@ internal sealed class ConsoleHost : IDisposable
                 .Init(OperatingSystem.IsWindows() ? null : DriverRegistry.Names.ANSI);
             using var screen = new ConsoleScreen(
                 gui, _app, _look, WriteFrameTimes, new TerminalOutput(_options.Colors, _terminal));
-            (_gui, _screen) = (gui, screen);
+            _gui = gui;
+            _screen = screen;
             UseMouse(_app.IsMouseOn);
             gui.Iteration += OnTurn;
             gui.LayoutAndDrawComplete += OnDrawn;
-            _ = gui.Run(screen.Window);
+            gui.Run(screen.Window);
             gui.Iteration -= OnTurn;
             gui.LayoutAndDrawComplete -= OnDrawn;
         }
         finally
         {
-            (_gui, _screen) = (null, null);
+            _gui = null;
+            _screen = null;
             _terminal.GiveBack();
         }
     }
 
     private void Post(Action call) => _calls.Enqueue(call);
 
+    /// <summary>Wraps a callback, so that any thread may call it.</summary>
+    private Action<T> OnConsoleThread<T>(Action<T> callback)
+    {
+        void PostCallback(T value) => Post(() => callback(value));
+        return PostCallback;
+    }
+
     /// <summary>Ends the current run of the library; the next one starts after a suspension or at
     /// once.</summary>
     private void Leave(bool isSuspended)
     {
-        (_isSuspended, _begins) = (isSuspended, true);
+        _isSuspended = isSuspended;
+        _restartsLibrary = true;
     }
 
     private void OnTurn(object? sender, EventArgs<IApplication?> turn)
@@ -258,12 +279,12 @@ internal sealed class ConsoleHost : IDisposable
             return;
         }
 
-        Rest(screen);
-        TakeCalls(screen);
-        TakeView(screen);
-        TakeTheme();
+        WaitForWork(screen);
+        RunPostedCalls(screen);
+        UpdateView(screen);
+        ReloadTheme();
         RunIntents();
-        if (_isStopped || _begins)
+        if (_isStopped || _restartsLibrary)
         {
             _gui?.RequestStop(screen.Window);
             return;
@@ -276,7 +297,7 @@ internal sealed class ConsoleHost : IDisposable
         }
     }
 
-    private void Rest(ConsoleScreen screen)
+    private void WaitForWork(ConsoleScreen screen)
     {
         if (screen.IsStale || !_calls.IsEmpty)
         {
@@ -287,7 +308,7 @@ internal sealed class ConsoleHost : IDisposable
         {
             Thread.Sleep(ITerminalKeeper.TurnInterval / 2);
         }
-        else if (_terminal.WaitForInput(RestTimeMax))
+        else if (_terminal.WaitForInput(IdleTimeMax))
         {
             _lastInput = _time.GetTimestamp();
         }
@@ -299,11 +320,14 @@ internal sealed class ConsoleHost : IDisposable
         _frameTime = _time.GetElapsedTime(_lastFrame);
     }
 
-    private void WriteFrameTimes(TextLine line) => _ = line.Add(" frame ")
-        .Add(_frameTime.TotalMilliseconds, "0.00").Add(" ms; ").AddCount(_frames)
-        .Add(" frames; heap ").AddCount(GC.GetTotalMemory(false) >> 20).Add(" MiB");
+    private void WriteFrameTimes(TextLine line)
+    {
+        var heapMebibytes = GC.GetTotalMemory(forceFullCollection: false) / (1024 * 1024);
+        line.Add(" frame ").Add(_frameTime.TotalMilliseconds, "0.00").Add(" ms; ");
+        line.AddCount(_frames).Add(" frames; heap ").AddCount(heapMebibytes).Add(" MiB");
+    }
 
-    private void TakeCalls(ConsoleScreen screen)
+    private void RunPostedCalls(ConsoleScreen screen)
     {
         while (_calls.TryDequeue(out var call))
         {
@@ -317,13 +341,13 @@ internal sealed class ConsoleHost : IDisposable
         }
     }
 
-    private void TakeView(ConsoleScreen screen)
+    private void UpdateView(ConsoleScreen screen)
     {
         if (_views?.Take() is { } view)
         {
             var start = _time.GetTimestamp();
-            var hidden = _app.Update(view);
-            _views.Rest(hidden + _time.GetElapsedTime(start));
+            var backgroundCost = _app.Update(view);
+            _views.Rest(backgroundCost + _time.GetElapsedTime(start));
             screen.IsStale = true;
             _viewsWanted = Math.Max(0, _viewsWanted - 1);
         }
@@ -332,7 +356,8 @@ internal sealed class ConsoleHost : IDisposable
         var known = (sources.Journal?.Last, sources.Traffic?.Totals);
         if (known != _known)
         {
-            (_known, _viewsWanted) = (known, ViewsAfterChange);
+            _known = known;
+            _viewsWanted = ViewsAfterChange;
         }
 
         _views?.Ask(_viewsWanted > 0
@@ -340,7 +365,7 @@ internal sealed class ConsoleHost : IDisposable
             : QuietInterval);
     }
 
-    private void TakeTheme()
+    private void ReloadTheme()
     {
         if (_time.GetElapsedTime(_lastTheme) >= ThemeInterval)
         {
@@ -363,11 +388,11 @@ internal sealed class ConsoleHost : IDisposable
 
         if (problem.Length > 0)
         {
-            _app.Context.Say(problem, Tone.Failed);
+            _app.Context.Notify(problem, Tone.Failed);
         }
         else if (theme is not null)
         {
-            _app.Context.Say($"theme {theme.Name}");
+            _app.Context.Notify($"theme {theme.Name}");
         }
     }
 
@@ -384,7 +409,7 @@ internal sealed class ConsoleHost : IDisposable
                     Check(check);
                     break;
                 case Intent.ReadOutput(var task, var take):
-                    (_cluster as ITaskOutputs)?.ReadOutput(task, read => Post(() => take(read)));
+                    (_cluster as ITaskOutputs)?.ReadOutput(task, OnConsoleThread(take));
                     break;
                 case Intent.Quit:
                     _isStopped = true;
@@ -423,20 +448,27 @@ internal sealed class ConsoleHost : IDisposable
     private void Copy(string text)
     {
         // Terminals without support ignore the sequence; tmux needs it wrapped.
-        var coded = Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
-        if (coded.Length <= CopyLengthMax)
+        var base64 = Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
+        if (base64.Length <= CopyLengthMax)
         {
-            var sequence = $"\e]52;c;{coded}\a";
-            _gui?.Driver?.WriteRaw(Environment.GetEnvironmentVariable("TMUX") is { Length: > 0 }
-                ? $"\ePtmux;\e{sequence}\e\\"
-                : sequence);
+            var sequence = $"\e]52;c;{base64}\a";
+            if (!string.IsNullOrEmpty(Environment.GetEnvironmentVariable("TMUX")))
+            {
+                sequence = $"\ePtmux;\e{sequence}\e\\";
+            }
+
+            _gui?.Driver?.WriteRaw(sequence);
         }
 
         var place = _options.Copy(text);
-        var end = text.AsSpan(0, Math.Min(text.Length, CopiedShownMax)).IndexOf('\n');
-        end = end < 0 ? Math.Min(text.Length, CopiedShownMax) : end;
-        var line = end < text.Length ? $"{text[..end]}…" : text;
-        _app.Context.Say($"copied {place}: {line}");
+        var start = text[..Math.Min(text.Length, CopiedShownMax)];
+        var line = start.Split('\n')[0];
+        if (line.Length < text.Length)
+        {
+            line += "…";
+        }
+
+        _app.Context.Notify($"copied {place}: {line}");
     }
 
     private void Write(Intent.Write write)
@@ -467,9 +499,15 @@ internal sealed class ConsoleHost : IDisposable
         try
         {
             var place = Path.GetFullPath(source.Path);
-            problem = Path.Exists(place) ? $"{source.Path} exists; choose another name"
-                : !Directory.Exists(Path.GetDirectoryName(place)) ? "there is no such directory"
-                : problem;
+            if (Path.Exists(place))
+            {
+                problem = $"{source.Path} exists; choose another name";
+            }
+            else if (!Directory.Exists(Path.GetDirectoryName(place)))
+            {
+                problem = "there is no such directory";
+            }
+
             if (scenario is not null && problem.Length == 0)
             {
                 UserFile.Create(place, Encoding.UTF8.GetBytes(scenario.Text));
@@ -495,10 +533,10 @@ internal sealed class ConsoleHost : IDisposable
             return;
         }
 
-        _cluster.Check(check.Lines, reasons => Post(() => check.TakeReasons(reasons)));
+        _cluster.Check(check.Lines, OnConsoleThread(check.TakeReasons));
         if (check.TakeEffects is { } take)
         {
-            _cluster.Foretell(check.Lines, effects => Post(() => take(effects)));
+            _cluster.Foretell(check.Lines, OnConsoleThread(take));
         }
     }
 
@@ -510,7 +548,7 @@ internal sealed class ConsoleHost : IDisposable
             return;
         }
 
-        _cluster.Act(line, reply => Post(() =>
+        _cluster.Act(line, OnConsoleThread<CallReply>(reply =>
         {
             _app.Complete(line, reply);
             _views?.EndPause();

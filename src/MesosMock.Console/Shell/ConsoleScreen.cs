@@ -28,7 +28,9 @@ internal sealed class ConsoleScreen : IDisposable
         Action<TextLine> figures,
         TerminalOutput? output = null)
     {
-        (_gui, _app, _look) = (gui, app, look);
+        _gui = gui;
+        _app = app;
+        _look = look;
         _output = output ?? new TerminalOutput(ColorDepth.TrueColor);
         Window = new MainWindow(app, () => _look, figures);
 
@@ -75,7 +77,8 @@ internal sealed class ConsoleScreen : IDisposable
 
     public void Show()
     {
-        (IsStale, _isFiltering) = (false, _app.IsFiltering);
+        IsStale = false;
+        _isFiltering = _app.IsFiltering;
         _app.Context.ExpireNote();
         Window.Show();
         var hadDialogs = _dialogs.Count > 0;
@@ -123,12 +126,12 @@ internal sealed class ConsoleScreen : IDisposable
         if (paste.Text.Length > PasteLengthMax)
         {
             paste.Handled = true;
-            _app.Context.Say(
+            _app.Context.Notify(
                 $"only the first {PasteLengthMax:N0} characters were pasted", Tone.Failed);
             var end = char.IsHighSurrogate(paste.Text[PasteLengthMax - 1])
                 ? PasteLengthMax - 1
                 : PasteLengthMax;
-            _ = _gui.RaisePasteEvent(paste.Text[..end]);
+            _gui.RaisePasteEvent(paste.Text[..end]);
         }
     }
 
@@ -138,7 +141,7 @@ internal sealed class ConsoleScreen : IDisposable
         {
             // Some terminals send this for Backspace.
             key.Handled = true;
-            _ = _gui.Keyboard.RaiseKeyDownEvent(new Key(Key.Backspace));
+            _gui.Keyboard.RaiseKeyDownEvent(new Key(Key.Backspace));
             return;
         }
 
@@ -165,7 +168,7 @@ internal sealed class ConsoleScreen : IDisposable
         var isOnKeys = mouse.ScreenPosition.Y == Window.Frame.Height - 1;
         if (isOnKeys || _dialogs[^1].View.Shown is not TypedDialog)
         {
-            _ = _app.Press("Esc");
+            _app.Press("Esc");
         }
     }
 

@@ -11,6 +11,7 @@ namespace MesosMock.Console.Shell;
 internal sealed class DataTable : View
 {
     private const int SignColumn = 0;
+    private const int WheelRows = 3;
 
     private static readonly TextRun[] Plain = [new(0, Tone.Text)];
 
@@ -26,16 +27,19 @@ internal sealed class DataTable : View
     private int[] _rowHashes = [];
 
     // The columns and rows as last shown. A key may change the list before the library draws it.
-    private IReadOnlyList<TableColumn> _heads;
+    private IReadOnlyList<TableColumn> _columns;
     private Row?[] _rows = [];
     private bool _isShowing;
 
     public DataTable(ITableModel model, Func<Look> look, bool hasTitles = true)
     {
-        (_model, _look, _titleRows) = (model, look, hasTitles ? 1 : 0);
-        _heads = model.ShownColumns;
-        _widths = new int[_heads.Count];
-        (Width, HotKeySpecifier) = (Dim.Fill(), KeyReader.NoHotKey);
+        _model = model;
+        _look = look;
+        _titleRows = hasTitles ? 1 : 0;
+        _columns = model.ShownColumns;
+        _widths = new int[_columns.Count];
+        Width = Dim.Fill();
+        HotKeySpecifier = KeyReader.NoHotKey;
         MouseBindings.Clear();
         ViewportSettings |= ViewportSettingsFlags.HasVerticalScrollBar;
     }
@@ -64,12 +68,12 @@ internal sealed class DataTable : View
         _isShowing = true;
         if (VerticalScrollBar.GetScheme() != _look().Border)
         {
-            _ = VerticalScrollBar.SetScheme(_look().Border);
+            VerticalScrollBar.SetScheme(_look().Border);
         }
 
         _model.Synchronize();
-        _heads = _model.ShownColumns;
-        _widths = ColumnLayout.Arrange(_heads, _model.IsHidden, Viewport.Width - 2);
+        _columns = _model.ShownColumns;
+        _widths = ColumnLayout.Arrange(_columns, _model.IsHidden, Viewport.Width - 2);
         SetContentHeight(_model.Count + _titleRows);
         var rows = Math.Max(1, Viewport.Height - _titleRows);
         _model.PageSize = rows;
@@ -81,7 +85,7 @@ internal sealed class DataTable : View
             Viewport = Viewport with { Y = _model.Top };
         }
 
-        Compare(rows);
+        FindChangedRows(rows);
         _isShowing = false;
     }
 
@@ -127,20 +131,21 @@ internal sealed class DataTable : View
         if (mouse.Flags.HasFlag(MouseFlags.WheeledUp)
             || mouse.Flags.HasFlag(MouseFlags.WheeledDown))
         {
-            _model.Select(_model.Selected + (mouse.Flags.HasFlag(MouseFlags.WheeledUp) ? -3 : 3));
+            var step = mouse.Flags.HasFlag(MouseFlags.WheeledUp) ? -WheelRows : WheelRows;
+            _model.Select(_model.Selected + step);
             Show();
             return true;
         }
 
-        if (mouse.Position is not { } place
-            || !(mouse.Flags.HasFlag(
-                    TakesFirstClick ? MouseFlags.LeftButtonClicked : MouseFlags.LeftButtonPressed)
-                || mouse.Flags.HasFlag(MouseFlags.RightButtonClicked)))
+        var left = TakesFirstClick ? MouseFlags.LeftButtonClicked : MouseFlags.LeftButtonPressed;
+        var isRight = mouse.Flags.HasFlag(MouseFlags.RightButtonClicked);
+        var isClick = isRight || mouse.Flags.HasFlag(left);
+        if (!isClick || mouse.Position is not { } place)
         {
             return false;
         }
 
-        var (column, x, width, _) = Places().Last(cell => cell.X <= place.X);
+        var (column, x, width, _) = ColumnPositions().Last(cell => cell.X <= place.X);
         var row = _model.Top + place.Y - _titleRows;
         if (place.Y < _titleRows)
         {
@@ -153,7 +158,7 @@ internal sealed class DataTable : View
         {
             var isSelected = row == _model.Selected;
             _model.Select(row);
-            if (mouse.Flags.HasFlag(MouseFlags.RightButtonClicked))
+            if (isRight)
             {
                 MenuWanted?.Invoke();
             }
@@ -170,7 +175,7 @@ internal sealed class DataTable : View
 
     /// <summary>Finds the changed rows and redraws only those, because drawing a cell is much
     /// slower than writing its text.</summary>
-    private void Compare(int rows)
+    private void FindChangedRows(int rows)
     {
         var all = default(HashCode);
         all.Add(_look());
@@ -180,12 +185,13 @@ internal sealed class DataTable : View
         all.Add(Viewport.Size);
         all.AddBytes(MemoryMarshal.AsBytes(_widths.AsSpan()));
         var hash = all.ToHashCode();
-        var isOther = hash != _hash || _rows.Length != rows;
-        var isWhole = isOther || NeedsDraw;
+        var isLayoutChanged = hash != _hash || _rows.Length != rows;
+        var redrawsAll = isLayoutChanged || NeedsDraw;
         _hash = hash;
         if (_rows.Length != rows)
         {
-            (_rows, _rowHashes) = (new Row?[rows], new int[rows]);
+            _rows = new Row?[rows];
+            _rowHashes = new int[rows];
         }
 
         _changed.Clear();
@@ -193,7 +199,7 @@ internal sealed class DataTable : View
         {
             var place = _model.Top + i;
             var row = place < _model.Count ? HashOf(place) : 0;
-            if (isOther || _rowHashes[i] != row)
+            if (isLayoutChanged || _rowHashes[i] != row)
             {
                 _rowHashes[i] = row;
                 _rows[i] = place < _model.Count ? Write(place) : null;
@@ -201,12 +207,12 @@ internal sealed class DataTable : View
             }
         }
 
-        if (isWhole || _changed.Count > 0)
+        if (redrawsAll || _changed.Count > 0)
         {
             SetNeedsDraw();
         }
 
-        if (isWhole)
+        if (redrawsAll)
         {
             _changed.Clear();
         }
@@ -216,7 +222,7 @@ internal sealed class DataTable : View
     {
         var hash = default(HashCode);
         hash.Add(LookOf(place));
-        hash.Add(_model.TroubleOf(place));
+        hash.Add(_model.ProblemToneOf(place));
         hash.Add(_model.IsMarked(place));
         for (var column = 0; column < _widths.Length; column++)
         {
@@ -234,47 +240,69 @@ internal sealed class DataTable : View
     private Row Write(int place)
     {
         var look = LookOf(place);
-        var sign = look == RowLook.Normal ? " " : _model.IsMarked(place) ? "*" : "▸";
+        var sign = " ";
+        if (look != RowLook.Normal)
+        {
+            sign = _model.IsMarked(place) ? "*" : "▸";
+        }
+
         var cells = new ToneText[_widths.Length + 1];
-        var trouble = _model.TroubleOf(place);
-        cells[SignColumn] = new(sign, Colour(Plain, trouble));
+        var problemTone = _model.ProblemToneOf(place);
+        cells[SignColumn] = new(sign, Colour(Plain, problemTone));
         for (var column = 0; column < _widths.Length; column++)
         {
-            var width = _line.Room = _widths[column];
+            var width = _widths[column];
+            _line.Room = width;
             _model.Write(place, column, _line.Clear());
             var cell = _line.Finish();
-            var text = _heads[column].IsId
+            var text = _columns[column].IsId
                 ? ToneDrawing.FitId(cell.Text, width)
                 : ToneDrawing.Fit(cell.Text, width);
             var runs = cell.Runs.Length > 0 ? cell.Runs : Plain;
-            cells[column + 1] = new(text, Colour(runs, trouble));
+            cells[column + 1] = new(text, Colour(runs, problemTone));
         }
 
         return new(look, cells);
     }
 
-    /// <summary>Colours a whole row that is in trouble, except for its bars.</summary>
-    private static TextRun[] Colour(TextRun[] runs, Tone trouble) => trouble == Tone.Text
-        ? runs
-        : Array.ConvertAll(runs, run => run.RowLook is null ? run with { Tone = trouble } : run);
+    /// <summary>Colours a whole row with a problem, except for its bars.</summary>
+    private static TextRun[] Colour(TextRun[] runs, Tone problemTone)
+    {
+        if (problemTone == Tone.Text)
+        {
+            return runs;
+        }
+
+        return Array.ConvertAll(
+            runs, run => run.RowLook is null ? run with { Tone = problemTone } : run);
+    }
 
     private void DrawTitles()
     {
         var titles = _look()[Tone.Dim];
-        foreach (var (column, x, width, end) in Places())
+        foreach (var (column, x, width, gap) in ColumnPositions())
         {
-            _ = Move(x, 0);
-            _ = SetAttribute(titles);
-            AddStr(Pad(ToneDrawing.Fit(TitleOf(column), width), column, width, end).Text);
+            Move(x, 0);
+            SetAttribute(titles);
+            AddStr(Pad(ToneDrawing.Fit(TitleOf(column), width), column, width, gap).Text);
         }
     }
 
     private string TitleOf(int column)
     {
-        var query = _model.Query;
-        return column == SignColumn ? ""
-            : _heads[column - 1].Title + (column - 1 != query.SortColumn ? ""
-                : query.IsDescending ? "▼" : "▲");
+        if (column == SignColumn)
+        {
+            return "";
+        }
+
+        var modelColumn = column - 1;
+        var title = _columns[modelColumn].Title;
+        if (modelColumn != _model.Query.SortColumn)
+        {
+            return title;
+        }
+
+        return _model.Query.IsDescending ? $"{title}▼" : $"{title}▲";
     }
 
     private void DrawRow(int row)
@@ -282,22 +310,22 @@ internal sealed class DataTable : View
         var y = row + _titleRows;
         if (_rows[row] is not { } shown)
         {
-            _ = Move(0, y);
-            _ = SetAttribute(GetAttributeForRole(VisualRole.Normal));
+            Move(0, y);
+            SetAttribute(GetAttributeForRole(VisualRole.Normal));
             AddStr(new string(' ', Viewport.Width));
             return;
         }
 
-        foreach (var (column, x, width, end) in Places())
+        foreach (var (column, x, width, gap) in ColumnPositions())
         {
             var cell = shown.Cells[column];
-            var (text, start) = Pad(cell.Text, column, width, end);
-            _ = Move(x, y);
+            var (text, start) = Pad(cell.Text, column, width, gap);
+            Move(x, y);
             this.DrawRuns(text, cell.Runs, _look(), shown.Look, start);
         }
     }
 
-    private IEnumerable<(int Column, int X, int Width, int End)> Places()
+    private IEnumerable<(int Column, int X, int Width, int Gap)> ColumnPositions()
     {
         var x = 0;
         var last = Array.FindLastIndex(_widths, width => width > 0) + 1;
@@ -306,26 +334,38 @@ internal sealed class DataTable : View
             var width = column == SignColumn ? 1 : _widths[column - 1];
             if (width > 0)
             {
-                yield return (
-                    column, x, width, column == last ? Math.Max(0, Viewport.Width - x - width) : 1);
+                var gap = column == last ? Math.Max(0, Viewport.Width - x - width) : 1;
+                yield return (column, x, width, gap);
                 x += width + 1;
             }
         }
     }
 
-    private (string Text, int Start) Pad(string text, int column, int width, int end)
+    private (string Text, int Start) Pad(string text, int column, int width, int gap)
     {
         var spaces = Math.Max(0, width - text.GetColumns());
-        return column > SignColumn && _heads[column - 1].IsRight
-            ? ($"{new string(' ', spaces)}{text}{new string(' ', end)}", spaces)
-            : ($"{text}{new string(' ', spaces + end)}", 0);
+        if (column > SignColumn && _columns[column - 1].IsRight)
+        {
+            return (new string(' ', spaces) + text + new string(' ', gap), spaces);
+        }
+
+        return (text + new string(' ', spaces + gap), 0);
     }
 
-    private RowLook LookOf(int place) =>
-        IsActive && place == _model.Selected
-            ? _model.TroubleOf(place) == Tone.Text ? RowLook.Selected : RowLook.Alarm
-        : _model.IsMarked(place) ? RowLook.Marked
-        : RowLook.Normal;
+    private RowLook LookOf(int place)
+    {
+        if (IsActive && place == _model.Selected)
+        {
+            return _model.ProblemToneOf(place) == Tone.Text ? RowLook.Selected : RowLook.Alarm;
+        }
+
+        if (_model.IsMarked(place))
+        {
+            return RowLook.Marked;
+        }
+
+        return RowLook.Normal;
+    }
 
     /// <summary>A row as it was drawn.</summary>
     private sealed record Row(RowLook Look, ToneText[] Cells);

@@ -16,15 +16,16 @@ internal abstract class DialogView : Dialog
 
     protected DialogView(IDialog dialog, Func<Look> look)
     {
-        (Shown, CurrentLook) = (dialog, look);
+        Shown = dialog;
+        CurrentLook = look;
         HotKeySpecifier = KeyReader.NoHotKey;
         BorderStyle = LineStyle.Double;
         ShadowStyle = null;
         Margin.Thickness = new(0);
         Arrangement = ViewArrangement.Overlapped;
-        Y = Pos.Func(_ => Math.Max(RowsAbove, ((App?.Screen.Height ?? 0) - Frame.Height) / 2));
+        Y = Pos.Func(_ => Math.Max(RowsAbove, CentredTop));
         Width = Dim.Func(_ => Math.Min(WidthWanted, App?.Screen.Width ?? WidthWanted));
-        _ = SetScheme(look().Dialog);
+        SetScheme(look().Dialog);
     }
 
     public IDialog Shown { get; }
@@ -32,6 +33,15 @@ internal abstract class DialogView : Dialog
     protected Func<Look> CurrentLook { get; }
 
     protected virtual int WidthWanted => WidthMax;
+
+    private int CentredTop
+    {
+        get
+        {
+            var screenHeight = App?.Screen.Height ?? 0;
+            return (screenHeight - Frame.Height) / 2;
+        }
+    }
 
     public static DialogView Of(IDialog dialog, ConsoleApp app, Func<Look> look) => dialog switch
     {
@@ -67,21 +77,29 @@ internal abstract class DialogView : Dialog
     protected Dim AllRows => Dim.Func(_ => (App?.Screen.Height ?? 24) - RowsAbove - RowsBelow);
 
     protected LineView TextOf(
-        Func<(string Text, Tone Tone)> text, Pos? y = null, Dim? height = null) => new(
-        CurrentLook,
-        (index, line) =>
-        {
-            var (all, tone) = text();
-            var lines = ToneDrawing.Wrap(all, Math.Max(1, line.Room));
-            _ = index < lines.Count ? line.Add(tone, lines[index]) : line;
-            return index < lines.Count;
-        })
+        Func<(string Text, Tone Tone)> text, Pos? y = null, Dim? height = null)
+    {
+        return new LineView(CurrentLook, WriteLine)
         {
             X = 1,
             Y = y ?? 0,
             Width = Dim.Fill(1),
             Height = height ?? 1,
         };
+
+        bool WriteLine(int index, TextLine line)
+        {
+            var (all, tone) = text();
+            var lines = ToneDrawing.Wrap(all, Math.Max(1, line.Room));
+            if (index >= lines.Count)
+            {
+                return false;
+            }
+
+            line.Add(tone, lines[index]);
+            return true;
+        }
+    }
 }
 
 internal sealed class MenuView : DialogView
@@ -99,17 +117,33 @@ internal sealed class MenuView : DialogView
             Height = Dim.Func(_ => Viewport.Height - HelpRows - 1),
         };
         var help = TextOf(
-            () => (menu.Entries[menu.Selected] is { Effect.Length: > 0 } entry
-                ? $"{entry.Effect}\n{entry.Help}"
-                : menu.Entries[menu.Selected].Help, Tone.Text),
+            () => (HelpOf(menu.Entries[menu.Selected]), Tone.Text),
             Pos.Func(_ => Viewport.Height - HelpRows - 1),
             Dim.Func(_ => HelpRows));
         Height = Rows(() => menu.Count + HelpRows + 3);
         Add(list, help, TextOf(() => (menu.Note, Tone.Dim), Pos.AnchorEnd(1)));
     }
 
-    private int HelpRows => (App?.Screen.Height ?? 24) < _menu.Count + 8 ? 1
-        : _menu.Entries.Any(entry => entry.Help.Length > 0) ? 3 : 0;
+    private int HelpRows
+    {
+        get
+        {
+            const int FullHelpRows = 3;
+
+            // The header, the tabs, the frame and the note need these rows.
+            const int OtherRows = 5;
+            var screenHeight = App?.Screen.Height ?? 24;
+            if (screenHeight < _menu.Count + FullHelpRows + OtherRows)
+            {
+                return 1;
+            }
+
+            return _menu.Entries.Any(entry => entry.Help.Length > 0) ? FullHelpRows : 0;
+        }
+    }
+
+    private static string HelpOf(MenuEntry entry) =>
+        entry.Effect.Length > 0 ? $"{entry.Effect}\n{entry.Help}" : entry.Help;
 }
 
 internal sealed class QuestionView : DialogView
@@ -158,7 +192,7 @@ internal sealed class QuestionView : DialogView
         button.Accepting += (_, accepting) =>
         {
             accepting.Handled = true;
-            _ = app.Press(key);
+            app.Press(key);
         };
         return button;
     }
@@ -179,7 +213,7 @@ internal sealed class FormView : DialogView
         _fields = new TextField[form.Fields.Count];
         for (var i = 0; i < _fields.Length; i++)
         {
-            var (place, field) = (i, form.Fields[i]);
+            var place = i;
             _fields[i] = new TextField
             {
                 X = NameColumns + 2,
@@ -189,9 +223,13 @@ internal sealed class FormView : DialogView
             };
             _fields[i].TextChanged += (_, _) => form.Texts[place] = _fields[place].Text;
             _fields[i].HasFocusChanged += (_, change) =>
-                form.First = _isOpen && change.NewValue ? place : form.First;
-            var name = new LineView(look, (index, line) => index == 0
-                && line.Add(_fields[place].HasFocus ? Tone.Key : Tone.Text, field.Name).Room > 0)
+            {
+                if (_isOpen && change.NewValue)
+                {
+                    form.First = place;
+                }
+            };
+            var name = new LineView(look, (index, line) => WriteName(place, index, line))
             {
                 X = 1,
                 Y = i,
@@ -200,13 +238,7 @@ internal sealed class FormView : DialogView
             Add(name, _fields[i]);
         }
 
-        var help = TextOf(() =>
-        {
-            var place = Math.Max(0, Array.FindIndex(_fields, field => field.HasFocus));
-            return form.Reason.Length > 0
-                ? (form.Reason, Tone.Failed)
-                : (form.Fields[place].Help, Tone.Dim);
-        }, _fields.Length + 1, Dim.Fill(1));
+        var help = TextOf(CurrentHelp, _fields.Length + 1, Dim.Fill(1));
         Height = Rows(() => _fields.Length + 7);
         Add(help, TextOf(
             () => ("Enter sends · Tab next field · Esc cancels", Tone.Dim), Pos.AnchorEnd(1)));
@@ -220,7 +252,7 @@ internal sealed class FormView : DialogView
         if (newIsRunning)
         {
             var field = _fields[_form.First];
-            _ = field.SetFocus();
+            field.SetFocus();
             if (_form.Reason.Length > 0)
             {
                 field.MoveEnd();
@@ -230,6 +262,28 @@ internal sealed class FormView : DialogView
             // Typing replaces the preset.
             field.SelectAll();
         }
+    }
+
+    private bool WriteName(int place, int index, TextLine line)
+    {
+        if (index > 0)
+        {
+            return false;
+        }
+
+        line.Add(_fields[place].HasFocus ? Tone.Key : Tone.Text, _form.Fields[place].Name);
+        return line.Room > 0;
+    }
+
+    private (string Text, Tone Tone) CurrentHelp()
+    {
+        if (_form.Reason.Length > 0)
+        {
+            return (_form.Reason, Tone.Failed);
+        }
+
+        var focused = Math.Max(0, Array.FindIndex(_fields, field => field.HasFocus));
+        return (_form.Fields[focused].Help, Tone.Dim);
     }
 }
 
@@ -282,7 +336,10 @@ internal sealed class ChooserView : DialogView
     protected override void OnIsRunningChanged(bool newIsRunning)
     {
         base.OnIsRunningChanged(newIsRunning);
-        _ = newIsRunning && _field.SetFocus();
+        if (newIsRunning)
+        {
+            _field.SetFocus();
+        }
     }
 }
 
@@ -297,7 +354,8 @@ internal sealed class PageView : DialogView
     public PageView(Page page, ConsoleContext context, Func<Look> look)
         : base(page, look)
     {
-        (_page, _context) = (page, context);
+        _page = page;
+        _context = context;
         _list = new DataTable(page, look, hasTitles: false) { Height = Dim.Fill(1) };
         _keys = new LineView(look, WriteKeys)
         {
@@ -325,7 +383,10 @@ internal sealed class PageView : DialogView
         if (_search.Visible != _page.IsSearching)
         {
             _search.Visible = _page.IsSearching;
-            _ = _page.IsSearching && _search.SetFocus();
+            if (_page.IsSearching)
+            {
+                _search.SetFocus();
+            }
         }
 
         base.Show();
@@ -335,18 +396,25 @@ internal sealed class PageView : DialogView
     {
         if (_page.IsSearching)
         {
-            _ = line.Add(Tone.Key, "/");
+            line.Add(Tone.Key, "/");
             return index == 0;
         }
 
         var all = _page.Bindings;
-        _ = line.Add(Tone.Dim, string.Join(" · ", all
-            .Where(binding => binding.Word.Length > 0 && binding.Applies())
-            .Select(binding => $"{_context.KeyOf(binding.Name, all)} {binding.Word}")));
+        var hints = all.Where(binding => binding.Word.Length > 0 && binding.Applies())
+            .Select(binding => $"{_context.KeyOf(binding.Name, all)} {binding.Word}");
+        line.Add(Tone.Dim, string.Join(" · ", hints));
         if (_page.Wanted.Length > 0)
         {
-            _ = line.Add(" · /").Add(_page.Wanted).Add(
-                _page.IsFound ? Tone.Key : Tone.Lost, _page.IsFound ? "  n N" : " not found");
+            line.Add(" · /").Add(_page.Wanted);
+            if (_page.IsFound)
+            {
+                line.Add(Tone.Key, "  n N");
+            }
+            else
+            {
+                line.Add(Tone.Lost, " not found");
+            }
         }
 
         return index == 0;

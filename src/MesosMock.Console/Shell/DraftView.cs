@@ -34,7 +34,11 @@ internal sealed class DraftView : DialogView
             Pos.AnchorEnd(1));
         _text.UnwrappedCursorPositionChanged += (_, place) =>
         {
-            draft.Place = _isOpen ? (place.Y, place.X) : draft.Place;
+            if (_isOpen)
+            {
+                draft.Place = (place.Y, place.X);
+            }
+
             keys.SetNeedsDraw();
         };
         Height = AllRows;
@@ -51,7 +55,7 @@ internal sealed class DraftView : DialogView
         if (newIsRunning)
         {
             var (line, column) = _draft.Place;
-            _ = _text.SetFocus();
+            _text.SetFocus();
             _text.InsertionPoint = new(column, line);
             _isOpen = true;
         }

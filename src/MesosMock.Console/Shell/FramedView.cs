@@ -39,10 +39,13 @@ internal abstract class FramedView : View
         }
 
         _arranged = (area, look, isFocused);
-        (X, Y, Width, Height) = (area.X, area.Y, area.Width, area.Height);
+        X = area.X;
+        Y = area.Y;
+        Width = area.Width;
+        Height = area.Height;
         BorderStyle = isFocused ? LineStyle.Double : LineStyle.Rounded;
-        _ = Border.View?.SetScheme(isFocused ? look.FocusedBorder : look.Border);
-        _ = SetScheme(look.Window);
+        Border.View?.SetScheme(isFocused ? look.FocusedBorder : look.Border);
+        SetScheme(look.Window);
         SetNeedsDraw();
         return true;
     }
@@ -72,13 +75,21 @@ internal sealed class PanelView : FramedView
         Visible = !area.IsEmpty;
         if (Visible)
         {
-            _ = Arrange(area, isFocused: false);
+            Arrange(area, isFocused: false);
             _lines = write(new(area.Width - 4, area.Height - 2));
             _text.Refresh();
             Title = title;
         }
     }
 
-    private bool WriteLine(int index, TextLine line) =>
-        index < _lines.Count && line.Add(_lines[index]) is not null;
+    private bool WriteLine(int index, TextLine line)
+    {
+        if (index >= _lines.Count)
+        {
+            return false;
+        }
+
+        line.Add(_lines[index]);
+        return true;
+    }
 }

@@ -8,6 +8,10 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
     private const int TitleShort = 3;
     private const int TitleMin = 2;
 
+    // The columns of a tab besides its title: "[1 Board]" or " 1Board".
+    private const int WideTabExtra = 4;
+    private const int NarrowTabExtra = 2;
+
     // Where each tab and each key ends, and what a click on it does.
     private readonly List<(int End, Action Click)> _tabs = [];
     private readonly List<(int End, Action Click)> _keys = [];
@@ -18,26 +22,38 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
     public bool WriteTabs(TextLine line)
     {
         var panes = app.Deck.Panes;
-        var all = panes.Sum(pane => pane.Title.Length);
-        var isWide = all + (4 * panes.Count) <= line.Room;
-        var length = all + (2 * panes.Count) < line.Room ? int.MaxValue
-            : ((TitleShort + 2) * panes.Count) < line.Room ? TitleShort : TitleMin;
+        var titlesWidth = panes.Sum(pane => pane.Title.Length);
+        var isWide = titlesWidth + (WideTabExtra * panes.Count) <= line.Room;
+        var lengthMax = TitleLengthMax(titlesWidth, panes.Count, line.Room);
         _tabs.Clear();
-        var isAfter = false;
+        var isBracketOpen = false;
         foreach (var pane in panes)
         {
             var isShown = pane == app.Pane;
-            var title = pane.Title[..Math.Min(length, pane.Title.Length)];
+            var title = pane.Title[..Math.Min(lengthMax, pane.Title.Length)];
+            var tone = isShown ? Tone.Title : Tone.Dim;
 
             // In narrow terminals, the closing bracket replaces the next tab's space.
-            _ = line.Add(Tone.Key, isShown ? "[" : isAfter ? "]" : " ").Add(pane.Number)
-                .Add(isWide ? " " : "").Add(isShown ? Tone.Title : Tone.Dim, title);
-            isAfter = isShown && !isWide;
-            _ = isWide ? line.Add(Tone.Key, isShown ? "]" : " ") : line;
+            var separator = isBracketOpen ? "]" : " ";
+            line.Add(Tone.Key, isShown ? "[" : separator).Add(pane.Number);
+            if (isWide)
+            {
+                line.Add(' ').Add(tone, title).Add(Tone.Key, isShown ? "]" : " ");
+            }
+            else
+            {
+                line.Add(tone, title);
+                isBracketOpen = isShown;
+            }
+
             _tabs.Add((line.Span.Length, () => app.Show(pane)));
         }
 
-        _ = isAfter ? line.Add(Tone.Key, "]") : line;
+        if (isBracketOpen)
+        {
+            line.Add(Tone.Key, "]");
+        }
+
         return true;
     }
 
@@ -53,13 +69,16 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
             return true;
         }
 
-        var (map, all) = (app.Context.Keys, app.Bindings);
+        var map = app.Context.Keys;
+        var all = app.Bindings;
         var shown = all.Where(binding => binding.Word.Length > 0 && binding.Applies())
             .Select(binding => (Binding: binding, Key: map.KeysOf(binding, all).FirstOrDefault("")))
             .Where(hint => hint.Key.Length > 0)
-            .ToLookup(hint => hint.Binding.Name == GlobalKeys.Help);
-        var end = line.Room - shown[true].Sum(hint => WidthOf(hint.Key, hint.Binding.Word));
-        foreach (var (binding, key) in shown[false].Concat(shown[true]))
+            .ToList();
+        var help = shown.FindAll(hint => hint.Binding.Name == GlobalKeys.Help);
+        var others = shown.FindAll(hint => hint.Binding.Name != GlobalKeys.Help);
+        var end = line.Room - help.Sum(hint => WidthOf(hint.Key, hint.Binding.Word));
+        foreach (var (binding, key) in others.Concat(help))
         {
             if (binding.Name == GlobalKeys.Help
                 || line.Span.Length + WidthOf(key, binding.Word) <= end)
@@ -73,8 +92,15 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
 
     public void ClickKey(int x) => _keys.Find(key => x < key.End).Click?.Invoke();
 
-    public int EchoRows(int width) => app.IsFiltering || app.Context.Note is not { } note ? 1
-        : ToneDrawing.Wrap(note.Text, width - 2).Count;
+    public int EchoRows(int width)
+    {
+        if (app.IsFiltering || app.Context.Note is not { } note)
+        {
+            return 1;
+        }
+
+        return ToneDrawing.Wrap(note.Text, width - 2).Count;
+    }
 
     public bool WriteEcho(int index, TextLine line)
     {
@@ -82,12 +108,16 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
         var context = app.Context;
         if (app.IsFiltering)
         {
-            _ = line.Add(Tone.Key, " /");
+            line.Add(Tone.Key, " /");
         }
-        else if (context.Note is { } note && (!note.IsEcho || note.Text.Length > line.Room / 2))
+        else if (context.Note is { } note && NeedsOwnLine(note, line.Room))
         {
             var lines = ToneDrawing.Wrap(note.Text, line.Room - 2);
-            _ = index < lines.Count ? line.Add(' ').Add(note.Tone, lines[index]) : line;
+            if (index < lines.Count)
+            {
+                line.Add(' ').Add(note.Tone, lines[index]);
+            }
+
             _undoStart = note.IsEcho && context.HasUndo ? 0 : int.MaxValue;
         }
         else if (index > 0)
@@ -100,7 +130,7 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
         }
         else if (app.Pane.FilterProblem.Length > 0)
         {
-            _ = line.Add(' ').Add(Tone.Failed, app.Pane.FilterProblem);
+            line.Add(' ').Add(Tone.Failed, app.Pane.FilterProblem);
         }
         else if (context.LastAction is { } echo)
         {
@@ -118,27 +148,44 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
         }
     }
 
+    private static int TitleLengthMax(int titlesWidth, int tabs, int room)
+    {
+        var roomForTitles = room - (NarrowTabExtra * tabs);
+        if (titlesWidth < roomForTitles)
+        {
+            return int.MaxValue;
+        }
+
+        return TitleShort * tabs < roomForTitles ? TitleShort : TitleMin;
+    }
+
+    /// <summary>A short echo is left to the line of the last action.</summary>
+    private static bool NeedsOwnLine(Toast note, int room) =>
+        !note.IsEcho || note.Text.Length > room / 2;
+
     private static int WidthOf(string key, string word) => $" {key} {word} ".Length;
 
     private void WriteKey(string key, string word, Action click, TextLine line)
     {
-        _ = line.Add(Tone.Text, " ").Add(Tone.Key, key).Add(Tone.Text, " ").Add(word).Add(' ');
+        line.Add(Tone.Text, " ").Add(Tone.Key, key).Add(Tone.Text, " ").Add(word).Add(' ');
         _keys.Add((line.Span.Length, click));
     }
 
     private void WriteEcho(LastAction echo, TextLine line)
     {
+        const int SeparatorsWidth = 6;
+
         // The undo text must always be visible.
         var room = line.Room - echo.Undo.Length - 2;
-        var roomOfLine = Math.Max(room * 4 / 10, room - echo.Effect.Length - 6);
-        _ = line.Add(Tone.Dim, " > ")
+        var roomOfLine = Math.Max(room * 4 / 10, room - echo.Effect.Length - SeparatorsWidth);
+        line.Add(Tone.Dim, " > ")
             .Add(Tone.Accent, ToneDrawing.Fit(echo.Line, roomOfLine))
             .Add("   ");
-        _ = line.Add(Tone.Text, ToneDrawing.Fit(echo.Effect, room - line.Span.Length));
+        line.Add(Tone.Text, ToneDrawing.Fit(echo.Effect, room - line.Span.Length));
         if (echo.Undo.Length > 0)
         {
             _undoStart = line.Room - echo.Undo.Length - 1;
-            _ = line.PadTo(_undoStart).Add(Tone.Key, echo.Undo);
+            line.PadTo(_undoStart).Add(Tone.Key, echo.Undo);
         }
     }
 }

@@ -24,16 +24,24 @@ internal static class KeyReader
         }
 
         var code = key.NoAlt.NoCtrl.NoShift.KeyCode;
-        var name = Key.ToRune(code) is { Value: > ' ' } rune
-            ? rune.ToString()
-            : KeyNames.Find(Enum.GetName(code)?.Replace("Cursor", "") ?? "");
-        return name is null ? null
-            : KeyNames.Of(
-                key.IsAlt && key.IsShift && KeyNames.IsCharacter(name)
-                    ? name.ToUpperInvariant()
-                    : name,
-                key.IsCtrl,
-                key.IsAlt,
-                key.IsShift && !KeyNames.IsCharacter(name));
+        var rune = Key.ToRune(code);
+        var libraryName = Enum.GetName(code)?.Replace("Cursor", "") ?? "";
+        var name = rune.Value > ' ' ? rune.ToString() : KeyNames.Find(libraryName);
+        if (name is null)
+        {
+            return null;
+        }
+
+        if (!KeyNames.IsCharacter(name))
+        {
+            return KeyNames.Of(name, key.IsCtrl, key.IsAlt, key.IsShift);
+        }
+
+        if (key.IsAlt && key.IsShift)
+        {
+            name = name.ToUpperInvariant();
+        }
+
+        return KeyNames.Of(name, key.IsCtrl, key.IsAlt, shift: false);
     }
 }

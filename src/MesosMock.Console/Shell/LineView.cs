@@ -16,8 +16,12 @@ internal sealed class LineView : View
     public LineView(
         Func<Look> look, Func<int, TextLine, bool> write, Action<int, int>? click = null)
     {
-        (_look, _write, _click) = (look, write, click);
-        (Width, Height, CanFocus) = (Dim.Fill(), 1, false);
+        _look = look;
+        _write = write;
+        _click = click;
+        Width = Dim.Fill();
+        Height = 1;
+        CanFocus = false;
         HotKeySpecifier = KeyReader.NoHotKey;
     }
 
@@ -47,7 +51,7 @@ internal sealed class LineView : View
         for (var y = 0; TryWrite(y); y++)
         {
             var finished = _line.Finish();
-            _ = Move(0, y);
+            Move(0, y);
             var text = ToneDrawing.Fit(finished.Text, Viewport.Width);
             this.DrawRuns(text, finished.Runs, look);
         }
@@ -66,6 +70,7 @@ internal sealed class LineView : View
         _click(place.X, place.Y);
         return true;
     }
+
     private bool TryWrite(int y)
     {
         _line.Room = Viewport.Width;

@@ -12,8 +12,11 @@ internal sealed class Look
 
     public Look(Theme theme, ColorDepth depth, bool isAscii)
     {
-        (Theme, _depth, IsAscii) = (theme, depth, isAscii);
-        var (tones, looks) = (Enum.GetValues<Tone>(), Enum.GetValues<RowLook>());
+        Theme = theme;
+        _depth = depth;
+        IsAscii = isAscii;
+        var tones = Enum.GetValues<Tone>();
+        var looks = Enum.GetValues<RowLook>();
         _attributes = new Attribute[tones.Length, looks.Length];
         foreach (var tone in tones)
         {
@@ -25,10 +28,12 @@ internal sealed class Look
 
         _gradient = [.. theme.Gradient.Select(color =>
             AttributeOf(new ThemeStyle(color).Over(Plain(Tone.Text))))];
-        var (text, key) = (this[Tone.Text], this[Tone.Key]);
+        var text = this[Tone.Text];
+        var key = this[Tone.Key];
         var selected = this[Tone.Text, RowLook.Selected];
         Window = SchemeOf(text, key, selected, text);
-        var (border, focus) = (this[Tone.Border], this[Tone.BorderFocus]);
+        var border = this[Tone.Border];
+        var focus = this[Tone.BorderFocus];
         Border = SchemeOf(border, border, border, text);
         FocusedBorder = SchemeOf(focus, focus, focus, text);
         Dialog = SchemeOf(text, key, selected, this[Tone.Key]);
@@ -55,13 +60,19 @@ internal sealed class Look
     public Attribute this[Tone tone, RowLook look = RowLook.Normal] =>
         _attributes[(int)tone, (int)look];
 
-    public Attribute AttributeOf(TextRun run, RowLook look) =>
-        run.Heat < 0
-            ? this[run.Tone, run.RowLook ?? look]
-            : _gradient[Math.Clamp((int)(run.Heat * _gradient.Length), 0, _gradient.Length - 1)];
+    public Attribute AttributeOf(TextRun run, RowLook look)
+    {
+        if (run.Heat < 0)
+        {
+            return this[run.Tone, run.RowLook ?? look];
+        }
+
+        var step = (int)(run.Heat * _gradient.Length);
+        return _gradient[Math.Clamp(step, 0, _gradient.Length - 1)];
+    }
 
     private static bool IsOfTerminal(ThemeColor color) => color.Kind == ThemeColorKind.Default
-        || color is { Kind: ThemeColorKind.Indexed, Red: < 16 };
+        || color.IsAnsi;
 
     private static Scheme SchemeOf(
         Attribute normal, Attribute hot, Attribute focus, Attribute editable) => new(normal)
@@ -107,7 +118,10 @@ internal sealed class Look
         var attributes = TextStyle.None;
         foreach (var (ours, theirs) in Styles)
         {
-            attributes |= style.Attributes.HasFlag(ours) ? theirs : TextStyle.None;
+            if (style.Attributes.HasFlag(ours))
+            {
+                attributes |= theirs;
+            }
         }
 
         return new(ColorOf(style.Foreground), ColorOf(style.Background), attributes);
@@ -120,7 +134,7 @@ internal sealed class Look
             return Color.None;
         }
 
-        if (_depth == ColorDepth.Ansi16 || color is { Kind: ThemeColorKind.Indexed, Red: < 16 })
+        if (_depth == ColorDepth.Ansi16 || color.IsAnsi)
         {
             return new Color(Ansi[ColorSpace.ToAnsi16(color)]);
         }

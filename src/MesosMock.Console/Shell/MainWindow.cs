@@ -10,7 +10,8 @@ internal sealed class MainWindow : Runnable
 {
     private const int WidthMin = 40;
     private const int HeightMin = 10;
-    private const int RowsAround = 4;
+    private const int HeaderRows = 2;
+    private const int KeyBarRows = 1;
     private const int NoteRowsMax = 3;
 
     private readonly ConsoleApp _app;
@@ -21,14 +22,17 @@ internal sealed class MainWindow : Runnable
     private readonly Dictionary<ListPane, PaneView> _lists;
     private readonly PanelView _stories;
     private readonly PanelView _inForce;
-    private readonly LineView[] _lines;
+    private readonly LineView _status;
+    private readonly LineView _tabs;
+    private readonly LineView _keys;
     private readonly LineView _echo;
     private readonly TextField _filter;
-    private int _rows;
+    private int _echoRows;
 
     public MainWindow(ConsoleApp app, Func<Look> look, Action<TextLine> figures)
     {
-        (_app, _look) = (app, look);
+        _app = app;
+        _look = look;
         HotKeySpecifier = KeyReader.NoHotKey;
         BorderStyle = LineStyle.None;
         KeyBindings.Clear();
@@ -39,18 +43,18 @@ internal sealed class MainWindow : Runnable
             .ToDictionary(pane => pane, pane => new PaneView(pane, app, look));
         _stories = new(look, () => app.Run(GlobalKeys.Stories));
         _inForce = new(look, () => app.Run(GlobalKeys.InForce));
-        _lines =
-        [
-            new LineView(look, (_, line) => IsTiny ? WriteSize(line) : _header.WriteFacts(line)),
-            new LineView(look, (_, line) => _header.WriteTabs(line), (x, _) => _header.ClickTab(x))
-            {
-                Y = 1,
-            },
-            new LineView(look, (_, line) => _header.WriteKeys(line), (x, _) => _header.ClickKey(x))
-            {
-                Y = Pos.AnchorEnd(1),
-            },
-        ];
+        _status = new LineView(
+            look, (_, line) => IsTiny ? WriteSize(line) : _header.WriteFacts(line));
+        _tabs = new LineView(
+            look, (_, line) => _header.WriteTabs(line), (x, _) => _header.ClickTab(x))
+        {
+            Y = 1,
+        };
+        _keys = new LineView(
+            look, (_, line) => _header.WriteKeys(line), (x, _) => _header.ClickKey(x))
+        {
+            Y = Pos.AnchorEnd(1),
+        };
         _echo = new LineView(look, _header.WriteEcho, (x, _) => _header.ClickEcho(x));
         _filter = new TextField
         {
@@ -60,7 +64,7 @@ internal sealed class MainWindow : Runnable
             Visible = false,
         };
         _filter.TextChanged += (_, _) => _app.TypeFilter(_filter.Text);
-        Add([.. _lines, _board, .. _lists.Values, _stories, _inForce, _echo, _filter]);
+        Add([_status, _tabs, _keys, _board, .. _lists.Values, _stories, _inForce, _echo, _filter]);
     }
 
     private bool IsTiny => Frame.Width < WidthMin || Frame.Height < HeightMin;
@@ -68,25 +72,30 @@ internal sealed class MainWindow : Runnable
     public void Show()
     {
         var look = _look();
-        _ = SetScheme(look.Window);
-        var (width, height) = (Frame.Width, Frame.Height);
-        var rowsMax = Math.Max(1, Math.Min(NoteRowsMax, height / 5));
+        SetScheme(look.Window);
+        var width = Frame.Width;
+        var height = Frame.Height;
+        var rowsMax = Math.Clamp(height / 5, 1, NoteRowsMax);
         var rows = Math.Clamp(_header.EchoRows(width), 1, rowsMax);
-        var body = new Rectangle(0, 2, width, Math.Max(0, height - RowsAround - rows + 1));
+        var bodyHeight = Math.Max(0, height - HeaderRows - rows - KeyBarRows);
+        var body = new Rectangle(0, HeaderRows, width, bodyHeight);
         _app.Deck.Arrange(body, _app.Context.View);
         ShowPanes(IsTiny ? default : _app.Deck.Layout);
         ShowFilter(look);
-        if (_rows != rows)
+        if (_echoRows != rows)
         {
-            _rows = rows;
-            (_echo.Y, _echo.Height) = (Pos.AnchorEnd(rows + 1), rows);
+            _echoRows = rows;
+            _echo.Y = Pos.AnchorEnd(rows + 1);
+            _echo.Height = rows;
         }
 
-        (_lines[1].Visible, _lines[2].Visible, _echo.Visible) = (!IsTiny, !IsTiny, !IsTiny);
-        foreach (var line in _lines.Append(_echo))
-        {
-            line.Refresh();
-        }
+        _tabs.Visible = !IsTiny;
+        _keys.Visible = !IsTiny;
+        _echo.Visible = !IsTiny;
+        _status.Refresh();
+        _tabs.Refresh();
+        _keys.Refresh();
+        _echo.Refresh();
     }
 
     public void RedrawAll()
@@ -115,7 +124,8 @@ internal sealed class MainWindow : Runnable
             }
         }
 
-        var (stories, inForce) = (_app.KeyOf(GlobalKeys.Stories), _app.KeyOf(GlobalKeys.InForce));
+        var stories = _app.KeyOf(GlobalKeys.Stories);
+        var inForce = _app.KeyOf(GlobalKeys.InForce);
         _stories.Show(
             layout.Stories,
             $"What followed ─ {stories} all · {_app.KeyOf(GlobalKeys.Export)} keep as a test",
@@ -125,7 +135,7 @@ internal sealed class MainWindow : Runnable
 
     private bool WriteSize(TextLine line)
     {
-        _ = line.Add(
+        line.Add(
             Tone.Failed, $"terminal {Frame.Width}x{Frame.Height}, need {WidthMin}x{HeightMin}");
         return true;
     }
@@ -139,7 +149,7 @@ internal sealed class MainWindow : Runnable
             return;
         }
 
-        _ = _filter.SetScheme(look.Dialog);
+        _filter.SetScheme(look.Dialog);
         var text = _app.Pane.Filter ?? "";
         if (isNew || _filter.Text != text)
         {
@@ -154,7 +164,7 @@ internal sealed class MainWindow : Runnable
 
         if (!_filter.HasFocus)
         {
-            _ = _filter.SetFocus();
+            _filter.SetFocus();
         }
     }
 }

@@ -22,13 +22,13 @@ internal sealed class PaneView : FramedView
     public PaneView(ListPane pane, ConsoleApp app, Func<Look> look)
         : base(look)
     {
-        (_pane, _app) = (pane, app);
+        _pane = pane;
+        _app = app;
         _table = new DataTable(pane.Table, look)
         {
-            TitleClicked = column => Click(() => pane.SortBy(column)),
-            RowPointed = (place, column, share) =>
-                Click(() => pane.Point(place, column, share, app.Context)),
-            MenuWanted = () => Click(() => app.Run("chaos")),
+            TitleClicked = OnTitleClicked,
+            RowPointed = OnRowPointed,
+            MenuWanted = OnMenuWanted,
         };
         _placeholder = new LineView(look, WritePlaceholder) { X = 3, Y = 2 };
         _detail = new LineView(look, (index, line) => pane.WriteDetail(index, line.Add(' ')))
@@ -43,9 +43,7 @@ internal sealed class PaneView : FramedView
 
     public void Show(Rectangle area)
     {
-        var detail = area.Height < DetailHeightMin || !IsFocused || _pane.DetailRows == 0 ? 0
-            : _pane.IsDetailed ? area.Height - DetailHeightMin + _pane.DetailRows
-            : Math.Clamp(area.Height / 4, _pane.DetailRows, DetailRowsMax);
+        var detail = DetailRowsOf(area.Height);
         Arrange(area, detail);
         if (detail > 0)
         {
@@ -72,9 +70,22 @@ internal sealed class PaneView : FramedView
     /// <summary>The list covers everything above the detail.</summary>
     protected override bool OnClearingViewport() => _table.Visible;
 
+    private int DetailRowsOf(int height)
+    {
+        if (height < DetailHeightMin || !IsFocused || _pane.DetailRows == 0)
+        {
+            return 0;
+        }
+
+        return _pane.IsDetailed
+            ? height - DetailHeightMin + _pane.DetailRows
+            : Math.Clamp(height / 4, _pane.DetailRows, DetailRowsMax);
+    }
+
     private void Arrange(Rectangle area, int detail)
     {
-        if (!Arrange(area, IsFocused) && _detailRows == detail)
+        var isChanged = Arrange(area, IsFocused);
+        if (!isChanged && _detailRows == detail)
         {
             return;
         }
@@ -82,8 +93,9 @@ internal sealed class PaneView : FramedView
         _detailRows = detail;
         _table.Height = Dim.Fill(detail);
         _detail.Visible = detail > 0;
-        (_detail.Y, _detail.Height) = (Pos.AnchorEnd(detail), detail);
-        _ = _detail.Border.View?.SetScheme(CurrentLook().Border);
+        _detail.Y = Pos.AnchorEnd(detail);
+        _detail.Height = detail;
+        _detail.Border.View?.SetScheme(CurrentLook().Border);
         SetNeedsDraw();
     }
 
@@ -92,19 +104,34 @@ internal sealed class PaneView : FramedView
     private bool WritePlaceholder(int index, TextLine line)
     {
         // All panes show the reason, but only the focused one shows what to do.
-        var text = _pane.Placeholder;
-        var end = IsFocused ? -1 : text.IndexOf(';');
-        _ = line.Add(Tone.Dim, end < 0 ? text : text[..end]);
+        var placeholder = _pane.Placeholder;
+        line.Add(Tone.Dim, IsFocused ? placeholder.FullText : placeholder.Reason);
         return index == 0;
     }
 
-    private void Click(Action act)
+    private void OnTitleClicked(int column)
+    {
+        FocusPane();
+        _pane.SortBy(column);
+    }
+
+    private void OnRowPointed(int place, int column, double share)
+    {
+        FocusPane();
+        _pane.Point(place, column, share, _app.Context);
+    }
+
+    private void OnMenuWanted()
+    {
+        FocusPane();
+        _app.Run("chaos");
+    }
+
+    private void FocusPane()
     {
         if (!IsFocused)
         {
             _app.Show(_pane);
         }
-
-        act();
     }
 }

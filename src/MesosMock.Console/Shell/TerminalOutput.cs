@@ -18,17 +18,17 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
     private readonly Dictionary<Attribute, string> _sequences = [];
     private HashSet<int> _ownColors = [];
     private (int Column, int Row)? _place;
-    private bool _isLost;
+    private bool _isFrameLost;
     private bool _isAscii;
 
     public void Use(Look look)
     {
-        (Force16Colors, _isAscii) = (look.HasFewColors, look.IsAscii);
-        _ownColors = [.. look.Theme.Styles
+        Force16Colors = look.HasFewColors;
+        _isAscii = look.IsAscii;
+        var colors = look.Theme.Styles
             .SelectMany(style => new[] { style.Foreground, style.Background })
-            .Concat(look.Theme.Gradient)
-            .Where(color => color is { Kind: ThemeColorKind.Indexed, Red: < FixedColorsStart })
-            .Select(color => (int)color.Red)];
+            .Concat(look.Theme.Gradient);
+        _ownColors = [.. colors.Where(color => color.IsAnsi).Select(color => (int)color.Red)];
         _sequences.Clear();
     }
 
@@ -46,12 +46,12 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
             buffer.DirtyLines[row] = Prepare(cells, row);
         }
 
-        _ = _frame.Clear();
+        _frame.Clear();
         Write(buffer);
         Array.Clear(buffer.DirtyLines);
         if (_frame.Length > 0)
         {
-            _ = _frame.Append(EscSeqUtils.CSI_ResetAttributes);
+            _frame.Append(EscSeqUtils.CSI_ResetAttributes);
             Send(driver, driver.GetCursor().IsVisible
                 ? $"{EscSeqUtils.CSI_HideCursor}{_frame}"
                 : _frame.ToString());
@@ -66,7 +66,7 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
             _place = null;
         }
 
-        _ = _frame.Append(output);
+        _frame.Append(output);
     }
 
     protected override bool SetCursorPositionImpl(int screenPositionX, int screenPositionY)
@@ -84,7 +84,7 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
             _sequences.Add(attr, sequence);
         }
 
-        _ = output.Append(sequence);
+        output.Append(sequence);
     }
 
     /// <summary>Returns whether a row must be written. Converts it to ASCII if needed.</summary>
@@ -94,7 +94,7 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
         for (var column = 0; column < cells.GetLength(1); column++)
         {
             ref var cell = ref cells[row, column];
-            cell.IsDirty |= _isLost;
+            cell.IsDirty |= _isFrameLost;
             isDirty |= cell.IsDirty;
             if (_isAscii && !Ascii.IsValid(cell.Grapheme))
             {
@@ -114,7 +114,7 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
     {
         // The next frame repeats what the terminal did not read.
         var isTaken = terminal?.TryWrite(text);
-        _isLost = isTaken == false;
+        _isFrameLost = isTaken == false;
         if (isTaken is null)
         {
             driver.WriteRaw(text);
@@ -124,7 +124,8 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
     private string SequenceOf(Attribute attribute)
     {
         var text = new StringBuilder(EscSeqUtils.CSI_ResetAttributes);
-        var (front, back) = (ColorOf(attribute.Foreground), ColorOf(attribute.Background));
+        var front = ColorOf(attribute.Foreground);
+        var back = ColorOf(attribute.Background);
 
         // Resets all earlier attributes.
         base.AppendOrWriteAttribute(
@@ -135,8 +136,16 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
                 Background = back is null ? attribute.Background : Color.None,
             },
             TextStyle.None);
-        _ = front >= 0 ? text.Append(EscSeqUtils.CSI_SetForegroundColor256(front.Value)) : text;
-        _ = back >= 0 ? text.Append(EscSeqUtils.CSI_SetBackgroundColor256(back.Value)) : text;
+        if (front is >= 0)
+        {
+            text.Append(EscSeqUtils.CSI_SetForegroundColor256(front.Value));
+        }
+
+        if (back is >= 0)
+        {
+            text.Append(EscSeqUtils.CSI_SetBackgroundColor256(back.Value));
+        }
+
         return text.ToString();
     }
 
@@ -153,6 +162,7 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
             return null;
         }
 
+        // The codes 30 to 37 are the colours 0 to 7, and 90 to 97 are the bright ones, 8 to 15.
         var code = (int)color.GetAnsiColorCode();
         var own = code < 90 ? code - 30 : code - 90 + 8;
         if (_ownColors.Contains(own) && color == new Color(color.GetClosestNamedColor16()))

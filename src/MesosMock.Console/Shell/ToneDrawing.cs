@@ -24,7 +24,7 @@ internal static class ToneDrawing
                 : text.Length;
             if (end > start)
             {
-                _ = view.SetAttribute(look.AttributeOf(runs[i], row));
+                view.SetAttribute(look.AttributeOf(runs[i], row));
                 view.AddStr(text[start..end]);
             }
         }
@@ -32,12 +32,14 @@ internal static class ToneDrawing
 
     public static string Fit(string text, int width)
     {
-        if (text.Length <= width && SafeText.IsPlain(text) || text.GetColumns() <= width)
+        var isShortAndPlain = text.Length <= width && SafeText.IsPlain(text);
+        if (isShortAndPlain || text.GetColumns() <= width)
         {
             return text;
         }
 
-        var (end, used) = (0, 0);
+        var end = 0;
+        var used = 0;
         foreach (var grapheme in GraphemeHelper.GetGraphemes(text))
         {
             used += grapheme.GetColumns();
@@ -70,21 +72,32 @@ internal static class ToneDrawing
 
     private static IEnumerable<string> Break(string line, int width)
     {
-        var (start, space, end, used) = (0, -1, 0, 0);
+        var start = 0;
+        var lastSpace = -1;
+        var end = 0;
+        var used = 0;
         foreach (var grapheme in GraphemeHelper.GetGraphemes(line))
         {
             if (used + grapheme.GetColumns() > width && end > start)
             {
                 // Drops the space at the end of a line.
-                var stop = grapheme == " " ? end : space > start ? space : end;
+                var breaksAtLastSpace = grapheme != " " && lastSpace > start;
+                var stop = breaksAtLastSpace ? lastSpace : end;
                 yield return line[start..stop];
                 start = stop < line.Length && line[stop] == ' ' ? stop + 1 : stop;
                 used = end > start ? line[start..end].GetColumns() : 0;
             }
 
-            space = grapheme == " " ? end : space;
+            if (grapheme == " ")
+            {
+                lastSpace = end;
+            }
+
             end += grapheme.Length;
-            used += end > start ? grapheme.GetColumns() : 0;
+            if (end > start)
+            {
+                used += grapheme.GetColumns();
+            }
         }
 
         yield return line[Math.Min(start, line.Length)..];

@@ -21,10 +21,13 @@ internal static class AsciiFallbacks
         var code = rune.Value;
         if (code is >= 0x2800 and <= 0x28FF)
         {
-            return ".:|#"[Math.Clamp((BitOperations.PopCount((uint)code & 255) - 1) / 2, 0, 3)];
+            // The low byte of a Braille character has a bit for each of its eight dots.
+            const string Densities = ".:|#";
+            var dots = BitOperations.PopCount((uint)code & 0xFF);
+            var density = Math.Max(0, dots - 1) / 2;
+            return Densities[density];
         }
 
-        return code <= char.MaxValue && Fallbacks.TryGetValue((char)code, out var ascii)
-            ? ascii : '?';
+        return rune.IsBmp ? Fallbacks.GetValueOrDefault((char)code, '?') : '?';
     }
 }

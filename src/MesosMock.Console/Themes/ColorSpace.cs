@@ -2,6 +2,10 @@ namespace MesosMock.Console.Themes;
 
 internal static class ColorSpace
 {
+    // The palette has 16 named colours, a cube of 6 × 6 × 6 colours, and 24 grays.
+    private const int CubeStart = 16;
+    private const int GraysStart = 232;
+
     // Usual values of the 16 colours; users can change them in the terminal.
     private static readonly int[] Ansi =
     [
@@ -13,17 +17,16 @@ internal static class ColorSpace
 
     /// <summary>The nearest of the 16 colours, as an index.</summary>
     public static int ToAnsi16(ThemeColor color) =>
-        color is { Kind: ThemeColorKind.Indexed, Red: < 16 }
-            ? color.Red
-            : Nearest(ToRgb(color), 0, Ansi.Length);
+        color.IsAnsi ? color.Red : Nearest(ToRgb(color), 0, Ansi.Length);
 
     /// <summary>The nearest colour of a part of the palette of 256, as an index.</summary>
     public static int Nearest((int Red, int Green, int Blue) color, int first, int end) =>
         Enumerable.Range(first, end - first).MinBy(index =>
         {
             var other = ToRgb(new ThemeColor(ThemeColorKind.Indexed, (byte)index));
-            var (red, green, blue) = (
-                color.Red - other.Red, color.Green - other.Green, color.Blue - other.Blue);
+            var red = color.Red - other.Red;
+            var green = color.Green - other.Green;
+            var blue = color.Blue - other.Blue;
             return (red * red) + (green * green) + (blue * blue);
         });
 
@@ -36,18 +39,18 @@ internal static class ColorSpace
         }
 
         var index = color.Red;
-        if (index < 16)
+        if (index < CubeStart)
         {
             return (Ansi[index] >> 16, (Ansi[index] >> 8) & 255, Ansi[index] & 255);
         }
 
-        if (index >= 232)
+        if (index >= GraysStart)
         {
-            var gray = 8 + (10 * (index - 232));
+            var gray = 8 + (10 * (index - GraysStart));
             return (gray, gray, gray);
         }
 
-        var cube = index - 16;
+        var cube = index - CubeStart;
         return (Levels[cube / 36], Levels[cube / 6 % 6], Levels[cube % 6]);
     }
 }

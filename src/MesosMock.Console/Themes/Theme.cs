@@ -116,6 +116,9 @@ internal readonly record struct ThemeColor(
         "bright-blue", "bright-magenta", "bright-cyan", "bright-white",
     ];
 
+    /// <summary>Whether it is one of the first 16 colours of the palette.</summary>
+    public bool IsAnsi => Kind == ThemeColorKind.Indexed && Red < AnsiNames.Length;
+
     /// <summary>Parses <c>#rrggbb</c>, 0 to 255, an ANSI name, or <c>default</c>.</summary>
     /// <returns>The colour; null if the text is invalid.</returns>
     public static ThemeColor? Parse(string text)

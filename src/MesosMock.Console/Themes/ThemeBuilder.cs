@@ -17,29 +17,29 @@ internal sealed class ThemeBuilder
     private ImmutableArray<ThemeColor> _gradient;
     private GraphSymbols _symbols;
 
-    private ThemeBuilder(Theme below)
+    private ThemeBuilder(Theme baseTheme)
     {
-        _styles = [.. below.Styles.AsSpan()];
-        _mono = [.. below.Mono.AsSpan()];
-        _marks = [.. below.Marks.AsSpan()];
-        _gradient = below.Gradient;
-        _symbols = below.Symbols;
+        _styles = [.. baseTheme.Styles.AsSpan()];
+        _mono = [.. baseTheme.Mono.AsSpan()];
+        _marks = [.. baseTheme.Marks.AsSpan()];
+        _gradient = baseTheme.Gradient;
+        _symbols = baseTheme.Symbols;
     }
 
     public static Theme Build(
         string name,
         IReadOnlyList<ThemeEntry> entries,
-        Theme below,
+        Theme baseTheme,
         out IReadOnlyList<string> problems)
     {
-        var builder = new ThemeBuilder(below);
+        var builder = new ThemeBuilder(baseTheme);
         foreach (var entry in entries.Where(entry => entry.Values.Length == 0))
         {
             builder.AddProblem(entry, $"{entry.Key}: is empty");
         }
 
         ThemeEntry[] filled = [.. entries.Where(entry => entry.Values.Length > 0)];
-        foreach (var entry in filled.Where(entry => entry.Key.StartsWith("palette.", default)))
+        foreach (var entry in filled.Where(IsPaletteEntry))
         {
             builder.ReadPalette(entry);
         }
@@ -61,18 +61,21 @@ internal sealed class ThemeBuilder
         };
     }
 
+    private static bool IsPaletteEntry(ThemeEntry entry) =>
+        entry.Key.StartsWith("palette.", StringComparison.Ordinal);
+
     private static string KeyOf(Tone tone)
     {
         var table = tone >= Tone.Running ? "state." : "ui.";
-        return table + (tone == Tone.BorderFocus
-            ? "border_focus"
-            : tone.ToString().ToLowerInvariant());
+        var name = tone == Tone.BorderFocus ? "border_focus" : tone.ToString().ToLowerInvariant();
+        return table + name;
     }
 
     private void Read(ThemeEntry entry)
     {
-        var (key, text) = (entry.Key, entry.Values[0]);
-        if (key.StartsWith("palette.", StringComparison.Ordinal) || key is "name" or "base")
+        var key = entry.Key;
+        var text = entry.Values[0];
+        if (IsPaletteEntry(entry) || key is "name" or "base")
         {
             return;
         }
@@ -90,11 +93,11 @@ internal sealed class ThemeBuilder
         {
             _styles[(int)tone] = StyleOf(entry, text);
         }
-        else if (Table(key, ".style") is { } styled)
+        else if (ToneBefore(key, ".style") is { } styled)
         {
             _styles[(int)styled] = StyleOf(entry, text);
         }
-        else if (Table(key, ".mark") is { } marked)
+        else if (ToneBefore(key, ".mark") is { } marked)
         {
             _marks[(int)marked] = text;
         }
@@ -109,21 +112,25 @@ internal sealed class ThemeBuilder
         }
     }
 
-    private static Tone? Table(string key, string ending) =>
-        key.EndsWith(ending, StringComparison.Ordinal)
-        && Tones.TryGetValue(key[..^ending.Length], out var tone)
-            ? tone
-            : null;
+    private static Tone? ToneBefore(string key, string ending)
+    {
+        if (!key.EndsWith(ending, StringComparison.Ordinal))
+        {
+            return null;
+        }
 
-    private static Tone? ToneOf(string name) =>
-        Tones.TryGetValue("ui." + name, out var tone)
-        || Tones.TryGetValue("state." + name, out tone)
-            ? tone
-            : null;
+        return FindTone(key[..^ending.Length]);
+    }
 
-    private static IEnumerable<string> KnownKeys() =>
-        Tones.Keys.Concat(Tones.Keys.Select(key => "mono." + key[(key.IndexOf('.') + 1)..]))
-            .Concat(["graph.gradient", "graph.symbols", "name", "base"]);
+    private static Tone? ToneOf(string name) => FindTone("ui." + name) ?? FindTone("state." + name);
+
+    private static Tone? FindTone(string key) => Tones.TryGetValue(key, out var tone) ? tone : null;
+
+    private static IEnumerable<string> KnownKeys()
+    {
+        var monoKeys = Tones.Keys.Select(key => "mono." + key.Split('.')[1]);
+        return [.. Tones.Keys, .. monoKeys, "graph.gradient", "graph.symbols", "name", "base"];
+    }
 
     private void ReadPalette(ThemeEntry entry)
     {
@@ -141,8 +148,9 @@ internal sealed class ThemeBuilder
 
     private void ReadSymbols(ThemeEntry entry, string text)
     {
-        if (text is [> '9', ..]
-            && Enum.TryParse<GraphSymbols>(text, ignoreCase: true, out var symbols))
+        // Enum.TryParse would also accept a number.
+        var isWord = text.Length > 0 && text[0] > '9';
+        if (isWord && Enum.TryParse<GraphSymbols>(text, ignoreCase: true, out var symbols))
         {
             _symbols = symbols;
         }

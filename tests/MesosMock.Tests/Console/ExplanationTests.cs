@@ -12,7 +12,7 @@ public sealed class ExplanationTests : IDisposable
         for (var i = 0; i < 20; i++)
         {
             _console.Cluster.Advance(2);
-            _ = _console.Framework.Call(
+            _console.Framework.Call(
                 """{"type":"RECONCILE","reconcile":{"tasks":[{"task_id":{"value":"web-1"}}]}}""");
         }
 
@@ -41,7 +41,7 @@ public sealed class ExplanationTests : IDisposable
         var refused = console.Cluster.Apply(new Command.Act("tasks kill task:web-1"));
         Assert.Equal(409, refused.Status);
 
-        var (_, answer) = JournalTrail.Explain("web-1", console.App.Context.Sources.Journal!);
+        var answer = JournalTrail.Explain("web-1", console.App.Context.Sources.Journal!).Text;
 
         var events = answer.Split("last events:")[1];
         Assert.DoesNotContain("web-12", events);

@@ -55,7 +55,8 @@ internal static class ChaosMenus
         MenuEntry[] entries = [.. infos.Select(info => EntryOf(info, noun, ids, context))];
         context.Check(entries);
         var usual = infos.Count(info => !RareActions.Contains(info.Name));
-        return Fold($"chaos · {Describe(noun, ids)}", note, entries, usual, 0, context);
+        var title = $"chaos · {Describe(noun, ids)}";
+        return Fold(title, note, entries, shown: usual, first: 0, context);
     }
 
     public static Menu ForStates(IReadOnlyList<TargetKey> ids, ConsoleContext context)
@@ -66,23 +67,27 @@ internal static class ChaosMenus
         var last = context.LastRequest is { Action.Name: ForceName } forced
             ? forced.Arguments.Split(' ')[0]
             : "";
-        last = States.Any(state => state.State == last) ? last : "FAILED";
-        MenuEntry[] entries =
-        [
-            .. States.Select(state => new MenuEntry(
-                state.Letter, state.State, () => context.Act(Force(state.State)))
-            {
-                Check = ids.Count > ChecksMax ? "" : Force(state.State).Line,
-                Edit = () => context.Open(FormOf(info, "task", ids, context, state.State)),
-            }),
-        ];
+        if (!States.Any(state => state.State == last))
+        {
+            last = "FAILED";
+        }
+
+        MenuEntry[] entries = [.. States.Select(state => CreateEntry(state.Letter, state.State))];
         context.Check(entries);
         var first = Array.FindIndex(entries, entry => entry.Title == last);
         return Fold(
             $"force state · {Describe("task", ids)}",
             Note(ids), entries, UsualStates, first, context);
 
-        ChaosRequest Force(string state) => new(info, "task", ids, state);
+        MenuEntry CreateEntry(char letter, string state)
+        {
+            var request = new ChaosRequest(info, "task", ids, state);
+            return new MenuEntry(letter, state, () => context.Act(request))
+            {
+                Check = CheckLineOf(request),
+                Edit = () => context.Open(FormOf(info, "task", ids, context, state)),
+            };
+        }
     }
 
     /// <summary>Actions without targets whose names begin with the given noun.</summary>
@@ -127,36 +132,48 @@ internal static class ChaosMenus
     private static MenuEntry EntryOf(
         ActionInfo info, string kind, IReadOnlyList<TargetKey> ids, ConsoleContext context)
     {
-        void Edit() => context.Open(FormOf(info, kind, ids, context, ""));
+        var request = new ChaosRequest(info, kind, ids, Arguments: "");
+        var needsForm = info.AsksFirst || info.Parameters.Any(parameter => parameter.IsRequired);
+
+        void OpenForm() => context.Open(FormOf(info, kind, ids, context, firstValue: ""));
         void Run()
         {
-            if (kind.Length == 0)
+            if (info.Name == ForceName)
+            {
+                context.Open(ForStates(ids, context));
+            }
+            else if (needsForm)
+            {
+                OpenForm();
+            }
+            else if (kind.Length == 0)
             {
                 context.Act(info.Name);
             }
             else
             {
-                context.Act(new ChaosRequest(info, kind, ids, ""));
+                context.Act(request);
             }
         }
 
         var isFinal = info.Danger == Danger.Final;
-        var isFilledIn = info.AsksFirst || info.Parameters.Any(parameter => parameter.IsRequired);
-        var asks = info.Name == ForceName || isFilledIn;
-        var title = asks ? info.Title : info.Title.TrimEnd('…');
-        return new(info.Key ?? ' ', title + (isFinal ? " !" : ""),
-            info.Name == ForceName ? () => context.Open(ForStates(ids, context))
-                : isFilledIn ? Edit : Run)
+        var opensDialog = info.Name == ForceName || needsForm;
+        var title = opensDialog ? info.Title : info.Title.TrimEnd('…');
+        if (isFinal)
+        {
+            title += " !";
+        }
+
+        var defaults = info.Parameters
+            .Where(parameter => parameter is { Default: not null, Type: not ParameterType.Mode })
+            .Select(parameter => $"{parameter.Name} {parameter.Default}");
+        return new MenuEntry(info.Key ?? ' ', title, Run)
         {
             Help = info.Help,
-            Note = string.Join(' ', info.Parameters
-                .Where(parameter => parameter.Default is not null
-                    && parameter.Type != ParameterType.Mode)
-                .Take(2).Select(parameter => $"{parameter.Name} {parameter.Default}")),
-            Check = kind.Length == 0 ? info.Name
-                : ids.Count > ChecksMax ? "" : new ChaosRequest(info, kind, ids, "").Line,
+            Note = string.Join(' ', defaults.Take(2)),
+            Check = kind.Length == 0 ? info.Name : CheckLineOf(request),
             Tone = isFinal ? Tone.Danger : Tone.Text,
-            Edit = info.Parameters.Count > 0 ? Edit : null,
+            Edit = info.Parameters.Count > 0 ? OpenForm : null,
         };
     }
 
@@ -165,17 +182,14 @@ internal static class ChaosMenus
         string kind,
         IReadOnlyList<TargetKey> ids,
         ConsoleContext context,
-        string first)
+        string firstValue)
     {
-        FormField[] fields =
-        [
-            .. info.Parameters.Select((parameter, place) => new FormField(
-                parameter.Name.Length > 1 ? parameter.Name : parameter.Help,
-                parameter.Range is null ? parameter.Help
-                    : $"{parameter.Help}: {parameter.Range.Replace("|", " | ")}",
-                place == 0 && first.Length > 0 ? first
-                    : parameter.Default ?? FormDefaults.GetValueOrDefault(info.Name, ""))),
-        ];
+        FormField[] fields = [.. info.Parameters.Select(parameter => FieldOf(info, parameter))];
+        if (firstValue.Length > 0 && fields.Length > 0)
+        {
+            fields[0] = fields[0] with { Preset = firstValue };
+        }
+
         var title = kind.Length == 0 ? info.Title : $"{info.Title} · {Describe(kind, ids)}";
         return new Form(title, fields, filled =>
         {
@@ -191,12 +205,29 @@ internal static class ChaosMenus
         });
     }
 
+    private static FormField FieldOf(ActionInfo info, ActionParameter parameter)
+    {
+        var name = parameter.Name.Length > 1 ? parameter.Name : parameter.Help;
+        var help = parameter.Help;
+        if (parameter.Range is { } range)
+        {
+            help += $": {range.Replace("|", " | ")}";
+        }
+
+        var preset = parameter.Default ?? FormDefaults.GetValueOrDefault(info.Name, "");
+        return new FormField(name, help, preset);
+    }
+
+    private static string CheckLineOf(ChaosRequest request) =>
+        request.Targets.Count > ChecksMax ? "" : request.Line;
+
     private static string ArgumentsOf(ActionInfo info, IReadOnlyList<string> texts)
     {
         List<string> words = [];
         foreach (var (parameter, text) in info.Parameters.Zip(texts))
         {
-            if (text.Length == 0 || (text == parameter.Default && !parameter.IsPositional))
+            var isDefaultOption = text == parameter.Default && !parameter.IsPositional;
+            if (text.Length == 0 || isDefaultOption)
             {
                 continue;
             }
@@ -204,9 +235,12 @@ internal static class ChaosMenus
             var value = parameter.IsRest
                 ? QuotedText.Of(text)
                 : ChaosRequest.Quote(text);
-            words.Add(parameter.IsPositional ? value
-                : parameter.Type == ParameterType.Flag ? $"--{parameter.Name}={value}"
-                : $"--{parameter.Name} {value}");
+            words.Add(parameter switch
+            {
+                { IsPositional: true } => value,
+                { Type: ParameterType.Flag } => $"--{parameter.Name}={value}",
+                _ => $"--{parameter.Name} {value}",
+            });
         }
 
         return string.Join(' ', words);
@@ -234,11 +268,20 @@ internal sealed record ChaosRequest(
         ? Action.Title
         : $"{Action.Title.TrimEnd('…')}: {Arguments}";
 
-    public string Subject => Targets.Count == 1
-        ? $"on {Kind} {ShortId.Of(Targets[0].Id)}"
-        : $"on {Targets.Count:N0} {Kind}s: "
-            + string.Join(", ", Targets.Take(NamesMax).Select(key => $"{ShortId.Of(key.Id)}"))
-            + (Targets.Count > NamesMax ? ", …" : "");
+    public string Subject
+    {
+        get
+        {
+            if (Targets.Count == 1)
+            {
+                return $"on {Kind} {ShortId.Of(Targets[0].Id)}";
+            }
+
+            var names = Targets.Take(NamesMax).Select(key => $"{ShortId.Of(key.Id)}");
+            var more = Targets.Count > NamesMax ? ", …" : "";
+            return $"on {Targets.Count:N0} {Kind}s: {string.Join(", ", names)}{more}";
+        }
+    }
 
     /// <summary>Whether the damage is permanent, so that Enter alone must not confirm it.</summary>
     public bool IsFinal => Action.Danger == Danger.Final

@@ -8,23 +8,51 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
     private const int StateColumns = 11;
 
     private IReadOnlyList<CheckEntry> _all = [];
-    private IReadOnlyList<CheckEntry> _found = [];
+    private List<CheckEntry> _found = [];
 
-    public override string Title => checks.Framework is { } framework
-        ? $"checks for {framework.Info.Name} · Enter {(IsOnPlaying ? "cancels" : "plays")}"
-            + (checks.Candidates.Count > 1 ? " · Tab next framework" : "")
-        : "checks · no framework is connected";
+    public override string Title
+    {
+        get
+        {
+            if (checks.Framework is not { } framework)
+            {
+                return "checks · no framework is connected";
+            }
+
+            var verb = IsSelectedPlaying ? "cancels" : "plays";
+            var tabHint = checks.Candidates.Count > 1 ? " · Tab next framework" : "";
+            return $"checks for {framework.Info.Name} · Enter {verb}{tabHint}";
+        }
+    }
 
     public override string Prompt => "search:";
 
-    public override string Detail => _found.ElementAtOrDefault(Selected) is not { } check ? ""
-        : FindRun(check) is { } run ? CheckText.TextOf(run)
-        : check.Obstacle is { } obstacle ? $"does not apply: {obstacle}"
-        : check.Description;
+    public override string Detail
+    {
+        get
+        {
+            if (_found.ElementAtOrDefault(Selected) is not { } check)
+            {
+                return "";
+            }
+
+            if (FindRun(check) is { } run)
+            {
+                return CheckText.TextOf(run);
+            }
+
+            if (check.Obstacle is { } obstacle)
+            {
+                return $"does not apply: {obstacle}";
+            }
+
+            return check.Description;
+        }
+    }
 
     public override int Count => _found.Count;
 
-    private bool IsOnPlaying =>
+    private bool IsSelectedPlaying =>
         checks.Playing is { } run && run.Entry.Id == _found.ElementAtOrDefault(Selected)?.Id;
 
     public static void Open(ConsoleContext context)
@@ -32,18 +60,18 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
         var checks = context.Checks;
         if (context.Sources.CheckRunner is null)
         {
-            context.Say("the server has not started yet", Tone.Lost);
+            context.Notify("the server has not started yet", Tone.Lost);
         }
         else if (context.Sources.CheckRunner.Unavailable is { } reason)
         {
-            context.Say(reason, Tone.Lost);
+            context.Notify(reason, Tone.Lost);
         }
         else if (checks.Framework is null)
         {
             var demo = context.View?.Frameworks.Count == 0 && !context.Facts.IsRemote
                 ? $", or press {context.KeyOf(GlobalKeys.Demo, context.Everywhere)} for the demo"
                 : "";
-            context.Say($"a check needs a connected framework; start yours{demo}", Tone.Lost);
+            context.Notify($"a check needs a connected framework; start yours{demo}", Tone.Lost);
         }
         else
         {
@@ -57,7 +85,8 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
     /// <summary>Takes a new list of the runner. The selection stays on its check.</summary>
     public override void Synchronize()
     {
-        if (checks.Entries is var entries && !entries.SequenceEqual(_all))
+        var entries = checks.Entries;
+        if (!entries.SequenceEqual(_all))
         {
             var wanted = _found.ElementAtOrDefault(Selected);
             _all = entries;
@@ -72,15 +101,23 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
     {
         var check = _found[place];
         var run = FindRun(check);
-        var state = run?.State ?? (check.Obstacle is null ? null : CheckState.NotApplicable);
-        _ = line.Add(check.Obstacle is null ? Tone.Title : Tone.Dim, check.Id).PadTo(IdColumns);
-        _ = state is { } known
-            ? line.Add(
-                CheckText.ToneOf(known), $"{CheckText.SignOf(known)} {CheckText.WordOf(known)}")
-            : line;
-        _ = line.PadTo(IdColumns + StateColumns).Add(
-            check.Obstacle is null ? Tone.Text : Tone.Dim,
-            run is null ? check.Obstacle ?? check.Description : check.Description);
+        var applies = check.Obstacle is null;
+        var state = run?.State;
+        var text = check.Description;
+        if (run is null && check.Obstacle is { } obstacle)
+        {
+            state = CheckState.NotApplicable;
+            text = obstacle;
+        }
+
+        line.Add(applies ? Tone.Title : Tone.Dim, check.Id).PadTo(IdColumns);
+        if (state is { } known)
+        {
+            var verdict = $"{CheckText.SignOf(known)} {CheckText.WordOf(known)}";
+            line.Add(CheckText.ToneOf(known), verdict);
+        }
+
+        line.PadTo(IdColumns + StateColumns).Add(applies ? Tone.Text : Tone.Dim, text);
     }
 
     public override bool Press(string key, ConsoleContext context)
@@ -92,7 +129,7 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
 
         checks.ChooseNextFramework();
         Synchronize();
-        Select(null);
+        Select(check: null);
         return true;
     }
 
@@ -105,7 +142,7 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
         }
 
         context.Close(this);
-        if (IsOnPlaying)
+        if (IsSelectedPlaying)
         {
             checks.Cancel();
         }
@@ -115,14 +152,18 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
         }
     }
 
-    protected override void Search() => _found =
-    [
-        .. _all.Where(check => Text.Split(' ').All(word => Has(check, word)))
-            .OrderBy(check => check.Id != Text.Trim())
-            .ThenBy(check => check.Obstacle is not null),
-    ];
+    protected override void Search()
+    {
+        bool MatchesAllWords(CheckEntry check) => Text.Split(' ').All(word => Matches(check, word));
 
-    private bool Has(CheckEntry check, string word) =>
+        // An exact id comes first, and checks that do not apply come last.
+        _found = _all.Where(MatchesAllWords)
+            .OrderBy(check => check.Id != Text.Trim())
+            .ThenBy(check => check.Obstacle is not null)
+            .ToList();
+    }
+
+    private bool Matches(CheckEntry check, string word) =>
         $"{check.Id} {check.Description}".Contains(word, StringComparison.OrdinalIgnoreCase)
         || (FindRun(check) is { } run && CheckText.WordOf(run.State) == word);
 
@@ -132,7 +173,8 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
     /// <param name="check">Null for the check that plays, or else the next one.</param>
     private void Select(CheckEntry? check)
     {
-        var id = (check ?? checks.Playing?.Entry ?? checks.Next)?.Id;
-        Select(_found.Index().FirstOrDefault(row => row.Item.Id == id).Index);
+        var wanted = check ?? checks.Playing?.Entry ?? checks.Next;
+        var place = _found.FindIndex(row => row.Id == wanted?.Id);
+        Select(Math.Max(0, place));
     }
 }

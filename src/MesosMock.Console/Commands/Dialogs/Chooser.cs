@@ -33,8 +33,13 @@ internal abstract class Chooser : ListDialog
         }
 
         // Characters go into the text, not to the list; so do Home and End once there is text.
-        return !KeyNames.IsCharacter(key) && (key is not ("Home" or "End") || Text.Length == 0)
-            && Move(key);
+        var movesTextCursor = Text.Length > 0 && key is "Home" or "End";
+        if (KeyNames.IsCharacter(key) || movesTextCursor)
+        {
+            return false;
+        }
+
+        return Move(key);
     }
 
     protected abstract void Search();
@@ -64,17 +69,34 @@ internal sealed class Palette(
 {
     private const int HistoryMax = 200;
 
+    // A synonym ranks below a prefix of the name, and above scattered letters.
+    private const int SynonymScore = 2_000;
+
     private readonly IReadOnlyList<PaletteEntry> _all = entries;
     private IReadOnlyList<PaletteEntry> _found = entries;
-    private int _past = history.Count;
+    private int _historyIndex = history.Count;
 
     public override string Title => "command";
 
     public override string Prompt => ":";
 
-    public override string Detail => Selected >= Count ? ""
-        : _found[Selected] is { Reason.Length: > 0 } chosen ? chosen.Reason
-        : _found[Selected].Help;
+    public override string Detail
+    {
+        get
+        {
+            if (Selected >= Count)
+            {
+                return "";
+            }
+
+            if (_found[Selected] is { Reason.Length: > 0 } chosen)
+            {
+                return chosen.Reason;
+            }
+
+            return _found[Selected].Help;
+        }
+    }
 
     public override int Count => _found.Count;
 
@@ -82,13 +104,20 @@ internal sealed class Palette(
     {
         var entry = _found[place];
         var isPossible = entry.Reason.Length == 0;
-        _ = line.Add(isPossible ? Tone.Text : Tone.Dim, entry.Name).Add("  ");
-        var keys = line.Room - entry.Keys.Length;
+        line.Add(isPossible ? Tone.Text : Tone.Dim, entry.Name).Add("  ");
+        var keysColumn = line.Room - entry.Keys.Length;
         var text = isPossible ? entry.Help : entry.Reason;
-        var room = entry.Keys.Length > 0 ? Math.Max(0, keys - line.Span.Length - 2) : text.Length;
-        text = text.Length <= room ? text : $"{text[..room]}…";
-        _ = line.Add(isPossible ? Tone.Dim : Tone.Lost, text);
-        _ = entry.Keys.Length > 0 ? line.PadTo(keys).Add(Tone.Key, entry.Keys) : line;
+        var room = Math.Max(0, keysColumn - line.Span.Length - 2);
+        if (entry.Keys.Length > 0 && text.Length > room)
+        {
+            text = $"{text[..room]}…";
+        }
+
+        line.Add(isPossible ? Tone.Dim : Tone.Lost, text);
+        if (entry.Keys.Length > 0)
+        {
+            line.PadTo(keysColumn).Add(Tone.Key, entry.Keys);
+        }
     }
 
     public override bool Press(string key, ConsoleContext context)
@@ -103,11 +132,12 @@ internal sealed class Palette(
             return true;
         }
 
-        if (key == "Up" && history.Count > 0 && (Text.Length == 0 || _past < history.Count))
+        var browsesHistory = Text.Length == 0 || _historyIndex < history.Count;
+        if (key == "Up" && history.Count > 0 && browsesHistory)
         {
-            var past = Math.Max(0, _past - 1);
-            Type(history[past]);
-            _past = past;
+            var previous = Math.Max(0, _historyIndex - 1);
+            Type(history[previous]);
+            _historyIndex = previous;
             return true;
         }
 
@@ -116,7 +146,7 @@ internal sealed class Palette(
 
     public override void Type(string text)
     {
-        _past = history.Count;
+        _historyIndex = history.Count;
         base.Type(text);
     }
 
@@ -153,7 +183,7 @@ internal sealed class Palette(
         context.Close(this);
         if (line.Length > 0)
         {
-            _ = history.Remove(line);
+            history.Remove(line);
             history.Add(line);
             history.RemoveRange(0, Math.Max(0, history.Count - HistoryMax));
             run(line);
@@ -180,15 +210,21 @@ internal sealed class Palette(
         }
     }
 
-    private static int ScoreOf(string typed, PaletteEntry entry) => Math.Max(
-        Fuzzy.Score(typed, entry.Name),
-        typed.Length > 2 && entry.Synonyms.Split(' ').Any(word =>
-            word.StartsWith(typed, StringComparison.OrdinalIgnoreCase)) ? 2_000 : 0);
+    private static int ScoreOf(string typed, PaletteEntry entry)
+    {
+        var score = Fuzzy.Score(typed, entry.Name);
+        var matchesSynonym = typed.Length > 2 && entry.Synonyms.Split(' ')
+            .Any(word => word.StartsWith(typed, StringComparison.OrdinalIgnoreCase));
+        return matchesSynonym ? Math.Max(score, SynonymScore) : score;
+    }
 }
 
 internal sealed record HelpLine(string Keys, string Text) : Choice
 {
     public bool IsTitle { get; init; }
+
+    /// <summary>Replaces the text while the action is not possible; empty for a key.</summary>
+    public string ActionTitle { get; init; } = "";
 
     /// <summary>What Enter does; null for plain text.</summary>
     public Action? Run { get; init; }
@@ -220,17 +256,10 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all) : Chooser
 
     public static Help For(ConsoleApp app)
     {
-        var (pane, context) = (app.Pane, app.Context);
+        var pane = app.Pane;
+        var context = app.Context;
         IEnumerable<HelpLine> LinesOf(IEnumerable<KeyBinding> bindings) =>
-            from binding in bindings
-            let keys = context.Keys.KeysOf(binding, app.Bindings)
-                .Where(key => context.Keys.Find(key, app.Bindings) is not { } first
-                    || first == binding || !binding.Applies())
-            where keys.Any()
-            select new HelpLine(string.Join(' ', keys), binding.Help)
-            {
-                Run = () => app.Run(binding.Name),
-            };
+            bindings.Select(binding => LineOf(binding, app)).OfType<HelpLine>();
 
         var chaos = ActionsOf(app);
         context.Check(chaos);
@@ -240,10 +269,7 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all) : Chooser
             .. Section("THIS PANE", LinesOf(pane.Bindings.Where(binding => !binding.IsRare))),
             .. Section("ACTIONS ON WHAT IS SELECTED", chaos),
             .. Section("EVERYWHERE", LinesOf(context.Everywhere.Where(binding => !binding.IsRare))),
-            .. Section("YOUR KEYS", context.Facts.Keys
-                .Where(pair => KeyMap.NameIn(pair.Value) is null)
-                .Select(pair =>
-                    new HelpLine(pair.Key, pair.Value) { Run = () => app.Press(pair.Key) })),
+            .. Section("YOUR KEYS", ConfiguredKeysOf(app)),
             .. Section("MORE", LinesOf(app.Bindings.Where(binding => binding.IsRare))),
             new("signs", string.Join("  ", signs)),
         ];
@@ -255,16 +281,19 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all) : Chooser
         var help = _found[place];
         if (help.IsTitle)
         {
-            _ = line.Add(Tone.Title, help.Text);
+            line.Add(Tone.Title, help.Text);
             return;
         }
 
-        var isPossible = help.Reason.Length == 0;
-        _ = line.Add(isPossible ? Tone.Key : Tone.Dim, help.Keys).PadTo(KeyColumns).Add(' ')
-            .Add(isPossible ? Tone.Text : Tone.Dim, isPossible
-                ? help.Text
-                : help.Text[..Math.Max(0, help.Text.IndexOf(':'))]);
-        _ = isPossible ? line : line.Add("  ").Add(Tone.Lost, help.Reason);
+        if (help.Reason.Length == 0)
+        {
+            line.Add(Tone.Key, help.Keys).PadTo(KeyColumns).Add(' ').Add(Tone.Text, help.Text);
+        }
+        else
+        {
+            line.Add(Tone.Dim, help.Keys).PadTo(KeyColumns).Add(' ');
+            line.Add(Tone.Dim, help.ActionTitle).Add("  ").Add(Tone.Lost, help.Reason);
+        }
     }
 
     public override bool Press(string key, ConsoleContext context)
@@ -285,32 +314,82 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all) : Chooser
         _found.ElementAtOrDefault(Selected)?.Run?.Invoke();
     }
 
-    protected override void Search() => _found = Text.Length == 0 ? _all : [.. _all.Where(line =>
-        !line.IsTitle && (Has(line.Keys) || Has(line.Text)))];
+    protected override void Search() => _found = Text.Length == 0 ? _all : [.. _all.Where(Matches)];
 
-    private bool Has(string text) => text.Contains(Text, StringComparison.OrdinalIgnoreCase);
+    private bool Matches(HelpLine line) =>
+        !line.IsTitle && (Matches(line.Keys) || Matches(line.Text));
 
-    private static HelpLine[] Section(string title, IEnumerable<HelpLine> lines) =>
-        lines.ToArray() is [_, ..] all
-            ? [new("", title) { IsTitle = true }, .. all, new("", "") { IsTitle = true }]
-            : [];
+    private bool Matches(string text) => text.Contains(Text, StringComparison.OrdinalIgnoreCase);
+
+    private static HelpLine[] Section(string title, IEnumerable<HelpLine> lines)
+    {
+        var body = lines.ToArray();
+        if (body.Length == 0)
+        {
+            return [];
+        }
+
+        var heading = new HelpLine(Keys: "", title) { IsTitle = true };
+        var gap = new HelpLine(Keys: "", Text: "") { IsTitle = true };
+        return [heading, .. body, gap];
+    }
 
     private static HelpLine[] ActionsOf(ConsoleApp app)
     {
-        var (menu, selector) = (app.KeyOf("chaos"), app.Pane.SelectedSelector ?? "all");
+        var menu = app.KeyOf("chaos");
+        var selector = app.Pane.SelectedSelector ?? "all";
         return
         [
             .. ActionCatalogue.Infos
                 .Where(info => info.Takes(app.Pane.Targets) && info.Key is not null)
                 .Select(info => new HelpLine($"{menu} {info.Key}", $"{info.Title}: {info.Help}")
                 {
+                    ActionTitle = info.Title,
                     Check = $"{info.Name} {selector}",
-                    Run = () =>
-                    {
-                        app.Run("chaos");
-                        _ = app.Context.Dialog is Menu && app.Press($"{info.Key}");
-                    },
+                    Run = () => RunFromMenu(info, app),
                 }),
         ];
+    }
+
+    private static void RunFromMenu(ActionInfo action, ConsoleApp app)
+    {
+        app.Run("chaos");
+        if (app.Context.Dialog is Menu)
+        {
+            app.Press($"{action.Key}");
+        }
+    }
+
+    /// <summary>The line of a binding; null if other bindings take all of its keys.</summary>
+    private static HelpLine? LineOf(KeyBinding binding, ConsoleApp app)
+    {
+        var map = app.Context.Keys;
+        var keys = map.KeysOf(binding, app.Bindings).Where(key => !IsShadowed(key)).ToArray();
+        if (keys.Length == 0)
+        {
+            return null;
+        }
+
+        return new HelpLine(string.Join(' ', keys), binding.Help)
+        {
+            Run = () => app.Run(binding.Name),
+        };
+
+        bool IsShadowed(string key)
+        {
+            var first = map.Find(key, app.Bindings);
+            return first is not null && first != binding && binding.Applies();
+        }
+    }
+
+    private static IEnumerable<HelpLine> ConfiguredKeysOf(ConsoleApp app)
+    {
+        foreach (var (key, line) in app.Context.Facts.Keys)
+        {
+            if (KeyMap.NameIn(line) is null)
+            {
+                yield return new HelpLine(key, line) { Run = () => app.Press(key) };
+            }
+        }
     }
 }

@@ -30,6 +30,8 @@ internal sealed record MenuEntry(char Letter, string Title, Action Run) : Choice
     /// <summary>A note that changes while the menu is open; null for none.</summary>
     public Func<string>? LiveNote { get; init; }
 
+    public string CurrentNote => LiveNote?.Invoke() ?? Note;
+
     /// <summary>What Enter does instead of the letter; null for the same.</summary>
     public Action? Enter { get; init; }
 
@@ -69,37 +71,60 @@ internal sealed class Menu(string title, string note, IReadOnlyList<MenuEntry> e
     {
         var entry = entries[place];
         var isPossible = entry.Reason.Length == 0;
-        _ = line.Add(isPossible ? entry.Tone : Tone.Dim, $"{entry.Letter}  {entry.Title}");
+        line.Add(isPossible ? entry.Tone : Tone.Dim, $"{entry.Letter}  {entry.Title}");
         var end = line.Room - 1;
-        var text = isPossible ? entry.LiveNote?.Invoke() ?? entry.Note : entry.Reason;
+        var text = isPossible ? entry.CurrentNote : entry.Reason;
         var room = Math.Max(0, end - line.Span.Length - 3);
-        text = text.Length <= room ? text : $"{text[..room]}…";
-        _ = line.PadTo(end - text.Length).Add(text);
+        if (text.Length > room)
+        {
+            text = $"{text[..room]}…";
+        }
+
+        line.PadTo(end - text.Length).Add(text);
     }
 
     /// <summary>Runs an entry, even one that is not possible: the cluster refuses it with a
     /// reason.</summary>
     public override bool Press(string key, ConsoleContext context)
     {
-        var all = entries.Concat(Unlisted);
-        var run = all.FirstOrDefault(entry => key == $"{entry.Letter}")?.Run;
-        if (run is null && all.FirstOrDefault(
-            entry => key == $"{char.ToUpperInvariant(entry.Letter)}") is { } edited)
-        {
-            run = edited.Edit ?? edited.Run;
-        }
-
-        var chosen = entries[Selected];
-        run ??= key is "Enter" or "Space" ? chosen.Enter ?? chosen.Run : null;
+        var run = FindHandler(key);
         if (run is null)
         {
-            return !KeyNames.IsCharacter(key)
-                && Move(key switch { "Tab" => "Down", "Shift-Tab" => "Up", _ => key });
+            var moveKey = key switch
+            {
+                "Tab" => "Down",
+                "Shift-Tab" => "Up",
+                _ => key,
+            };
+            return !KeyNames.IsCharacter(key) && Move(moveKey);
         }
 
         context.Close(this);
         run();
         return true;
+    }
+
+    private Action? FindHandler(string key)
+    {
+        var all = entries.Concat(Unlisted);
+        var byLetter = all.FirstOrDefault(entry => key == $"{entry.Letter}");
+        if (byLetter is not null)
+        {
+            return byLetter.Run;
+        }
+
+        var byShift = all.FirstOrDefault(entry => key == $"{char.ToUpperInvariant(entry.Letter)}");
+        if (byShift is not null)
+        {
+            return byShift.Edit ?? byShift.Run;
+        }
+
+        if (key is "Enter" or "Space")
+        {
+            return entries[Selected].Enter ?? entries[Selected].Run;
+        }
+
+        return null;
     }
 }
 
@@ -121,7 +146,8 @@ internal sealed class Question(string title, string detail, Action accept) : IDi
 
     public bool Press(string key, ConsoleContext context)
     {
-        if (key is "y" or "Y" || (key == "Enter" && !IsFinal) || ConfirmKeys.Contains(key))
+        var isAcceptedEnter = key == "Enter" && !IsFinal;
+        if (key is "y" or "Y" || isAcceptedEnter || ConfirmKeys.Contains(key))
         {
             context.Close(this);
             accept();

@@ -14,8 +14,11 @@ internal static class Explanations
     /// <param name="view">The cluster.</param>
     /// <param name="context">The console.</param>
     public static void Of(
-        string name, IEnumerable<Finding> findings, ClusterView view, ConsoleContext context) =>
-        Open(JournalTrail.Explain(name, context.Sources.Journal), findings, view, context);
+        string name, IEnumerable<Finding> findings, ClusterView view, ConsoleContext context)
+    {
+        var explanation = JournalTrail.Explain(name, context.Sources.Journal);
+        Open((explanation.Title, explanation.Text), findings, view, context);
+    }
 
     /// <summary>Opens the Lint pane with a filter for findings of one framework.</summary>
     public static void ShowFindings(

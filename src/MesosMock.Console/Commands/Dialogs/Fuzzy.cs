@@ -5,8 +5,9 @@ internal static class Fuzzy
 {
     private const int Exact = 10_000;
     private const int Prefix = 5_000;
+    private const int Scattered = 1_000;
     private const int WordStart = 80;
-    private const int InRow = 40;
+    private const int Adjacent = 40;
 
     /// <summary>Rates a name: an exact match is best, then a prefix; 0 if the characters do not
     /// occur in order.</summary>
@@ -19,10 +20,12 @@ internal static class Fuzzy
 
         if (name.StartsWith(typed, StringComparison.OrdinalIgnoreCase))
         {
-            return (name.Length == typed.Length ? Exact : Prefix) - name.Length;
+            var rank = name.Length == typed.Length ? Exact : Prefix;
+            return rank - name.Length;
         }
 
-        var (score, place, last) = (1_000 - name.Length, 0, -2);
+        var score = Scattered - name.Length;
+        var next = 0;
         foreach (var character in typed)
         {
             if (character == ' ')
@@ -30,14 +33,27 @@ internal static class Fuzzy
                 continue;
             }
 
-            var found = Find(name, character, place);
+            var found = Find(name, character, next);
             if (found < 0)
             {
                 return 0;
             }
 
-            score += found == last + 1 ? InRow : IsStart(name, found) ? WordStart : -found + place;
-            (last, place) = (found, found + 1);
+            var skipped = found - next;
+            if (next > 0 && skipped == 0)
+            {
+                score += Adjacent;
+            }
+            else if (IsWordStart(name, found))
+            {
+                score += WordStart;
+            }
+            else
+            {
+                score -= skipped;
+            }
+
+            next = found + 1;
         }
 
         return Math.Max(1, score);
@@ -51,18 +67,21 @@ internal static class Fuzzy
         {
             if (char.ToLowerInvariant(name[i]) == char.ToLowerInvariant(character))
             {
-                if (i == from || IsStart(name, i))
+                if (i == from || IsWordStart(name, i))
                 {
                     return i;
                 }
 
-                first = first < 0 ? i : first;
+                if (first < 0)
+                {
+                    first = i;
+                }
             }
         }
 
         return first;
     }
 
-    private static bool IsStart(string name, int place) =>
+    private static bool IsWordStart(string name, int place) =>
         place == 0 || !char.IsLetterOrDigit(name[place - 1]);
 }

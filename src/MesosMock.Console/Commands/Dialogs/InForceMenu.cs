@@ -22,62 +22,80 @@ internal static class InForceMenu
         ];
         if (all.Count + faults.Length == 0)
         {
-            context.Say("nothing is in force: no agent is away, no fault or ratio is set");
+            context.Notify("nothing is in force: no agent is away, no fault or ratio is set");
             return;
         }
 
-        var numbered = faults.Zip(Digits, (fault, digit) => (
-            Fault: fault,
-            Entry: new MenuEntry(
-                digit, $"fault {fault.Number} {fault.FaultId}", () => OpenFault(fault, context))
+        List<MenuEntry> armed = [];
+        List<MenuEntry> disarmed = [];
+        foreach (var (fault, digit) in faults.Zip(Digits))
+        {
+            var title = $"fault {fault.Number} {fault.FaultId}";
+            var entry = new MenuEntry(digit, title, () => OpenFault(fault, context));
+            if (all.Any(item => item.Rule == fault.Number))
             {
-                Note = "disarmed",
-            }))
-            .ToLookup(pair => all.Any(item => item.Rule == pair.Fault.Number), pair => pair.Entry);
+                armed.Add(entry);
+            }
+            else
+            {
+                disarmed.Add(entry with { Note = "disarmed" });
+            }
+        }
+
         MenuEntry[] ends =
             [.. all.Zip(Letters, (item, letter) => EntryOf(item, letter, faults, context))];
         var more = all.Count > ends.Length ? $"the first {ends.Length} of {all.Count} · " : "";
         context.Open(new Menu(
-            "in force", $"{more}a letter ends it · Esc closes", [.. ends, .. numbered[false]])
+            "in force", $"{more}a letter ends it · Esc closes", [.. ends, .. disarmed])
         {
-            Unlisted = [.. numbered[true]],
+            Unlisted = armed,
         });
     }
 
     private static MenuEntry EntryOf(
         InForce item, char letter, FaultView[] faults, ConsoleContext context)
     {
-        var place = Array.FindIndex(faults, fault => fault.Number == item.Rule);
-        var fault = place < 0 ? null : faults[place];
-        var parameters = fault?.Parameters.Select(pair => $"{pair.Key}={pair.Value} ") ?? [];
-        return new(letter, InForceText.TitleOf(item), () => context.Act(item.EndLine))
+        var entry = new MenuEntry(
+            letter, InForceText.TitleOf(item), () => context.Act(item.EndLine))
         {
             Tone = InForceText.ToneOf(item),
-            LiveNote = () => context.View?.InForce.Any(now => now.EndLine == item.EndLine) == true
-                ? InForceText.NoteOf(item, context.View)
-                : "has ended or changed",
-            Help = fault is null
-                ? ShortId.Words(item.EndLine)
-                : $"{string.Concat(parameters)}Enter or {Digits[place]}: fire, arm or disarm it",
-            Enter = fault is null ? null : () => OpenFault(fault, context),
+            LiveNote = () => NoteOf(item, context.View),
+            Help = ShortId.Words(item.EndLine),
         };
+        var place = Array.FindIndex(faults, fault => fault.Number == item.Rule);
+        if (place < 0)
+        {
+            return entry;
+        }
+
+        var parameters = faults[place].Parameters.Select(pair => $"{pair.Key}={pair.Value} ");
+        return entry with
+        {
+            Help = $"{string.Concat(parameters)}Enter or {Digits[place]}: fire, arm or disarm it",
+            Enter = () => OpenFault(faults[place], context),
+        };
+    }
+
+    private static string NoteOf(InForce item, ClusterView? view)
+    {
+        var isActive = view is not null && view.InForce.Any(other => other.EndLine == item.EndLine);
+        return isActive ? InForceText.NoteOf(item, view) : "has ended or changed";
     }
 
     private static void OpenFault(FaultView fault, ConsoleContext context)
     {
-        MenuEntry[] entries =
-        [
-            .. Verbs.Select(verb =>
+        List<MenuEntry> entries = [];
+        foreach (var (letter, verb) in Verbs)
+        {
+            var info = ActionCatalogue.Infos.First(action => action.Name == $"fault {verb}");
+            var line = $"{info.Name} {fault.Number}";
+            entries.Add(new MenuEntry(letter, info.Title, () => context.Act(line))
             {
-                var info = ActionCatalogue.Infos.First(info => info.Name == $"fault {verb.Verb}");
-                var line = $"{info.Name} {fault.Number}";
-                return new MenuEntry(verb.Letter, info.Title, () => context.Act(line))
-                {
-                    Help = info.Help,
-                    Check = line,
-                };
-            }),
-        ];
+                Help = info.Help,
+                Check = line,
+            });
+        }
+
         context.Check(entries);
         context.Open(new Menu(
             $"fault {fault.Number} {fault.FaultId}", "acts at once · Esc closes", entries));

@@ -3,7 +3,7 @@ namespace MesosMock.Console.Commands;
 internal abstract class ListDialog : IDialog, ITableModel
 {
     private static readonly TableColumn[] OneColumn =
-        [new TableColumn<int>("", 1, (_, _) => { }) { IsWide = true }];
+        [new TableColumn<int>(Title: "", Width: 1, Write: (_, _) => { }) { IsWide = true }];
 
     public abstract string Title { get; }
 
@@ -42,9 +42,16 @@ internal abstract class ListDialog : IDialog, ITableModel
             return false;
         }
 
-        Select(place < 0 && key == "Up" ? Count - 1
-            : place >= Count && key == "Down" ? 0
-            : place);
+        if (key == "Up" && place < 0)
+        {
+            place = Count - 1;
+        }
+        else if (key == "Down" && place >= Count)
+        {
+            place = 0;
+        }
+
+        Select(place);
         return true;
     }
 }

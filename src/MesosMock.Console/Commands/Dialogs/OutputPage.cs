@@ -10,11 +10,18 @@ internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
     private TaskOutput? _output;
     private bool _hasAnswer;
     private bool _isFollowing = true;
-    private long? _answeredAt = 0;
+    private bool _isWaiting;
+    private long _answeredAt;
     private int _width;
 
-    public override string Title =>
-        $"output of {task.Id.Value} · {(_isFollowing ? "following ▼" : "End follows")}";
+    public override string Title
+    {
+        get
+        {
+            var state = _isFollowing ? "following ▼" : "End follows";
+            return $"output of {task.Id.Value} · {state}";
+        }
+    }
 
     public override int Count => _rows.Count;
 
@@ -43,16 +50,11 @@ internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
 
     public override void Synchronize()
     {
-        var time = context.Sources.Time;
-        if (_answeredAt is { } last && _isFollowing
-            && (!_hasAnswer || time.GetElapsedTime(last) >= Interval))
+        var isDue = !_hasAnswer || context.Sources.Time.GetElapsedTime(_answeredAt) >= Interval;
+        if (_isFollowing && isDue && !_isWaiting)
         {
-            _answeredAt = null;
-            context.Send(new Intent.ReadOutput(task, output =>
-            {
-                _width = _hasAnswer && output == _output ? _width : 0;
-                (_output, _hasAnswer, _answeredAt) = (output, true, time.GetTimestamp());
-            }));
+            _isWaiting = true;
+            context.Send(new Intent.ReadOutput(task, OnOutput));
         }
 
         base.Select(_isFollowing ? Count : Selected);
@@ -82,7 +84,24 @@ internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
 
         base.Select(_isFollowing ? Count : Selected);
 
-        void Add(Tone tone, string text) => _rows.AddRange(TaskOutput.LinesOf(text)
-            .SelectMany(line => wrap(line, width)).Select(line => (tone, line)));
+        void Add(Tone tone, string text)
+        {
+            var lines = TaskOutput.LinesOf(text).SelectMany(line => wrap(line, width));
+            _rows.AddRange(lines.Select(line => (tone, line)));
+        }
+    }
+
+    private void OnOutput(TaskOutput? output)
+    {
+        if (!_hasAnswer || output != _output)
+        {
+            // This makes Fit build the rows again.
+            _width = 0;
+        }
+
+        _output = output;
+        _hasAnswer = true;
+        _isWaiting = false;
+        _answeredAt = context.Sources.Time.GetTimestamp();
     }
 }

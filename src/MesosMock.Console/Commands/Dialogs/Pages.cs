@@ -10,10 +10,10 @@ internal abstract class Page : ListDialog
         new("filter", "/", "search", "searches the page", _ => IsSearching = true),
         new("close", "Esc q Enter", "closes", "closes the page", context => context.Close(this)),
         KeyBinding.Rare("next-match", "n", "goes to the next match of the last filter or search",
-            _ => Find(Selected + 1, 1)),
+            _ => Find(Selected + 1, step: 1)),
         KeyBinding.Rare("previous-match", "N", "goes to the previous match",
-            _ => Find(Selected - 1, -1)),
-        .. KeyBinding.OfMoves(() => this, (place, _) => Select(place)),
+            _ => Find(Selected - 1, step: -1)),
+        .. KeyBinding.CreateMoves(() => this, (place, _) => Select(place)),
     ];
 
     public string Wanted { get; private set; } = "";
@@ -45,7 +45,7 @@ internal abstract class Page : ListDialog
     public void Search(string words)
     {
         Wanted = words;
-        Find(Selected, 1);
+        Find(Selected, step: 1);
     }
 
     /// <summary>Keys of the page, besides scrolling and searching.</summary>
@@ -57,7 +57,7 @@ internal abstract class Page : ListDialog
         var line = new TextLine();
         for (var i = 0; i < Count && Wanted.Length > 0; i++)
         {
-            var place = (((from + (i * step)) % Count) + Count) % Count;
+            var place = WrapAround(from + (i * step));
             Write(place, line.Clear());
             if (line.Span.Contains(Wanted, StringComparison.OrdinalIgnoreCase))
             {
@@ -66,6 +66,12 @@ internal abstract class Page : ListDialog
                 return;
             }
         }
+    }
+
+    private int WrapAround(int place)
+    {
+        var remainder = place % Count;
+        return remainder < 0 ? remainder + Count : remainder;
     }
 }
 
@@ -134,7 +140,13 @@ internal sealed class LogPage(ConsoleContext context) : Page
     {
         var dropped = context.LogLinesDropped;
         var gone = _rows.RemoveAll(row => row.Entry < dropped || width != _width);
-        (_wrapped, _width) = (Math.Max(dropped, width == _width ? _wrapped : 0), width);
+        if (width != _width)
+        {
+            _width = width;
+            _wrapped = 0;
+        }
+
+        _wrapped = Math.Max(_wrapped, dropped);
         for (; _wrapped < dropped + context.LogLines.Count; _wrapped++)
         {
             var entry = context.LogLines[(int)(_wrapped - dropped)];

@@ -13,9 +13,9 @@ internal static class GlobalKeys
     public const string Demo = "demo";
 
     public static IReadOnlyList<KeyBinding> Of(ConsoleApp app) =>
-        [.. OfCluster(app), .. OfPanes(app), .. OfTerminal(app)];
+        [.. ClusterKeys(app), .. PaneKeys(app), .. TerminalKeys(app)];
 
-    private static KeyBinding[] OfCluster(ConsoleApp app) =>
+    private static KeyBinding[] ClusterKeys(ConsoleApp app) =>
     [
         new(Undo, "u", "undo", "undoes the last action, or heals its damage",
             context => context.Act(context.UndoLine)),
@@ -46,7 +46,7 @@ internal static class GlobalKeys
             _ => app.Commands.AskToQuit()),
     ];
 
-    private static KeyBinding[] OfPanes(ConsoleApp app) =>
+    private static KeyBinding[] PaneKeys(ConsoleApp app) =>
     [
         new("back", "Esc", "", "goes back: detail, filter, marks, pane, zoom", _ => app.Back()),
         new("next-pane", "Tab", "", "opens the next pane; 1 to 9 select one", _ => app.Step(1)),
@@ -55,11 +55,13 @@ internal static class GlobalKeys
         KeyBinding.Rare("previous-pane", "Shift-Tab", "opens the previous pane", _ => app.Step(-1)),
         KeyBinding.Rare("last-pane", "Backspace", "returns to the last pane, with its filter",
             _ => app.ShowLastPane()),
-        .. app.Deck.Panes.Select(pane => KeyBinding.Rare(
-            $"pane-{pane.Number}", $"{pane.Number}", $"opens {pane.Title}", _ => app.Show(pane))),
+        .. app.Deck.Panes.Select(pane => NumberKey(pane, app)),
     ];
 
-    private static KeyBinding[] OfTerminal(ConsoleApp app) =>
+    private static KeyBinding NumberKey(Pane pane, ConsoleApp app) => KeyBinding.Rare(
+        $"pane-{pane.Number}", $"{pane.Number}", $"opens {pane.Title}", _ => app.Show(pane));
+
+    private static KeyBinding[] TerminalKeys(ConsoleApp app) =>
     [
         KeyBinding.Rare("mouse", "%", "turns the mouse off or on; off lets you select text",
             _ => app.ToggleMouse()),
@@ -71,7 +73,8 @@ internal static class GlobalKeys
             _ => app.AskToSuspend()),
     ];
 
-    private static bool IsPaused(ConsoleContext context) => context.View?.Clock.IsPaused == true;
+    private static bool IsPaused(ConsoleContext context) =>
+        context.View is { Clock.IsPaused: true };
 
     private static void Step(ConsoleContext context)
     {
@@ -88,7 +91,7 @@ internal static class GlobalKeys
         // A mistyped key must not disturb the framework under test.
         if (context.View?.Frameworks.Count > 0)
         {
-            context.Say("there is a framework already; :demo starts the demo beside it");
+            context.Notify("there is a framework already; :demo starts the demo beside it");
         }
         else
         {

@@ -23,7 +23,7 @@ internal sealed record KeyBinding(
     /// <summary>The keys that move through a list.</summary>
     /// <param name="list">The list.</param>
     /// <param name="select">Selects a row, which may be out of range.</param>
-    public static KeyBinding[] OfMoves(
+    public static KeyBinding[] CreateMoves(
         Func<ITableModel> list, Action<int, ConsoleContext> select) =>
     [
         Rare("up", "Up k", "moves up", context => select(list().Selected - 1, context)),
@@ -48,7 +48,7 @@ internal sealed class KeyMap(IReadOnlyDictionary<string, string> configured)
 
     /// <summary>The name in a line such as <c>key fail</c>; null for another line.</summary>
     public static string? NameIn(string? line) =>
-        line?.StartsWith(Prefix, StringComparison.Ordinal) == true
+        line is not null && line.StartsWith(Prefix, StringComparison.Ordinal)
             ? line[Prefix.Length..].Trim()
             : null;
 
@@ -62,18 +62,29 @@ internal sealed class KeyMap(IReadOnlyDictionary<string, string> configured)
     public KeyBinding? Find(string key, IReadOnlyList<KeyBinding> bindings)
     {
         var name = NameIn(configured.GetValueOrDefault(key));
-        return name == None || bindings.Any(bound => bound.Name == name)
-            ? bindings.FirstOrDefault(bound => bound.Name == name && bound.Applies())
-            : bindings.FirstOrDefault(
-                bound => bound.Keys.Split(' ').Contains(key) && bound.Applies());
+        if (name == None || bindings.Any(binding => binding.Name == name))
+        {
+            return bindings.FirstOrDefault(binding => binding.Name == name && binding.Applies());
+        }
+
+        return bindings.FirstOrDefault(
+            binding => binding.Keys.Split(' ').Contains(key) && binding.Applies());
     }
 
     /// <summary>The keys that run a binding, the configured ones first; maybe none.</summary>
     public IReadOnlyList<string> KeysOf(KeyBinding binding, IReadOnlyList<KeyBinding> bindings)
     {
-        bool IsTaken(string key) => configured.TryGetValue(key, out var line)
-            && (NameIn(line) is not { } name || name == None
-                || bindings.Any(bound => bound.Name == name));
+        bool IsTaken(string key)
+        {
+            if (!configured.TryGetValue(key, out var line))
+            {
+                return false;
+            }
+
+            var name = NameIn(line);
+            return name is null or None || bindings.Any(other => other.Name == name);
+        }
+
         return
         [
             .. configured.Where(pair => NameIn(pair.Value) == binding.Name)

@@ -12,7 +12,7 @@ internal static class KeyNames
         "PgDn", "Insert", "Delete", "Space", .. Enumerable.Range(1, 12).Select(i => $"F{i}"),
     ];
 
-    private static readonly Dictionary<string, string> Others =
+    private static readonly Dictionary<string, string> Aliases =
         new(StringComparer.OrdinalIgnoreCase)
         {
             ["Escape"] = "Esc",
@@ -26,11 +26,19 @@ internal static class KeyNames
     /// null for an unknown key.</summary>
     public static string? Find(string text)
     {
-        var (control, alt, shift) = (false, false, false);
+        var control = false;
+        var alt = false;
+        var shift = false;
         var rest = text;
-        while (rest.Length > 1 && rest.IndexOfAny(['-', '+']) is > 0 and var dash
-            && dash < rest.Length - 1)
+        while (true)
         {
+            // A dash or a plus at either end is the key itself, not a separator.
+            var dash = rest.IndexOfAny(['-', '+']);
+            if (dash <= 0 || dash == rest.Length - 1)
+            {
+                break;
+            }
+
             switch (rest[..dash].ToUpperInvariant())
             {
                 case "CTRL" or "C":
@@ -49,12 +57,14 @@ internal static class KeyNames
             rest = rest[(dash + 1)..];
         }
 
-        return IsCharacter(rest) ? Of(rest, control, alt, shift: false)
-            : Others.GetValueOrDefault(rest) is { } other ? Of(other, control, alt, shift)
-            : Named.FirstOrDefault(name => name.Equals(rest, StringComparison.OrdinalIgnoreCase))
-                is { } known
-                ? Of(known, control, alt, shift)
-                : null;
+        if (IsCharacter(rest))
+        {
+            return Of(rest, control, alt, shift: false);
+        }
+
+        var known = Aliases.GetValueOrDefault(rest)
+            ?? Named.FirstOrDefault(name => name.Equals(rest, StringComparison.OrdinalIgnoreCase));
+        return known is null ? null : Of(known, control, alt, shift);
     }
 
     /// <summary>Combines a key with its modifiers. Characters already include Shift.</summary>
@@ -65,15 +75,24 @@ internal static class KeyNames
             return name;
         }
 
-        name = control && IsCharacter(name) ? name.ToUpperInvariant() : name;
-        return $"{(control ? "Ctrl-" : "")}{(alt ? "Alt-" : "")}{(shift ? "Shift-" : "")}{name}";
+        if (control && IsCharacter(name))
+        {
+            name = name.ToUpperInvariant();
+        }
+
+        var controlPrefix = control ? "Ctrl-" : "";
+        var altPrefix = alt ? "Alt-" : "";
+        var shiftPrefix = shift ? "Shift-" : "";
+        return controlPrefix + altPrefix + shiftPrefix + name;
     }
 
     /// <summary>Whether the key types a character into a text field.</summary>
-    public static bool IsCharacter(string name) =>
-        Rune.DecodeFromUtf16(name, out var rune, out var length)
-            == System.Buffers.OperationStatus.Done
-        && length == name.Length && rune.Value != ' ' && !Rune.IsControl(rune);
+    public static bool IsCharacter(string name)
+    {
+        var status = Rune.DecodeFromUtf16(name, out var rune, out var length);
+        var isOneRune = status == System.Buffers.OperationStatus.Done && length == name.Length;
+        return isOneRune && rune.Value != ' ' && !Rune.IsControl(rune);
+    }
 
     /// <summary>The list position that a key moves to, possibly out of range; null if the key does
     /// not move.</summary>

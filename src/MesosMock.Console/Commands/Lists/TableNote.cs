@@ -10,6 +10,7 @@ internal static class TableNote
     // Minimum room to mention missing rows.
     private const int NoteRoomMin = 60;
     private const int FilterMin = 6;
+    private const string FilterPrefix = " · /";
 
     /// <summary>Writes the text. If the room is too small, the state is left out first and then the
     /// filter is shortened; some of the filter always stays visible.</summary>
@@ -21,29 +22,70 @@ internal static class TableNote
         bool isFollowing,
         long newer)
     {
-        var count = model.Count - (model.IsKeeping ? 1 : 0);
-        _ = count == model.Total
-            ? line.AddCount(model.Total)
-            : line.AddCount(count).Add(" of ").AddCount(model.Total);
-        _ = model.IsKeeping ? line.Add(" · the selected row is no longer listed") : line;
-        _ = absent.Length > 0 && line.Room >= NoteRoomMin ? line.Add(", ").Add(absent) : line;
-        _ = model.Marks > 0 ? line.Add(" · marks ").AddCount(model.Marks) : line;
-
-        var state = isPaused
-            ? " · ‖ view paused" + (newer > 0 ? $", {newer:N0} newer ▼" : "")
-            : isFollowing ? " · following ▼" : "";
-        state = (model.IsWorking ? " · …" : "") + state;
-        var filter = model.Query.Filter;
-        var least = filter.Length > 0 ? " · /".Length + Math.Min(filter.Length, FilterMin) : 0;
-        state = line.Span.Length + least + state.Length > line.Room ? "" : state;
-        if (filter.Length > 0)
+        var count = model.IsKeeping ? model.Count - 1 : model.Count;
+        if (count == model.Total)
         {
-            var left = line.Room - line.Span.Length - state.Length - " · /".Length;
-            _ = line.Add(" · /").Add(filter.Length <= left
-                ? filter
-                : $"{filter[..Math.Max(0, left - 1)]}…");
+            line.AddCount(model.Total);
+        }
+        else
+        {
+            line.AddCount(count).Add(" of ").AddCount(model.Total);
         }
 
-        _ = line.Add(state);
+        if (model.IsKeeping)
+        {
+            line.Add(" · the selected row is no longer listed");
+        }
+
+        if (absent.Length > 0 && line.Room >= NoteRoomMin)
+        {
+            line.Add(", ").Add(absent);
+        }
+
+        if (model.Marks > 0)
+        {
+            line.Add(" · marks ").AddCount(model.Marks);
+        }
+
+        var state = DescribeState(isPaused, isFollowing, newer);
+        if (model.IsWorking)
+        {
+            state = " · …" + state;
+        }
+
+        var filter = model.Query.Filter;
+        var needed = line.Span.Length + state.Length;
+        if (filter.Length > 0)
+        {
+            needed += FilterPrefix.Length + Math.Min(filter.Length, FilterMin);
+        }
+
+        if (needed > line.Room)
+        {
+            state = "";
+        }
+
+        if (filter.Length > 0)
+        {
+            var room = line.Room - line.Span.Length - state.Length - FilterPrefix.Length;
+            if (filter.Length > room)
+            {
+                filter = $"{filter[..Math.Max(0, room - 1)]}…";
+            }
+
+            line.Add(FilterPrefix).Add(filter);
+        }
+
+        line.Add(state);
+    }
+
+    private static string DescribeState(bool isPaused, bool isFollowing, long newer)
+    {
+        if (isPaused)
+        {
+            return newer > 0 ? $" · ‖ view paused, {newer:N0} newer ▼" : " · ‖ view paused";
+        }
+
+        return isFollowing ? " · following ▼" : "";
     }
 }

@@ -21,11 +21,11 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
 
     public override int HiddenMarks => Model.HiddenMarks;
 
-    public override string Placeholder => Model.Total > 0 ? NoMatchText : EmptyText;
+    public override Placeholder Placeholder => Model.Total > 0 ? NoMatchText : EmptyText;
 
     public override string? SelectedSelector =>
         Targets is not null && Model.TrySelected(out var row)
-            ? ChaosRequest.SelectorOf(Noun, Name([row]))
+            ? ChaosRequest.SelectorOf(Noun, SelectorKeysOf([row]))
             : null;
 
     public override string? MarkedSelector => Targets is not null && Model.Marks > 0
@@ -43,7 +43,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     protected TableModel<TRow> Model => _model ??= new(Columns, KeyOf)
     {
         FindNewest = FindNewest,
-        FindTrouble = TroubleOf,
+        FindProblemTone = ProblemToneOf,
     };
 
     /// <summary>Describes rows that are missing in the list; empty if there are none.</summary>
@@ -52,10 +52,10 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     /// <summary>Number of new rows since the pane was paused; 0 if not counted.</summary>
     protected virtual long Newer => 0;
 
-    protected abstract string EmptyText { get; }
+    protected abstract Placeholder EmptyText { get; }
 
     /// <summary>Text of the list if no row matches the filter.</summary>
-    protected virtual string NoMatchText => "nothing matches the filter; Esc clears it";
+    protected virtual Placeholder NoMatchText => new("nothing matches the filter", "Esc clears it");
 
     private bool IsFollowing => Follows && Model.IsAtEnd;
 
@@ -77,7 +77,11 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
 
     public override void UseFilter(string filter)
     {
-        _lastFilter = filter.Length > 0 ? filter : _lastFilter;
+        if (filter.Length > 0)
+        {
+            _lastFilter = filter;
+        }
+
         Model.Ask(Model.Query with { Filter = filter });
         Follow();
     }
@@ -85,8 +89,11 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     public override string CompleteFilter() =>
         TableFilter<TRow>.Complete(Columns, Model.Query.Filter);
 
-    public override void WriteNote(TextLine line) => TableNote.Write(
-        line, Model, MissingRows, _isPaused, IsFollowing, _isPaused ? Newer : 0);
+    public override void WriteNote(TextLine line)
+    {
+        var newer = _isPaused ? Newer : 0;
+        TableNote.Write(line, Model, MissingRows, _isPaused, IsFollowing, newer);
+    }
 
     public override void WriteDetailTitle(TextLine line)
     {
@@ -126,8 +133,8 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     {
         if (!IsPlain)
         {
-            Sort(Array.IndexOf(
-                [.. Columns.Select(head => head.Title)], Model.ShownColumns[column].Title));
+            var titles = Columns.Select(other => other.Title).ToList();
+            Sort(titles.IndexOf(Model.ShownColumns[column].Title));
         }
     }
 
@@ -144,7 +151,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     protected string NameOf(FrameworkId framework) =>
         View?.FindFramework(framework)?.Info.Name ?? framework.Value;
 
-    protected static TableColumn<TRow> OfNumber(
+    protected static TableColumn<TRow> NumberColumn(
         string title,
         int width,
         Func<TRow, double> number,
@@ -178,8 +185,8 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     /// <summary>The current version of a row that has left the list.</summary>
     protected virtual TRow FindNewest(TRow row) => row;
 
-    /// <summary>The tone of a row that is in trouble; <see cref="Tone.Text"/> for others.</summary>
-    protected virtual Tone TroubleOf(TRow row) => Tone.Text;
+    /// <summary>The tone of a row with a problem; <see cref="Tone.Text"/> for others.</summary>
+    protected virtual Tone ProblemToneOf(TRow row) => Tone.Text;
 
     /// <summary>The keys of this pane alone. They come before those of all lists.</summary>
     protected abstract IEnumerable<KeyBinding> CreateOwnBindings();
@@ -190,26 +197,45 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     protected virtual void OpenCopyMenu(ConsoleContext context)
     {
         var rows = Model.Targets();
-        var selector = Targets is null ? null : ChaosRequest.SelectorOf(Noun, Name(rows));
+        var selector = Targets is null ? null : ChaosRequest.SelectorOf(Noun, SelectorKeysOf(rows));
         context.Open(TextOf(rows).CopyMenuOf(selector, context));
     }
 
     protected virtual void Select(int place, ConsoleContext context)
     {
         // Going to the newest row ends the pause.
-        _isPaused &= !(Follows && place == int.MaxValue);
+        if (Follows && place == int.MaxValue)
+        {
+            _isPaused = false;
+        }
+
         Model.Select(place);
         context.DropNote();
     }
 
-    protected sealed override IEnumerable<KeyBinding> CreateBindings() =>
-    [
-        .. Targets is { } kind ? (KeyBinding[])[OpenMenuOf(kind)] : [],
-        .. CreateOwnBindings(),
-        .. Targets is null ? [] : CreateTargetBindings(),
-        .. IsPlain ? [] : CreateListBindings().Concat(CreateRareBindings()),
-        .. KeyBinding.OfMoves(() => Model, Select),
-    ];
+    protected sealed override IEnumerable<KeyBinding> CreateBindings()
+    {
+        List<KeyBinding> bindings = [];
+        if (Targets is { } kind)
+        {
+            bindings.Add(OpenMenuOf(kind));
+        }
+
+        bindings.AddRange(CreateOwnBindings());
+        if (Targets is not null)
+        {
+            bindings.AddRange(CreateTargetBindings());
+        }
+
+        if (!IsPlain)
+        {
+            bindings.AddRange(CreateListBindings());
+            bindings.AddRange(CreateRareBindings());
+        }
+
+        bindings.AddRange(KeyBinding.CreateMoves(() => Model, Select));
+        return bindings;
+    }
 
     /// <summary>Runs with the selected row; does nothing in an empty list.</summary>
     protected Action<ConsoleContext> OnRow(Action<TRow, ConsoleContext> run) => context =>
@@ -227,26 +253,26 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         if (Model.HasLostMarks)
         {
             Model.HasLostMarks = false;
-            context.Say("the marked rows are no longer listed; nothing was done", Tone.Lost);
+            context.Notify("the marked rows are no longer listed; nothing was done", Tone.Lost);
             context.IgnoreTyping();
         }
-        else if (TargetKeys() is [_, ..] keys)
+        else if (TargetKeys() is { Count: > 0 } keys)
         {
             run(keys, context);
         }
         else
         {
-            context.Say($"no {Noun} selected", Tone.Lost);
+            context.Notify($"no {Noun} selected", Tone.Lost);
         }
     };
 
     protected virtual TargetKey KeyOf(TRow row) => new(IdOf(row));
 
     /// <summary>The unique names of rows for selectors.</summary>
-    protected virtual IReadOnlyList<TargetKey> Name(IReadOnlyList<TRow> rows) =>
+    protected virtual IReadOnlyList<TargetKey> SelectorKeysOf(IReadOnlyList<TRow> rows) =>
         [.. rows.Select(row => new TargetKey(IdOf(row)))];
 
-    protected IReadOnlyList<TargetKey> TargetKeys() => Name(Model.Targets());
+    protected IReadOnlyList<TargetKey> TargetKeys() => SelectorKeysOf(Model.Targets());
 
     /// <summary>Shows other rows, even while the pane is paused.</summary>
     protected void Show(IReadOnlyList<TRow> rows)
@@ -288,9 +314,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
             Model.Select(Model.Selected + 1);
         }),
         new("mark-all", "*", "", "marks all rows that are shown", _ => Model.MarkShown()),
-        new("sort", "s", "", "sorts by the next column",
-            _ => Sort(
-                Model.Query.SortColumn + 1 == Columns.Count ? -1 : Model.Query.SortColumn + 1)),
+        new("sort", "s", "", "sorts by the next column", _ => SortByNextColumn()),
         new("detail", "d Enter", "", "enlarges or shrinks the detail view",
             _ => IsDetailed = !IsDetailed),
         new("freeze", "p", "", "pauses the list, not the cluster", _ => _isPaused = !_isPaused),
@@ -315,6 +339,13 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
             context => FindNext(-1, context)),
     ];
 
+    private void SortByNextColumn()
+    {
+        const int DefaultOrder = -1;
+        var next = Model.Query.SortColumn + 1;
+        Sort(next == Columns.Count ? DefaultOrder : next);
+    }
+
     private IReadOnlyList<TRow> RowsToWrite() => Model.Marks > 0
         ? Model.Targets()
         : [.. Enumerable.Range(0, Model.Count).Select(Model.RowAt)];
@@ -327,22 +358,15 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         }
         else
         {
-            context.Say($"no {Noun} action to repeat yet", Tone.Lost);
+            context.Notify($"no {Noun} action to repeat yet", Tone.Lost);
         }
     }
 
     /// <summary>Opens a menu to show and hide columns; it stays open until Esc.</summary>
     private void ChooseColumns(int selected, ConsoleContext context)
     {
-        var entries = Columns.Select((column, place) => new MenuEntry(
-            (char)('a' + place), $"[{(Model.IsHidden(place) ? ' ' : 'x')}] {column.Title}", () =>
-            {
-                Model.ToggleHidden(place);
-                ChooseColumns(place, context);
-            })
-        {
-            Note = place == 0 && !column.IsHiddenAtFirst ? "always shown" : "",
-        });
+        var entries = Enumerable.Range(0, Columns.Count)
+            .Select(place => CreateColumnEntry(place, context));
         context.Open(
             new Menu("columns", "letters show and hide columns, if there is room", [.. entries])
             {
@@ -350,20 +374,45 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
             });
     }
 
+    private MenuEntry CreateColumnEntry(int place, ConsoleContext context)
+    {
+        var column = Columns[place];
+        var letter = (char)('a' + place);
+        var checkbox = Model.IsHidden(place) ? "[ ]" : "[x]";
+        return new MenuEntry(letter, $"{checkbox} {column.Title}", Toggle)
+        {
+            Note = place == 0 && !column.IsHiddenAtFirst ? "always shown" : "",
+        };
+
+        void Toggle()
+        {
+            Model.ToggleHidden(place);
+            ChooseColumns(place, context);
+        }
+    }
+
     /// <summary>Selects the next or the previous match of the last filter, around the ends.
     /// </summary>
     private void FindNext(int step, ConsoleContext context)
     {
         var wanted = new TableFilter<TRow>(Columns, _lastFilter);
-        var found = Enumerable.Range(1, wanted.IsEmpty ? 0 : Model.Count)
-            .Select(i => (Model.Selected + Model.Count + (i * step)) % Model.Count)
-            .FirstOrDefault(place => wanted.Matches(Model.RowAt(place)), -1);
-        if (found >= 0)
+        if (wanted.IsEmpty)
         {
-            Model.Select(found);
+            context.Notify("no filter yet", Tone.Lost);
             return;
         }
 
-        context.Say(wanted.IsEmpty ? "no filter yet" : $"no row matches {_lastFilter}", Tone.Lost);
+        var place = Model.Selected;
+        for (var i = 0; i < Model.Count; i++)
+        {
+            place = (place + step + Model.Count) % Model.Count;
+            if (wanted.Matches(Model.RowAt(place)))
+            {
+                Model.Select(place);
+                return;
+            }
+        }
+
+        context.Notify($"no row matches {_lastFilter}", Tone.Lost);
     }
 }

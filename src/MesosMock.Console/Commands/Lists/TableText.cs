@@ -19,15 +19,17 @@ internal sealed class TableText<TRow>(
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    private readonly TableColumn<TRow>[] _others = [.. columns.Where(column => !column.IsId)];
+    private readonly TableColumn<TRow>[] _valueColumns =
+        [.. columns.Where(column => !column.IsId)];
 
     public Menu CopyMenuOf(string? selector, ConsoleContext context)
     {
         void Copy(string text) => context.Send(new Intent.Copy(text));
+        var shownLines = rows.Select(row => Line(row, "  "));
         List<MenuEntry> entries =
         [
             new('i', rows.Count == 1 ? "id" : "ids", () => Copy(Lines(rows.Select(idOf)))),
-            new('l', "line, as shown", () => Copy(Lines(rows.Select(row => Line(row, "  "))))),
+            new('l', "line, as shown", () => Copy(Lines(shownLines))),
             new('m', "table in Markdown", () => Copy(Markdown())),
         ];
         if (selector is not null)
@@ -74,10 +76,10 @@ internal sealed class TableText<TRow>(
         .. rows.Select(row => $"| {Line(row, " | ", Escape)} |"),
     ]);
 
-    private string Line(TRow row, string between, Func<string, string>? escape = null)
+    private string Line(TRow row, string separator, Func<string, string>? escape = null)
     {
         var line = new TextLine();
-        return string.Join(between, columns.Select(column =>
+        return string.Join(separator, columns.Select(column =>
         {
             column.Write(row, line.Clear());
             return escape is null ? line.ToString() : escape(line.ToString());
@@ -89,13 +91,17 @@ internal sealed class TableText<TRow>(
 
     private static string Lines(IEnumerable<string> lines) => string.Join('\n', lines);
 
-    private string Csv() => Lines(
-    [
-        string.Join(',', _others.Select(NameOf).Prepend("id")),
-        .. rows.Select(row => string.Join(',', _others
-            .Select(column => ValueOf(column, row)).Prepend(idOf(row)).Select(Quote))),
-        "",
-    ]);
+    private string Csv()
+    {
+        var header = string.Join(',', _valueColumns.Select(NameOf).Prepend("id"));
+        return Lines([header, .. rows.Select(CsvLine), ""]);
+    }
+
+    private string CsvLine(TRow row)
+    {
+        var cells = _valueColumns.Select(column => ValueOf(column, row)).Prepend(idOf(row));
+        return string.Join(',', cells.Select(Quote));
+    }
 
     private string JsonLines()
     {
@@ -106,7 +112,7 @@ internal sealed class TableText<TRow>(
             json.Reset();
             json.WriteStartObject();
             json.WriteString("id", idOf(row));
-            foreach (var column in _others)
+            foreach (var column in _valueColumns)
             {
                 Write(json, NameOf(column), ValueOf(column, row), column.IsRight);
             }

@@ -12,6 +12,7 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
     /// <summary>Stands before a task that runs as a process, like a shell's prompt.</summary>
     private const string RealMark = "$ ";
 
+    private const int BarWidthMax = 20;
     private const int WidthMin = 15;
     private const int HeightMin = 5;
 
@@ -31,19 +32,34 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
 
     /// <summary>The number of cards in a row; null if they do not all fit. It depends on no task,
     /// so that cards keep their places.</summary>
-    public static int? FindColumns(int count, Size room) =>
-        Enumerable.Range(1, Math.Max(0, Math.Min(count, room.Width / WidthMin)))
-            .Select(columns => (Columns: columns, Size: SizeOf(count, columns, room)))
-            .Where(grid => grid.Size.Height >= HeightMin)
-            .OrderByDescending(
-                grid => Math.Min(grid.Size.Width / GoodWidth, grid.Size.Height / GoodHeight))
-            .Select(grid => (int?)grid.Columns).FirstOrDefault();
+    public static int? FindColumns(int count, Size room)
+    {
+        int? best = null;
+        var bestScale = double.MinValue;
+        var columnsMax = Math.Min(count, room.Width / WidthMin);
+        for (var columns = 1; columns <= columnsMax; columns++)
+        {
+            var size = SizeOf(count, columns, room);
+            var scale = Math.Min(size.Width / GoodWidth, size.Height / GoodHeight);
+            if (size.Height >= HeightMin && scale > bestScale)
+            {
+                best = columns;
+                bestScale = scale;
+            }
+        }
 
-    public static string LabelOf(TaskView task) =>
-        task.Id.Value.StartsWith(task.Info.Name, StringComparison.Ordinal)
-        && task.Id.Value.Length <= task.Info.Name.Length + 8 || task.Info.Name.Length == 0
-            ? task.Id.Value
-            : task.Info.Name;
+        return best;
+    }
+
+    public static string LabelOf(TaskView task)
+    {
+        const int SuffixMax = 8;
+        var id = task.Id.Value;
+        var name = task.Info.Name;
+        var isNameWithSuffix = id.StartsWith(name, StringComparison.Ordinal)
+            && id.Length <= name.Length + SuffixMax;
+        return isNameWithSuffix || name.Length == 0 ? id : name;
+    }
 
     public void Draw(int columns, Rectangle area)
     {
@@ -51,28 +67,32 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
         foreach (var (place, agent) in data.Agents.Index())
         {
             var (row, column) = Math.DivRem(place, columns);
-            var (left, right) =
-                (area.Width * column / columns, area.Width * (column + 1) / columns);
+            var left = area.Width * column / columns;
+            var right = area.Width * (column + 1) / columns;
             var top = area.Y + (row * size.Height);
-            Draw(agent, new(area.X + left, top, right - left, size.Height), row + 1);
+            Draw(agent, new Rectangle(area.X + left, top, right - left, size.Height), row + 1);
         }
     }
 
-    private static Size SizeOf(int count, int columns, Size room) =>
-        new(room.Width / columns, room.Height / ((count + columns - 1) / columns));
+    private static Size SizeOf(int count, int columns, Size room)
+    {
+        var rows = (count + columns - 1) / columns;
+        return new Size(room.Width / columns, room.Height / rows);
+    }
 
     private void Draw(AgentView agent, Rectangle card, int row)
     {
         var condition = agent.Condition;
         var inner = Rectangle.Inflate(card, -1, -1);
         BoardSpot SpotAt(int y, BoardKind kind, TargetKey task = default) =>
-            new(new(kind, agent.Id.Value, task), inner.X, y, inner.Width, row);
+            new(new BoardTarget(kind, agent.Id.Value, task), inner.X, y, inner.Width, row);
 
         DrawFrame(condition, card);
         DrawTitle(agent, SpotAt(card.Y, BoardKind.Agent));
         var top = inner.Y + DrawState(agent, inner, card.Height);
         var hasOfferRow = condition < AgentCondition.Restarting || agent.Offers.Count > 0;
-        var rows = inner.Bottom - top - (hasOfferRow ? 1 : 0);
+        var bottom = hasOfferRow ? inner.Bottom - 1 : inner.Bottom;
+        var rows = bottom - top;
 
         var all = WithKept(data.TasksOf(agent), agent);
         var shown = Choose(all, rows);
@@ -107,20 +127,25 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
             Tone.Unreachable => CutFrame,
             _ => UsualFrame,
         };
-        var across = new string(lines[4], card.Width - 2);
-        picture.Put(card.X, card.Y, tone, $"{lines[0]}{across}{lines[1]}");
-        picture.Put(card.X, card.Bottom - 1, tone, $"{lines[2]}{across}{lines[3]}");
+        var horizontal = new string(lines[4], card.Width - 2);
+        var vertical = $"{lines[5]}";
+        picture.Put(card.X, card.Y, tone, $"{lines[0]}{horizontal}{lines[1]}");
+        picture.Put(card.X, card.Bottom - 1, tone, $"{lines[2]}{horizontal}{lines[3]}");
         for (var y = card.Y + 1; y < card.Bottom - 1; y++)
         {
-            picture.Put(card.X, y, tone, lines[5..]);
-            picture.Put(card.Right - 1, y, tone, lines[5..]);
+            picture.Put(card.X, y, tone, vertical);
+            picture.Put(card.Right - 1, y, tone, vertical);
         }
     }
 
     private void DrawTitle(AgentView agent, BoardSpot spot)
     {
         var line = new TextLine().Add(Tone.Title, ShortId.Of(agent.Id.Value)).Add(' ');
-        _ = spot.Width >= WordsWidth ? line.Add(Tone.Dim, agent.Hostname).Add(' ') : line;
+        if (spot.Width >= WordsWidth)
+        {
+            line.Add(Tone.Dim, agent.Hostname).Add(' ');
+        }
+
         picture.Put(spot with { Width = Math.Min(spot.Width, line.Span.Length + 1) }, line);
     }
 
@@ -130,10 +155,11 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
         var condition = agent.Condition;
         if (condition != AgentCondition.Well)
         {
-            var words = $"{InForceText.SignOf(condition)} "
-                + $"{AgentConditions.WordOf(condition).ToUpperInvariant()} "
-                + InForceText.Countdown(agent.ReturnsAt, data.View.Now);
-            words = words.TrimEnd().Length > inner.Width ? words[2..].TrimEnd() : words.TrimEnd();
+            var name = AgentConditions.WordOf(condition).ToUpperInvariant();
+            var countdown = InForceText.Countdown(agent.ReturnsAt, data.View.Now);
+            var state = $"{name} {countdown}".TrimEnd();
+            var withSign = $"{InForceText.SignOf(condition)} {state}";
+            var words = withSign.Length <= inner.Width ? withSign : state;
             var centred = words.PadLeft((inner.Width + words.Length) / 2);
             picture.Put(
                 inner.X,
@@ -150,10 +176,12 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
         }
 
         var share = agent.Total.Cpus > 0 ? agent.Used.Cpus / agent.Total.Cpus : 0;
-        var load = new TextLine().Add(' ')
-            .AddHeatBar(Math.Min(20, inner.Width - 9), share).Add(Tone.Dim, $"{share,4:0%} cpu");
+        var barWidth = Math.Min(BarWidthMax, inner.Width - " 100% cpu".Length);
+        var load = new TextLine().Add(' ').AddHeatBar(barWidth, share)
+            .Add(Tone.Dim, $"{share,4:0%} cpu");
         picture.Put(inner.X, inner.Y, inner.Width, load.Finish());
-        if (height < AttributesHeight || AgentFacts.AttributesOf(agent) is not [_, ..] attributes)
+        var attributes = AgentFacts.AttributesOf(agent);
+        if (height < AttributesHeight || attributes.Length == 0)
         {
             return 1;
         }
@@ -176,31 +204,46 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
         }
     }
 
-    private IReadOnlyList<TaskView> WithKept(IReadOnlyList<TaskView> tasks, AgentView agent) =>
-        kept is null || kept.AgentId != agent.Id
-        || tasks.Any(task => TaskRows.KeyOf(task) == TaskRows.KeyOf(kept))
-            ? tasks
-            : [.. tasks.Append(kept).OrderBy(task => task.LaunchedAt)
-                .ThenBy(task => task.Id.Value, StringComparer.Ordinal)];
+    private IReadOnlyList<TaskView> WithKept(IReadOnlyList<TaskView> tasks, AgentView agent)
+    {
+        if (kept is null || kept.AgentId != agent.Id)
+        {
+            return tasks;
+        }
 
-    /// <summary>The tasks that fit: those around the cursor, or else those in trouble first.
+        if (tasks.Any(task => TaskRows.KeyOf(task) == TaskRows.KeyOf(kept)))
+        {
+            return tasks;
+        }
+
+        return tasks.Append(kept)
+            .OrderBy(task => task.LaunchedAt)
+            .ThenBy(task => task.Id.Value, StringComparer.Ordinal)
+            .ToList();
+    }
+
+    /// <summary>The tasks that fit: those around the cursor, or else those with problems first.
     /// </summary>
     private List<TaskView> Choose(IReadOnlyList<TaskView> tasks, int rows)
     {
         var place = tasks.TakeWhile(task => TaskRows.KeyOf(task) != picture.Cursor.Task).Count();
-        return place < tasks.Count
-            ? [.. tasks.Skip(Math.Clamp(place - (rows / 2), 0, Math.Max(0, tasks.Count - rows)))
-                .Take(rows)]
-            : [.. tasks.Index().OrderBy(task => !BoardData.IsTrouble(task.Item)).Take(rows)
-                .OrderBy(task => task.Index).Select(task => task.Item)];
+        if (place < tasks.Count)
+        {
+            var firstMax = Math.Max(0, tasks.Count - rows);
+            var first = Math.Clamp(place - (rows / 2), 0, firstMax);
+            return [.. tasks.Skip(first).Take(rows)];
+        }
+
+        var chosen = tasks.Index()
+            .OrderByDescending(task => BoardData.IsProblem(task.Item))
+            .Take(rows);
+        return [.. chosen.OrderBy(task => task.Index).Select(task => task.Item)];
     }
 
     private void DrawTask(TaskView task, AgentView agent, BoardSpot spot)
     {
         var isOnDead = InForceText.ToneOf(agent.Condition) == Tone.Failed;
-        var own = TaskStateText.IsUnhealthy(task) ? Tone.Failed
-            : task.Process is { IsPaused: true } ? Tone.Changing
-            : TaskStateText.ToneOf(task.State);
+        var own = ToneOf(task);
         var tone = isOnDead ? Tone.Failed : own;
         var isAlarm = tone is Tone.Failed or Tone.Lost
             || (tone == Tone.Unreachable && spot.Target == picture.Cursor);
@@ -208,35 +251,73 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
             .Add(Tone.Accent, task.Process is null ? "" : RealMark)
             .Add(tone == Tone.Running ? Tone.Text : tone, LabelOf(task));
 
-        var word = task.Process is { IsPaused: true } ? "paused"
-            : task.State != TaskState.Running ? TaskStateText.WordOf(task.State)
-            : own == Tone.Failed ? "unhealthy"
-            : data.View.Frameworks.Count > 1 ? data.View.FindFramework(task.FrameworkId)?.Info.Name
-            : null;
+        var word = NoteOf(task);
         if (word is not null && line.Span.Length + word.Length + 3 <= spot.Width)
         {
-            _ = line.PadTo(spot.Width - word.Length - 2)
+            line.PadTo(spot.Width - word.Length - 2)
                 .Add(tone == Tone.Running ? Tone.Dim : tone, word);
         }
 
         picture.Put(spot, line, isAlarm);
     }
 
+    private static Tone ToneOf(TaskView task)
+    {
+        if (TaskStateText.IsUnhealthy(task))
+        {
+            return Tone.Failed;
+        }
+
+        return task.Process is { IsPaused: true }
+            ? Tone.Changing
+            : TaskStateText.ToneOf(task.State);
+    }
+
+    /// <summary>The word to the right of a task's name; null for none.</summary>
+    private string? NoteOf(TaskView task)
+    {
+        if (task.Process is { IsPaused: true })
+        {
+            return "paused";
+        }
+
+        if (task.State != TaskState.Running)
+        {
+            return TaskStateText.WordOf(task.State);
+        }
+
+        if (TaskStateText.IsUnhealthy(task))
+        {
+            return "unhealthy";
+        }
+
+        var view = data.View;
+        return view.Frameworks.Count > 1 ? view.FindFramework(task.FrameworkId)?.Info.Name : null;
+    }
+
     private TextLine OffersOf(AgentView agent, int width)
     {
-        var (line, offers) = (new TextLine(), agent.Offers);
+        var line = new TextLine();
+        var offers = agent.Offers;
         if (offers.Count == 0)
         {
             return line.Add(Tone.Dim, "no offer");
         }
 
-        _ = line.Add(Tone.Accent, offers.Count == 1 ? "offer " : $"{offers.Count:N0} offers ");
-        _ = offers.Count > 1 && width < WordsWidth ? line
-            : line.Add(offers.Sum(offer => offer.Resources.Cpus), "0.#")
-                .Add(width < WordsWidth ? "cpu" : " cpu");
-        return offers.Count == 1 && width >= WordsWidth
-            ? line.Add(Tone.Dim, " to ")
-                .Add(data.View.FindFramework(offers[0].FrameworkId)?.Info.Name)
-            : line;
+        line.Add(Tone.Accent, offers.Count == 1 ? "offer " : $"{offers.Count:N0} offers ");
+        var isWide = width >= WordsWidth;
+        if (offers.Count == 1 || isWide)
+        {
+            line.Add(offers.Sum(offer => offer.Resources.Cpus), "0.#");
+            line.Add(isWide ? " cpu" : "cpu");
+        }
+
+        if (offers.Count == 1 && isWide)
+        {
+            var framework = data.View.FindFramework(offers[0].FrameworkId);
+            line.Add(Tone.Dim, " to ").Add(framework?.Info.Name);
+        }
+
+        return line;
     }
 }

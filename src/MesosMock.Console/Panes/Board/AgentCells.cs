@@ -2,8 +2,8 @@ using System.Drawing;
 
 namespace MesosMock.Console.Panes;
 
-/// <summary>Draws many agents as cells in groups, those in trouble first. If even cells do not fit,
-/// several agents share one, which shows the worst of them.</summary>
+/// <summary>Draws many agents as cells in groups, those with problems first. If even cells do not
+/// fit, several agents share one, which shows the worst of them.</summary>
 internal sealed class AgentCells(BoardPicture picture, BoardData data)
 {
     private const int LabelWidthMax = 30;
@@ -12,29 +12,36 @@ internal sealed class AgentCells(BoardPicture picture, BoardData data)
     public void Draw(BoardGroups groups, Rectangle area)
     {
         var rows = Math.Max(1, area.Height - 1);
-        var shown = groups.Take(rows);
-        var labelWidth = Math.Min(
-            Math.Min(LabelWidthMax, area.Width / 2),
-            shown.Select(group => LabelOf(group).Span.Length + 2).DefaultIfEmpty().Max());
+        var shown = groups.Limit(rows);
+        var widest = shown.Select(group => LabelOf(group).Span.Length + 2).DefaultIfEmpty().Max();
+        var labelWidth = Math.Min(widest, Math.Min(LabelWidthMax, area.Width / 2));
         var width = Math.Max(1, area.Width - labelWidth);
-        var share = Math.Max(1, data.Agents.Count / (width * rows));
-        while (shown.Sum(group => RowsOf(group, share * width)) > rows)
+        var perCell = Math.Max(1, data.Agents.Count / (width * rows));
+        while (shown.Sum(group => RowsOf(group, perCell * width)) > rows)
         {
-            share++;
+            perCell++;
         }
 
-        picture.Note = $"by {groups.Key}" + (share > 1 ? $" · a cell is {share} agents" : "");
-        var gap = shown.Sum(group => RowsOf(group, share * width) + 1) <= rows ? 1 : 0;
+        picture.Note = $"by {groups.Key}";
+        if (perCell > 1)
+        {
+            picture.Note += $" · a cell is {perCell} agents";
+        }
+
+        var rowsWithGaps = shown.Sum(group => RowsOf(group, perCell * width) + 1);
+        var gap = rowsWithGaps <= rows ? 1 : 0;
         var y = area.Y;
         AgentView? selected = null;
         foreach (var group in shown)
         {
             var label = new BoardSpot(
-                new(BoardKind.Group, group.Name), area.X, y, labelWidth - 1, y);
+                new BoardTarget(BoardKind.Group, group.Name), area.X, y, labelWidth - 1, Row: y);
             picture.Put(label, LabelOf(group));
-            foreach (var row in group.Agents.Chunk(share * width))
+            foreach (var row in group.Agents.Chunk(perCell * width))
             {
-                selected = DrawRow(row, share, new(area.X + labelWidth, y++)) ?? selected;
+                var underCursor = DrawRow(row, perCell, new Point(area.X + labelWidth, y));
+                selected = underCursor ?? selected;
+                y++;
             }
 
             y += gap;
@@ -55,42 +62,50 @@ internal sealed class AgentCells(BoardPicture picture, BoardData data)
     }
 
     /// <returns>The agent under the cursor; null if that is not in this row.</returns>
-    private AgentView? DrawRow(AgentView[] agents, int share, Point start)
+    private AgentView? DrawRow(AgentView[] agents, int perCell, Point start)
     {
         AgentView? selected = null;
         var line = new TextLine();
         var cursor = picture.Cursor.Kind == BoardKind.Group ? null : picture.Cursor.Id;
-        for (var first = 0; first < agents.Length; first += share)
+        for (var first = 0; first < agents.Length; first += perCell)
         {
             var agent = agents[first];
-            var own = Array.FindIndex(
-                agents, first, Math.Min(share, agents.Length - first),
+            var cursorIndex = Array.FindIndex(
+                agents, first, Math.Min(perCell, agents.Length - first),
                 other => other.Id.Value == cursor);
             var (tone, sign) = CellOf(agent);
             var spot = new BoardSpot(
-                new(BoardKind.Agent, agent.Id.Value),
-                start.X + (first / share), start.Y, 1, start.Y);
-            if (picture.AddSpot(spot, hasCursor: own >= 0))
+                new BoardTarget(BoardKind.Agent, agent.Id.Value),
+                start.X + (first / perCell), start.Y, Width: 1, Row: start.Y);
+            if (picture.AddSpot(spot, hasCursor: cursorIndex >= 0))
             {
-                selected = agents[own];
-                _ = line.In(Tone.Text, RowLook.Selected).Add('▸');
+                selected = agents[cursorIndex];
+                line.In(Tone.Text, RowLook.Selected).Add('▸');
                 continue;
             }
 
             var isAlarm = tone is Tone.Failed or Tone.Lost or Tone.Unreachable;
-            _ = line.In(tone, isAlarm ? RowLook.Alarm : RowLook.Normal).Add(sign);
+            line.In(tone, isAlarm ? RowLook.Alarm : RowLook.Normal).Add(sign);
         }
 
         picture.Put(start.X, start.Y, line.Span.Length, line.Finish());
         return selected;
     }
 
-    private (Tone Tone, string Sign) CellOf(AgentView agent) =>
-        agent.Condition is not AgentCondition.Well and var condition
-            ? (InForceText.ToneOf(condition), InForceText.SignOf(condition))
-        : data.Ended[agent.Id].Any(BoardData.IsTrouble) ? (Tone.Lost, "!")
-        : agent.Tasks.Count > 0 ? (Tone.Running, "■")
-        : (Tone.Dim, "·");
+    private (Tone Tone, string Sign) CellOf(AgentView agent)
+    {
+        if (agent.Condition != AgentCondition.Well)
+        {
+            return (InForceText.ToneOf(agent.Condition), InForceText.SignOf(agent.Condition));
+        }
+
+        if (data.Ended[agent.Id].Any(BoardData.IsProblem))
+        {
+            return (Tone.Lost, "!");
+        }
+
+        return agent.Tasks.Count > 0 ? (Tone.Running, "■") : (Tone.Dim, "·");
+    }
 
     private TextLine Describe(AgentView? agent)
     {
@@ -101,17 +116,20 @@ internal sealed class AgentCells(BoardPicture picture, BoardData data)
         }
 
         var tasks = data.TasksOf(agent);
-        _ = line.Add(Tone.Title, " ").Add(ShortId.Of(agent.Id.Value))
+        line.Add(Tone.Title, " ").Add(ShortId.Of(agent.Id.Value))
             .Add(Tone.Dim, $" {agent.Hostname} ");
-        _ = agent.Condition == AgentCondition.Well ? line : line.Add(
-            InForceText.ToneOf(agent.Condition),
-            $"{AgentConditions.WordOf(agent.Condition)} "
-                + $"{InForceText.Countdown(agent.ReturnsAt, data.View.Now)} ");
-        _ = line.Add(Tone.Accent, Counts.Of(agent.Offers.Count, "offer")).Add(' ');
+        if (agent.Condition != AgentCondition.Well)
+        {
+            var word = AgentConditions.WordOf(agent.Condition);
+            var countdown = InForceText.Countdown(agent.ReturnsAt, data.View.Now);
+            line.Add(InForceText.ToneOf(agent.Condition), $"{word} {countdown} ");
+        }
+
+        line.Add(Tone.Accent, Counts.Of(agent.Offers.Count, "offer")).Add(' ');
         foreach (var task in tasks.Take(NamesMax))
         {
             var tone = TaskStateText.ToneOf(task.State);
-            _ = line.Add(tone, $" {TaskStateText.SignOf(tone)} ")
+            line.Add(tone, $" {TaskStateText.SignOf(tone)} ")
                 .Add(Tone.Text, AgentCards.LabelOf(task));
         }
 

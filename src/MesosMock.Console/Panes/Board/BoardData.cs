@@ -22,22 +22,21 @@ internal sealed class BoardData(ClusterView view)
     public ILookup<AgentId, TaskView> Ended => field ??= view.Frameworks
         .SelectMany(FindJustEnded).ToLookup(task => task.AgentId);
 
-    public static bool IsTrouble(TaskView task) => TaskStateText.IsTrouble(task.State);
+    public static bool IsProblem(TaskView task) => TaskStateText.IsProblem(task.State);
 
     /// <summary>The tasks on an agent in the order of their launches, with lost ones.</summary>
     public IReadOnlyList<TaskView> TasksOf(AgentView agent)
     {
         if (!_tasks.TryGetValue(agent, out var tasks))
         {
-            _tasks[agent] = tasks =
-            [
-                .. view.FindUnreachableTasks(agent.Id).Take(TasksMax)
-                    .Concat(agent.Tasks.Take(TasksMax))
-                    .Concat(Ended[agent.Id].Take(TasksMax))
-                    .DistinctBy(TaskRows.KeyOf)
-                    .OrderBy(task => task.LaunchedAt)
-                    .ThenBy(task => task.Id.Value, StringComparer.Ordinal),
-            ];
+            var all = view.FindUnreachableTasks(agent.Id).Take(TasksMax)
+                .Concat(agent.Tasks.Take(TasksMax))
+                .Concat(Ended[agent.Id].Take(TasksMax));
+            tasks = all.DistinctBy(TaskRows.KeyOf)
+                .OrderBy(task => task.LaunchedAt)
+                .ThenBy(task => task.Id.Value, StringComparer.Ordinal)
+                .ToArray();
+            _tasks[agent] = tasks;
         }
 
         return tasks;
@@ -46,11 +45,19 @@ internal sealed class BoardData(ClusterView view)
     private IEnumerable<TaskView> FindJustEnded(FrameworkView framework)
     {
         var ended = framework.CompletedTasks;
-        return Enumerable.Range(1, Math.Min(ended.Count, EndedMax))
-            .Select(back => ended[^back])
-            .TakeWhile(task => task.Statuses.Count > 0
-                && view.Now - task.ReachedAt(task.Statuses.Count - 1)
-                    < FrameworkTasks.StayTime * view.Clock.Speed)
-            .Where(task => task.State != TaskState.Finished);
+        var newestFirst = Enumerable.Range(1, Math.Min(ended.Count, EndedMax))
+            .Select(fromEnd => ended[^fromEnd]);
+        return newestFirst.TakeWhile(HasJustEnded).Where(task => task.State != TaskState.Finished);
+    }
+
+    private bool HasJustEnded(TaskView task)
+    {
+        if (task.Statuses.Count == 0)
+        {
+            return false;
+        }
+
+        var age = view.Now - task.ReachedAt(task.Statuses.Count - 1);
+        return age < FrameworkTasks.StayTime * view.Clock.Speed;
     }
 }

@@ -1,6 +1,6 @@
 namespace MesosMock.Console.Panes;
 
-/// <summary>The agents of a snapshot by an attribute, their zone or their state. Trouble comes
+/// <summary>The agents of a snapshot by an attribute, their zone or their state. Problems come
 /// first, among the groups and in each.</summary>
 internal sealed class BoardGroups
 {
@@ -13,18 +13,18 @@ internal sealed class BoardGroups
     private const int SampleSize = 200;
 
     private readonly BoardGroup[] _groups;
-    private (int Count, BoardGroup[] Groups) _taken = (0, []);
+    private (int Count, BoardGroup[] Groups) _shown = (0, []);
 
     /// <param name="data">The cluster.</param>
     /// <param name="key">One of <see cref="KeysOf"/>.</param>
     public BoardGroups(BoardData data, string key)
     {
-        (Data, Key) = (data, key);
+        Data = data;
+        Key = key;
         _groups =
         [
             .. data.Agents.GroupBy(agent => ValueOf(agent, key))
-                .Select(agents => new BoardGroup(
-                    key == ByState ? agents.Key : $"{key}:{agents.Key}", Sort(agents)))
+                .Select(CreateGroup)
                 .OrderByDescending(group => RankOf(group.Agents[0]))
                 .ThenBy(group => group.Name.Length) // r2 before r10
                 .ThenBy(group => group.Name, StringComparer.Ordinal),
@@ -38,47 +38,71 @@ internal sealed class BoardGroups
     /// <summary>What agents can be grouped by, the most useful first.</summary>
     public static IReadOnlyList<string> KeysOf(BoardData data)
     {
+        // The step is odd, so that the sample has both values of an attribute that alternates.
         var step = Math.Max(1, data.Agents.Count / SampleSize) | 1;
         AgentView[] sample = [.. data.Agents.Where((_, place) => place % step == 0)];
-        return
-        [
-            .. sample.SelectMany(AgentFacts.PairsOf).Select(pair => pair.Key).Distinct()
-                .Append(ByState)
-                .OrderBy(key => key == ByState ? 1
-                    : sample.Select(agent => ValueOf(agent, key)).Distinct().Count()
-                        is > 1 and <= GroupsMax ? 0
-                    : 2),
-        ];
+        var attributes = sample.SelectMany(AgentFacts.PairsOf).Select(pair => pair.Key).Distinct();
+        return [.. attributes.Append(ByState).OrderBy(key => OrderOf(key, sample))];
     }
 
     /// <summary>At most so many groups; the last one then stands for all others.</summary>
-    public IReadOnlyList<BoardGroup> Take(int count)
+    public IReadOnlyList<BoardGroup> Limit(int count)
     {
-        if (_taken.Count != count)
+        if (_shown.Count != count)
         {
-            _taken = (count, _groups.Length <= count ? _groups :
-            [
-                .. _groups.Take(count - 1),
-                new("others", Sort(_groups.Skip(count - 1).SelectMany(group => group.Agents))),
-            ]);
+            _shown = (count, MergeBeyond(count));
         }
 
-        return _taken.Groups;
+        return _shown.Groups;
     }
 
     /// <summary>A group as it was last shown; null if there is none of that name.</summary>
-    public BoardGroup? Find(string name) => Array.Find(_taken.Groups, group => group.Name == name);
+    public BoardGroup? Find(string name) => Array.Find(_shown.Groups, group => group.Name == name);
+
+    /// <summary>Attributes with a few values come first, then the state, then the rest.</summary>
+    private static int OrderOf(string key, AgentView[] sample)
+    {
+        if (key == ByState)
+        {
+            return 1;
+        }
+
+        var values = sample.Select(agent => ValueOf(agent, key)).Distinct().Count();
+        return values is > 1 and <= GroupsMax ? 0 : 2;
+    }
 
     private static string ValueOf(AgentView agent, string key) => key == ByState
         ? AgentConditions.WordOf(agent.Condition)
         : Array.Find(AgentFacts.PairsOf(agent), pair => pair.Key == key).Value ?? "none";
 
+    private BoardGroup CreateGroup(IGrouping<string, AgentView> agents)
+    {
+        var name = Key == ByState ? agents.Key : $"{Key}:{agents.Key}";
+        return new BoardGroup(name, Sort(agents));
+    }
+
+    private BoardGroup[] MergeBeyond(int count)
+    {
+        if (_groups.Length <= count)
+        {
+            return _groups;
+        }
+
+        var others = _groups.Skip(count - 1).SelectMany(group => group.Agents);
+        return [.. _groups.Take(count - 1), new BoardGroup("others", Sort(others))];
+    }
+
     private AgentView[] Sort(IEnumerable<AgentView> agents) =>
         [.. agents.GroupBy(RankOf).OrderByDescending(alike => alike.Key)
             .SelectMany(alike => alike)];
 
-    private int RankOf(AgentView agent) => (2 * (int)agent.Condition)
-        + (Data.Ended.Count > 0 && Data.Ended[agent.Id].Any(BoardData.IsTrouble) ? 1 : 0);
+    private int RankOf(AgentView agent)
+    {
+        // The condition counts most, and a lost task breaks a tie.
+        var rank = 2 * (int)agent.Condition;
+        var hasLostTask = Data.Ended.Count > 0 && Data.Ended[agent.Id].Any(BoardData.IsProblem);
+        return hasLostTask ? rank + 1 : rank;
+    }
 }
 
 /// <summary>Agents with something in common; never empty.</summary>

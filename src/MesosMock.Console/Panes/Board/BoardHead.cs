@@ -8,6 +8,9 @@ internal sealed class BoardHead(ConsoleSources sources)
     private const int GraphRoomMin = 100;
     private const int NameMax = 24;
 
+    // Room for the number of frameworks that do not fit.
+    private const int OverflowWidth = 5;
+
     private readonly History _running = new(2 * GraphWidth);
     private long? _counted;
 
@@ -26,29 +29,34 @@ internal sealed class BoardHead(ConsoleSources sources)
         var right = new TextLine();
         foreach (var ratio in view.InForce.Where(item => item.Kind == InForceKind.Ratio).Take(3))
         {
-            _ = right.In(Tone.Failed, RowLook.Alarm)
+            right.In(Tone.Failed, RowLook.Alarm)
                 .Add($" {InForceText.LineOf(ratio, view.Now)} ").Add(Tone.Text, " ");
         }
 
-        _ = picture.Size.Width < GraphRoomMin || view.Frameworks.Count == 0 ? right : right
-            .Add(Tone.Dim, "running ").AddSparkline(GraphWidth, _running, sources.Theme.Symbols);
+        if (picture.Size.Width >= GraphRoomMin && view.Frameworks.Count > 0)
+        {
+            right.Add(Tone.Dim, "running ");
+            right.AddSparkline(GraphWidth, _running, sources.Theme.Symbols);
+        }
+
         var end = Math.Max(picture.Size.Width / 3, picture.Size.Width - right.Span.Length - 1);
         picture.Put(end, 0, right.Span.Length, right.Finish());
 
         var x = 0;
-        foreach (var (place, framework)
-            in view.Frameworks.OrderBy(framework => framework.IsConnected).Index())
+        var disconnectedFirst = view.Frameworks.OrderBy(framework => framework.IsConnected);
+        foreach (var (place, framework) in disconnectedFirst.Index())
         {
             var line = Describe(framework);
             var width = Math.Min(line.Span.Length + 2, end);
-            if (place > 0 && x + width + 5 > end)
+            if (place > 0 && x + width + OverflowWidth > end)
             {
                 picture.Put(x, 0, Tone.Dim, $" +{view.Frameworks.Count - place}");
                 break;
             }
 
             var target = new BoardTarget(BoardKind.Framework, framework.Id.Value);
-            picture.Put(new(target, x, 0, width, 0), line, isAlarm: !framework.IsConnected);
+            var spot = new BoardSpot(target, x, Y: 0, width, Row: 0);
+            picture.Put(spot, line, isAlarm: !framework.IsConnected);
             x += width;
         }
 
@@ -57,7 +65,13 @@ internal sealed class BoardHead(ConsoleSources sources)
             picture.Put(1, 0, Tone.Dim, "no framework");
         }
 
-        return view.Master.All.Count > 1 ? 1 + DrawMasters(picture, view) : 1;
+        var rows = 1;
+        if (view.Master.All.Count > 1)
+        {
+            rows += DrawMasters(picture, view);
+        }
+
+        return rows;
     }
 
     private static int DrawMasters(BoardPicture picture, ClusterView view)
@@ -66,7 +80,7 @@ internal sealed class BoardHead(ConsoleSources sources)
         foreach (var master in view.Master.All)
         {
             MasterText.WriteState(master, line.Add(Tone.Dim, $" master {master.Number} "));
-            _ = line.Add(' ');
+            line.Add(' ');
         }
 
         picture.Put(0, 1, picture.Size.Width, line.Finish());

@@ -38,9 +38,19 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         _ => TargetKind.Agent,
     };
 
-    public override string? SelectedSelector => Targets is { } kind && Selection is [_, ..] keys
-        ? ChaosRequest.SelectorOf(ChaosMenus.NounOf(kind), keys)
-        : null;
+    public override string? SelectedSelector
+    {
+        get
+        {
+            if (Targets is not { } kind)
+            {
+                return null;
+            }
+
+            var keys = Selection;
+            return keys.Count > 0 ? ChaosRequest.SelectorOf(ChaosMenus.NounOf(kind), keys) : null;
+        }
+    }
 
     private BoardPicture Picture => Draw(_size);
 
@@ -69,15 +79,22 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
 
     public override void Update(ClusterView view)
     {
-        (_data, _picture) = (new(view), null);
-        _task = _task is null ? null : TaskRows.FindNewest(_task, view);
+        _data = new BoardData(view);
+        _picture = null;
+        if (_task is not null)
+        {
+            _task = TaskRows.FindNewest(_task, view);
+        }
+
         if (!_hasUserChosen)
         {
-            _task = _data.Agents.Take(FirstAgents).SelectMany(agent => agent.Tasks.Take(FirstTasks))
-                .Where(task => task.State == TaskState.Running).MinBy(task => task.LaunchedAt);
+            _task = _data.Agents.Take(FirstAgents)
+                .SelectMany(agent => agent.Tasks.Take(FirstTasks))
+                .Where(task => task.State == TaskState.Running)
+                .MinBy(task => task.LaunchedAt);
             _cursor = _task is null
                 ? default
-                : new(BoardKind.Task, _task.AgentId.Value, TaskRows.KeyOf(_task));
+                : new BoardTarget(BoardKind.Task, _task.AgentId.Value, TaskRows.KeyOf(_task));
         }
     }
 
@@ -86,10 +103,14 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         if (_data is { } data)
         {
             var frameworks = data.View.Frameworks;
-            _ = line.Add(Counts.Of(data.Agents.Count, "agent")).Add(" · ")
-                .AddCount(frameworks.Sum(framework => framework.RunningTasks)).Add(" running · ")
-                .Add(Counts.Of(frameworks.Sum(framework => framework.Offers.Count), "offer"))
-                .Add(Picture.Note is [_, ..] note ? $" · {note}" : "");
+            var running = frameworks.Sum(framework => framework.RunningTasks);
+            var offers = frameworks.Sum(framework => framework.Offers.Count);
+            line.Add(Counts.Of(data.Agents.Count, "agent")).Add(" · ");
+            line.AddCount(running).Add(" running · ").Add(Counts.Of(offers, "offer"));
+            if (Picture.Note.Length > 0)
+            {
+                line.Add($" · {Picture.Note}");
+            }
         }
     }
 
@@ -98,23 +119,26 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
     {
         if (_picture?.Size != size)
         {
-            (_size, _picture) = (size, Compose(size));
+            _size = size;
+            _picture = Compose(size);
         }
 
         // The cursor's place may be gone, or be another kind of place at this size.
         if (_picture is { Selected: null, Spots.Count: > 0 } lost)
         {
             var agents = lost.Spots.Where(spot => spot.Target.Kind == BoardKind.Agent);
-            Put(agents.FirstOrDefault(spot => spot.Target.Id == _cursor.Id)
-                ?? agents.FirstOrDefault() ?? lost.Spots[0]);
+            var sameAgent = agents.FirstOrDefault(spot => spot.Target.Id == _cursor.Id);
+            SetCursor(sameAgent ?? agents.FirstOrDefault() ?? lost.Spots[0]);
         }
         else if (_picture.Selected is { Target.Kind: BoardKind.Agent }
             && _cursor.Kind != BoardKind.Agent)
         {
-            (_cursor, _task) = (new(BoardKind.Agent, _cursor.Id), null);
+            _cursor = new BoardTarget(BoardKind.Agent, _cursor.Id);
+            _task = null;
         }
 
-        return _picture ??= Compose(size);
+        _picture ??= Compose(size);
+        return _picture;
     }
 
     /// <summary>Moves the cursor to a point; false if nothing is there.</summary>
@@ -140,23 +164,33 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
             Applies = () => Picture.Note.Length > 0,
         },
         new("open", "Enter", "", "explains the state; lists a group's agents, or offers", Open),
-        KeyBinding.Rare("up", "Up k", "moves up", _ => Step(Picture.FindBelow, -1)),
-        KeyBinding.Rare("down", "Down j", "moves down", _ => Step(Picture.FindBelow, 1)),
-        KeyBinding.Rare("left", "Left h", "moves left", _ => Step(Picture.FindBeside, -1)),
-        KeyBinding.Rare("right", "Right l", "moves right", _ => Step(Picture.FindBeside, 1)),
+        KeyBinding.Rare("up", "Up k", "moves up", _ => StepVertically(-1)),
+        KeyBinding.Rare("down", "Down j", "moves down", _ => StepVertically(1)),
+        KeyBinding.Rare("left", "Left h", "moves left", _ => StepSideways(-1)),
+        KeyBinding.Rare("right", "Right l", "moves right", _ => StepSideways(1)),
         KeyBinding.Rare("first", "Home g PgUp", "moves to the start",
-            _ => Move(Picture.Spots is [var first, ..] ? first : null)),
+            _ => MoveToSpot(0)),
         KeyBinding.Rare("last", "End G PgDn", "moves to the end",
-            _ => Move(Picture.Spots is [.., var last] ? last : null)),
+            _ => MoveToSpot(^1)),
     ];
 
-    private static string Describe(IReadOnlyList<AgentView> agents) => string.Join(
-        '\n',
-        agents.Take(ListedMax)
-            .Select(agent => $"{ShortId.Of(agent.Id.Value)}  {agent.Hostname}  "
-                + $"{AgentConditions.WordOf(agent.Condition)}, "
-                + Counts.Of(agent.Tasks.Count, "task"))
-            .Concat(agents.Count > ListedMax ? [$"and {agents.Count - ListedMax:N0} more"] : []));
+    private static string Describe(IReadOnlyList<AgentView> agents)
+    {
+        List<string> lines = [];
+        foreach (var agent in agents.Take(ListedMax))
+        {
+            var condition = AgentConditions.WordOf(agent.Condition);
+            var tasks = Counts.Of(agent.Tasks.Count, "task");
+            lines.Add($"{ShortId.Of(agent.Id.Value)}  {agent.Hostname}  {condition}, {tasks}");
+        }
+
+        if (agents.Count > ListedMax)
+        {
+            lines.Add($"and {agents.Count - ListedMax:N0} more");
+        }
+
+        return string.Join('\n', lines);
+    }
 
     private static TargetKey[] OffersOf(IEnumerable<AgentView> agents) =>
         [.. agents.SelectMany(agent => agent.Offers)
@@ -195,51 +229,80 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         else if (data.Agents.Count > 0)
         {
             var key = _groupKey ?? BoardGroups.KeysOf(data)[0];
-            _groups = _groups?.Data == data && _groups.Key == key ? _groups : new(data, key);
+            if (_groups is null || _groups.Data != data || _groups.Key != key)
+            {
+                _groups = new BoardGroups(data, key);
+            }
+
             new AgentCells(picture, data).Draw(_groups, area);
         }
 
         return picture;
     }
 
-    private void Step(Func<BoardSpot, int, BoardSpot?> find, int step)
+    private void StepSideways(int step)
     {
-        // A card may have more tasks than rows, and then scrolls.
-        var isVertical = find == Picture.FindBelow;
-        var tasks = isVertical && _task is not null && Agents is [var agent] && _data is { } data
-            ? data.TasksOf(agent)
-            : [];
-        var place = tasks.TakeWhile(task => TaskRows.KeyOf(task) != _cursor.Task).Count();
-        if (place < tasks.Count && tasks.ElementAtOrDefault(place + step) is { } next)
+        var picture = Picture;
+        if (picture.Selected is { } from)
         {
-            (_cursor, _task) = (_cursor with { Task = TaskRows.KeyOf(next) }, next);
-            (_hasUserChosen, _picture) = (true, null);
-        }
-        else if (Picture.Selected is { } from)
-        {
-            _ = Move(find(from, step));
+            Move(picture.FindBeside(from, step));
         }
     }
+
+    private void StepVertically(int step)
+    {
+        // Drawing comes first, because it may correct the cursor.
+        var picture = Picture;
+
+        // A card may have more tasks than rows, and then scrolls.
+        if (FindNextTask(step) is { } next)
+        {
+            _cursor = _cursor with { Task = TaskRows.KeyOf(next) };
+            _task = next;
+            _hasUserChosen = true;
+            _picture = null;
+        }
+        else if (picture.Selected is { } from)
+        {
+            Move(picture.FindBelow(from, step));
+        }
+    }
+
+    /// <summary>The task above or below the cursor on the same agent; null for none.</summary>
+    private TaskView? FindNextTask(int step)
+    {
+        if (_task is null || _data is null || Agents is not [var agent])
+        {
+            return null;
+        }
+
+        var tasks = _data.TasksOf(agent);
+        var place = tasks.TakeWhile(task => TaskRows.KeyOf(task) != _cursor.Task).Count();
+        return place < tasks.Count ? tasks.ElementAtOrDefault(place + step) : null;
+    }
+
+    private void MoveToSpot(Index index) => Move(Picture.Spots.ElementAtOrDefault(index));
 
     private bool Move(BoardSpot? spot)
     {
         if (spot is not null)
         {
             _hasUserChosen = true;
-            Put(spot);
+            SetCursor(spot);
         }
 
         return spot is not null;
     }
 
-    private void Put(BoardSpot spot)
+    private void SetCursor(BoardSpot spot)
     {
         if (spot.Target == _cursor)
         {
             return;
         }
 
-        (_cursor, _picture) = (spot.Target, null);
+        _cursor = spot.Target;
+        _picture = null;
         _task = _cursor.Kind == BoardKind.Task && Agents is [var agent]
             ? _data?.TasksOf(agent).FirstOrDefault(task => TaskRows.KeyOf(task) == _cursor.Task)
             : null;
@@ -251,7 +314,8 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         {
             var keys = BoardGroups.KeysOf(data);
             var place = keys.TakeWhile(key => key != groups.Key).Count();
-            (_groupKey, _picture) = (keys[(place + 1) % keys.Count], null);
+            _groupKey = keys[(place + 1) % keys.Count];
+            _picture = null;
         }
     }
 
@@ -262,15 +326,15 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         if (_task is { } ended && ended.State.IsTerminal())
         {
             // Its id may already belong to a new task on another agent.
-            context.Say("this task has ended; the arrows move the cursor to another", Tone.Lost);
+            context.Notify("this task has ended; the arrows move the cursor to another", Tone.Lost);
         }
-        else if (KeysOf(_task ?? running.FirstOrDefault()) is [_, ..] keys)
+        else if (KeysOf(_task ?? running.FirstOrDefault()) is { Count: > 0 } keys)
         {
             context.Act(ChaosMenus.RequestOf("tasks force", "task", keys, state));
         }
         else
         {
-            context.Say("nothing was done: no task was running on this agent", Tone.Lost);
+            context.Notify("nothing was done: no task was running on this agent", Tone.Lost);
         }
     }
 
@@ -280,12 +344,12 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
 
     private void Rescind(ConsoleContext context)
     {
-        if (Agents is [{ Offers.Count: > 0 } agent])
+        if (Agents is [var agent] && agent.Offers.Count > 0)
         {
             // By its agent, since the offer on the screen may just have been replaced.
             context.Act($"offers rescind offer(agent={ShortId.Of(agent.Id.Value)})");
         }
-        else if (OffersOf(Agents) is [_, ..] offers)
+        else if (OffersOf(Agents) is { Length: > 0 } offers)
         {
             context.Act(ChaosMenus.RequestOf("offers rescind", "offer", offers));
         }
@@ -295,20 +359,30 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         }
     }
 
-    private void SuggestOffer(ConsoleContext context) => context.Suggest(
-        _data?.Agents.FirstOrDefault(agent => agent.Offers.Count > 0) is { } other
-        && $"{ShortId.Of(other.Id.Value)}" is var id
-            ? new("this agent has no outstanding offer", $"rescinds one of {id}",
-                $"offers rescind offer(agent={id})")
-            : new(
+    private void SuggestOffer(ConsoleContext context)
+    {
+        var other = _data?.Agents.FirstOrDefault(agent => agent.Offers.Count > 0);
+        if (other is null)
+        {
+            context.Suggest(new Suggestion(
                 "no offer is outstanding",
                 "rescinds the next one",
                 "fault add offer.timeout --max 1 timeout=0s"));
+            return;
+        }
+
+        var id = ShortId.Of(other.Id.Value);
+        context.Suggest(new Suggestion(
+            "this agent has no outstanding offer",
+            $"rescinds one of {id}",
+            $"offers rescind offer(agent={id})"));
+    }
 
     private void OpenMenu(ConsoleContext context)
     {
         _hasUserChosen = true;
-        if (Picture.Selected is not null && Targets is { } kind && Selection is [_, ..] keys)
+        var keys = Picture.Selected is null ? [] : Selection;
+        if (Targets is { } kind && keys.Count > 0)
         {
             context.Open(ChaosMenus.ForTargets(kind, keys, context));
         }

@@ -38,7 +38,11 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
     {
         _spots.Add(spot);
         var isSelected = Selected is null && (hasCursor || spot.Target == cursor);
-        Selected = isSelected ? spot : Selected;
+        if (isSelected)
+        {
+            Selected = spot;
+        }
+
         return isSelected;
     }
 
@@ -49,28 +53,50 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
         var isSelected = AddSpot(spot);
         var finished = text.Finish();
         var line = new TextLine().Add(finished.Runs[0].Tone, isSelected ? "▸" : " ").Add(finished);
-        var look = isAlarm ? isSelected ? RowLook.SelectedAlarm : RowLook.Alarm
-            : isSelected ? RowLook.Selected
-            : RowLook.Normal;
+        var look = isSelected ? RowLook.Selected : RowLook.Normal;
+        if (isAlarm)
+        {
+            look = isSelected ? RowLook.SelectedAlarm : RowLook.Alarm;
+        }
+
         Put(spot.X, spot.Y, spot.Width, line.Finish(), look);
     }
 
     /// <summary>The next spot to the left or right; at the end of a row, one of the next.</summary>
-    public BoardSpot? FindBeside(BoardSpot from, int step) =>
-        _spots.Where(spot => spot.Row == from.Row && (spot.X - from.X) * step > 0)
-            .MinBy(spot => (Math.Abs(spot.X - from.X), Math.Abs(spot.Y - from.Y)))
-        ?? _spots.Where(spot => (spot.Row - from.Row) * step > 0)
+    public BoardSpot? FindBeside(BoardSpot from, int step)
+    {
+        var inSameRow = _spots
+            .Where(spot => spot.Row == from.Row && IsAhead(spot.X, from.X, step))
+            .MinBy(spot => (Math.Abs(spot.X - from.X), Math.Abs(spot.Y - from.Y)));
+        if (inSameRow is not null)
+        {
+            return inSameRow;
+        }
+
+        // A step of -1 reverses the order, and so finds the end of the previous row.
+        return _spots
+            .Where(spot => IsAhead(spot.Row, from.Row, step))
             .MinBy(spot => (spot.Row * step, spot.X * step, spot.Y));
+    }
 
     /// <summary>The next spot above or below, in the same column if there is one.</summary>
-    public BoardSpot? FindBelow(BoardSpot from, int step) =>
-        _spots.Where(spot => (spot.Y - from.Y) * step > 0).MinBy(spot => (
-            Math.Max(
-                0, Math.Max(spot.X - from.X - from.Width + 1, from.X - spot.X - spot.Width + 1)),
-            Math.Abs(spot.Y - from.Y)));
+    public BoardSpot? FindBelow(BoardSpot from, int step) => _spots
+        .Where(spot => IsAhead(spot.Y, from.Y, step))
+        .MinBy(spot => (HorizontalDistance(from, spot), Math.Abs(spot.Y - from.Y)));
 
     public BoardSpot? FindAt(int x, int y) =>
         _spots.Find(spot => spot.Y == y && x >= spot.X && x < spot.X + spot.Width);
+
+    private static bool IsAhead(int position, int origin, int step) =>
+        step > 0 ? position > origin : position < origin;
+
+    /// <summary>The distance of the nearest edges; 0 if the spots share a column.</summary>
+    private static int HorizontalDistance(BoardSpot first, BoardSpot second)
+    {
+        var laterStart = Math.Max(first.X, second.X);
+        var earlierEnd = Math.Min(first.X + first.Width, second.X + second.Width) - 1;
+        return Math.Max(0, laterStart - earlierEnd);
+    }
 }
 
 /// <summary>A text that is cut or filled to its width.</summary>
