@@ -16,7 +16,7 @@ public sealed class AgentMapTests
         Assert.Contains("THE LAST SECONDS", console.Screen());
         Assert.Matches("S0 .*● registered +█ .*▒+█+ *║", console.Screen());
 
-        _ = console.Press("4", "f", "f", "3");
+        console.Press("4", "f", "f", "3");
         console.Cluster.Advance(1);
         console.Refresh();
         Assert.Matches("S0 .*▒+█+✖ *║", console.Screen());

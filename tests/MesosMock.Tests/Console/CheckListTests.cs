@@ -124,7 +124,7 @@ public sealed class CheckListTests
     {
         using var console = new DrivenConsole();
         console.App.Context.Sources.CheckRunner = _runner;
-        _ = console.Cluster.Subscribe("second");
+        console.Cluster.Subscribe("second");
         console.Refresh();
 
         Assert.Contains("checks for second", console.Press("X", "Tab").Screen());

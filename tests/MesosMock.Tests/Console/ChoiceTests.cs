@@ -17,7 +17,7 @@ public sealed class ChoiceTests
     {
         var console = new DrivenConsole();
         console.Framework.Acknowledges = false;
-        _ = console.Press("4", "f", "f");
+        console.Press("4", "f", "f");
 
         Assert.Matches("r  RUNNING .*is over", console.Press("f", "+").Screen());
     }
@@ -55,7 +55,7 @@ public sealed class ChoiceTests
         using var console = new DrivenConsole().Press("3", "?");
         Assert.Matches("x a +reactivate +.*is active already", console.Screen());
 
-        _ = console.Type("black hole").Press("Enter");
+        console.Type("black hole").Press("Enter");
 
         Assert.StartsWith("agents black-hole agent(", Assert.Single(console.Answers).Line,
             StringComparison.Ordinal);
@@ -66,7 +66,7 @@ public sealed class ChoiceTests
     {
         using var console = new DrivenConsole().Press("4", ":");
 
-        _ = console.Type("tasks force selected FAILED --message \"the selected one\"")
+        console.Type("tasks force selected FAILED --message \"the selected one\"")
             .Press("Enter");
 
         Assert.Equal(
@@ -93,7 +93,7 @@ public sealed class ChoiceTests
         var console = Headless().Press("3");
         var footer = console.Screen().TrimEnd('\n').Split('\n')[^1];
 
-        _ = console.Click(footer.IndexOf("chaos", StringComparison.Ordinal), 29);
+        console.Click(footer.IndexOf("chaos", StringComparison.Ordinal), 29);
 
         Assert.Contains("chaos · agent", console.Screen());
     }
@@ -133,7 +133,7 @@ public sealed class ChoiceTests
     {
         var console = new HeadlessConsole();
         console.App.Update(new DrivenConsole().Cluster.Cluster.View);
-        _ = console.Screen();
+        console.Screen();
         return console;
     }
 }

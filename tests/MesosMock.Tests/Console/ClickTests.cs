@@ -11,7 +11,7 @@ public sealed class ClickTests
         Assert.Equal(
             new Intent.Act("undo 10 --if-last"),
             Assert.Single(ClickOn(console, "✓ agent S1 partitioned").Wishes()));
-        console.App.Context.Say("a note that is too long for the line above the keys");
+        console.App.Context.Notify("a note that is too long for the line above the keys");
         Assert.Empty(ClickOn(console, "a note that").Wishes());
     }
 
@@ -26,8 +26,8 @@ public sealed class ClickTests
         var console = WithNote(40);
         var (x, y) = PlaceOf(console, "✓ agent S1 partitioned");
 
-        _ = console.Press("?").Screen();
-        _ = console.Click(x, y);
+        console.Press("?").Screen();
+        console.Click(x, y);
 
         Assert.DoesNotContain(console.Wishes(), wish => wish is Intent.Act);
     }
@@ -36,9 +36,9 @@ public sealed class ClickTests
     public void A_click_on_a_title_of_the_ratios_leaves_them_in_their_order()
     {
         var console = new HeadlessConsole(100, 24).Press("6");
-        _ = console.App.Update(new DrivenConsole().Cluster.Cluster.View);
+        console.App.Update(new DrivenConsole().Cluster.Cluster.View);
 
-        _ = ClickOn(console, "SHARE OF TASKS");
+        ClickOn(console, "SHARE OF TASKS");
 
         Assert.Equal(-1, console.App.Deck.List.Table.Query.SortColumn);
     }

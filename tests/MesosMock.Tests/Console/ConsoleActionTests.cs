@@ -45,15 +45,15 @@ public sealed class ConsoleActionTests
         using var console = DrivenConsole.ReadyFor(name).Press(PaneOf(info.Targets), "x");
         IsListed(console, $"{info.Key}  {info.Title.TrimEnd('…')}", "x");
 
-        _ = console.Press($"{info.Key}");
+        console.Press($"{info.Key}");
         FillForm(console, info);
         if (info.Danger == Danger.Final)
         {
             // One target or many: nothing is done before the question is answered with y.
-            _ = console.Press("Enter");
+            console.Press("Enter");
             Assert.Empty(console.Answers);
             Assert.Contains(" y confirm ", console.Screen(), StringComparison.Ordinal);
-            _ = console.Press("y");
+            console.Press("y");
         }
 
         ItSucceeded(console, name);
@@ -69,7 +69,7 @@ public sealed class ConsoleActionTests
         var line = string.Join(' ', [name, .. words, pairs]).TrimEnd();
 
         using var console = DrivenConsole.ReadyFor(name);
-        _ = console.Press(":").Type(line).Press("Enter");
+        console.Press(":").Type(line).Press("Enter");
 
         ItSucceeded(console, name);
     }
@@ -79,7 +79,7 @@ public sealed class ConsoleActionTests
     {
         using var console = new DrivenConsole();
 
-        _ = console.Press("3", "x", $"{InfoOf("agents heal").Key}");
+        console.Press("3", "x", $"{InfoOf("agents heal").Key}");
 
         var reply = Assert.Single(console.Answers).Reply;
         Assert.Equal((409, "agent S0 is well already"), (reply.Status, reply.Body));
@@ -98,7 +98,7 @@ public sealed class ConsoleActionTests
         IsListed(console, $"{letter}  {state}", "f");
 
         var before = console.Framework.Updates.Count();
-        _ = console.Press($"{letter}");
+        console.Press($"{letter}");
         console.Cluster.Advance(0.1);
 
         var (line, reply) = Assert.Single(console.Answers);
@@ -121,10 +121,10 @@ public sealed class ConsoleActionTests
         var other = console.Cluster.Subscribe("other");
         other.Acknowledges = true;
         console.Cluster.Advance(1);
-        _ = other.Launch(other.Offers.First(), "web-1");
+        other.Launch(other.Offers.First(), "web-1");
         console.Refresh();
 
-        _ = console.Press("4", "Down", "f", "f");
+        console.Press("4", "Down", "f", "f");
         console.Cluster.Advance(0.1);
 
         Assert.Equal(TaskState.Failed, other.Updates.Last().State);
@@ -139,10 +139,10 @@ public sealed class ConsoleActionTests
         var other = console.Cluster.Subscribe("other");
         other.Acknowledges = true;
         console.Cluster.Advance(1);
-        _ = other.Launch(other.Offers.First(), "web-1");
+        other.Launch(other.Offers.First(), "web-1");
         console.Refresh();
 
-        _ = console.Press("4", "*", "f", "f", "Enter");
+        console.Press("4", "*", "f", "f", "Enter");
 
         Assert.Contains("2 tasks forced to TASK_FAILED", console.Screen());
     }
@@ -187,7 +187,7 @@ public sealed class ConsoleActionTests
         console.Cluster.Advance(2);
         console.Refresh();
 
-        _ = console.Press("x", "r");
+        console.Press("x", "r");
 
         Assert.All(console.Answers, answer => Assert.True(answer.Reply.IsSuccess));
         Assert.Equal(2, console.Answers.Count);
@@ -210,10 +210,10 @@ public sealed class ConsoleActionTests
         using var console = new DrivenConsole();
         console.LaunchMany(count - 1);
 
-        _ = console.Press("4", "*", "f", "f", "Enter");
+        console.Press("4", "*", "f", "f", "Enter");
 
         Assert.Equal(isEnterEnough, console.Answers.Count == 1);
-        _ = console.Press("y");
+        console.Press("y");
         Assert.Single(console.Answers);
     }
 
@@ -224,9 +224,9 @@ public sealed class ConsoleActionTests
     public void A_task_is_not_hit_because_the_selected_one_has_just_ended(string key, string letter)
     {
         using var console = new DrivenConsole();
-        _ = console.Framework.Launch(console.Framework.Offers.Last(), "web-2");
+        console.Framework.Launch(console.Framework.Offers.Last(), "web-2");
         console.Refresh();
-        _ = console.Press("4");
+        console.Press("4");
         End(console, "web-1");
 
         Assert.Contains("task(web-1)", Assert.Single(console.Press(key, letter).Answers).Line);
@@ -237,12 +237,12 @@ public sealed class ConsoleActionTests
     public void Who_comes_to_a_pane_acts_at_once_on_what_is_selected_there()
     {
         using var console = new DrivenConsole();
-        _ = console.Framework.Launch(console.Framework.Offers.Last(), "web-2");
+        console.Framework.Launch(console.Framework.Offers.Last(), "web-2");
         console.Refresh();
-        _ = console.Press("4", "3");
+        console.Press("4", "3");
         End(console, "web-1");
 
-        _ = console.Press("4", "f", "f");
+        console.Press("4", "f", "f");
 
         Assert.Contains("task(web-2)", Assert.Single(console.Answers).Line);
     }
@@ -261,7 +261,7 @@ public sealed class ConsoleActionTests
     {
         using var console = new DrivenConsole();
         End(console, "web-1");
-        _ = console.Press("4", "p");
+        console.Press("4", "p");
         Assert.DoesNotContain("▸ web-1", console.Screen());
 
         Assert.Contains("▸ web-1", console.Press("a").Screen());
@@ -287,7 +287,7 @@ public sealed class ConsoleActionTests
         if (!console.DialogRows().Any(IsEntry))
         {
             Assert.Contains(console.Press("+").DialogRows(), IsEntry);
-            _ = console.Press("Esc", menuKey);
+            console.Press("Esc", menuKey);
         }
     }
 
@@ -337,11 +337,11 @@ public sealed class ConsoleActionTests
     {
         if (info.Name == "tasks force")
         {
-            _ = console.Press("f");
+            console.Press("f");
         }
         else if (info.Parameters.FirstOrDefault(one => one.IsRequired) is { } first)
         {
-            _ = console.Type(SampleOf(first)).Press("Enter");
+            console.Type(SampleOf(first)).Press("Enter");
         }
     }
 

@@ -138,7 +138,7 @@ public sealed class ConsoleAppTests
     public void A_long_note_stands_in_two_lines_with_all_its_words()
     {
         var console = WithCluster(out _, 80, 24).Press("3");
-        console.App.Context.Say("✖ agent S3 is away: it was partitioned and returns in 60 s, or "
+        console.App.Context.Notify("✖ agent S3 is away: it was partitioned and returns in 60 s, or "
             + "at once by agents heal agent:S3");
 
         var screen = console.Screen();
@@ -166,14 +166,14 @@ public sealed class ConsoleAppTests
     {
         var console = new DrivenConsole(80, 24);
         console.Cluster.Act("ratio set send_task_staging=true");
-        _ = console.Framework.Launch(console.Framework.Offers.Last(), "web-2");
+        console.Framework.Launch(console.Framework.Offers.Last(), "web-2");
         console.Cluster.Advance(4);
         console.Refresh();
 
         Assert.Matches(
             "history STAGING [0-9.]+s → STARTING [0-9.]+s",
             console.Press("4", "Down").Screen());
-        _ = console.Press("f", "r");
+        console.Press("f", "r");
         console.Cluster.Advance(1);
         console.Refresh();
         Assert.Matches("→ RUNNING 1.0s", console.Screen());
@@ -192,7 +192,7 @@ public sealed class ConsoleAppTests
         var console = WithCluster(out _).Press("6");
         for (var i = 0; i < 20; i++)
         {
-            _ = console.Press(">");
+            console.Press(">");
         }
 
         Assert.Equal(new Intent.Act("ratio set task_failed=0.02"), console.Wishes()[^1]);
@@ -242,7 +242,7 @@ public sealed class ConsoleAppTests
     {
         using var console = new DrivenConsole().Press("3", "4", ":").Type("web-1");
 
-        _ = console.Press("Enter", "Esc", "Esc");
+        console.Press("Enter", "Esc", "Esc");
 
         Assert.Equal(("Tasks", ""), (console.App.Pane.Title, console.App.Pane.Filter));
     }
@@ -253,7 +253,7 @@ public sealed class ConsoleAppTests
         using var console = new DrivenConsole().Press("q");
         Assert.NotNull(console.App.Context.Dialog);
 
-        _ = console.Press("q");
+        console.Press("q");
 
         Assert.Null(console.App.Context.Dialog);
     }
@@ -264,7 +264,7 @@ public sealed class ConsoleAppTests
         using var console = new DrivenConsole(60, 15).Press("3", "x", "+", "Home");
         Assert.DoesNotContain("black hole", console.Screen());
 
-        _ = console.Press([.. Enumerable.Repeat("Down", 14)]);
+        console.Press([.. Enumerable.Repeat("Down", 14)]);
 
         Assert.Contains("black hole", console.Screen());
     }

@@ -28,9 +28,9 @@ public sealed class DashboardTests
     {
         var wanted = With(120, 35).Press("3", "Down").Screen();
         using var console = With(120, 35).Press("3");
-        _ = console.Screen();
+        console.Screen();
 
-        _ = console.Press("Down");
+        console.Press("Down");
         console.DrawAnew();
 
         Assert.Equal(wanted, console.Screen());
@@ -42,7 +42,7 @@ public sealed class DashboardTests
         using var console = new HeadlessConsole(100, 30);
         var options = new ClusterOptions { Agents = [new() { Count = 200 }] };
         console.App.Update(new Cluster(options, Instant.Epoch).View);
-        _ = console.Press("3", "End").Screen();
+        console.Press("3", "End").Screen();
 
         console.App.Pane.UseFilter("agent-199");
         console.DrawAnew();
@@ -59,7 +59,7 @@ public sealed class DashboardTests
         string[] keys = ["3", .. Enumerable.Repeat("M", presses)];
         var wanted = With(120, 35).Press(keys).Screen();
         var console = With(120, 35).Press(keys[..^1]);
-        _ = console.Screen();
+        console.Screen();
 
         console.App.Press("M");
         console.DrawAnew();
@@ -129,7 +129,7 @@ public sealed class DashboardTests
     {
         var console = With(80, 24).Press("3");
         var before = console.Screen().Split('\n');
-        console.App.Context.Say(new string('n', 90));
+        console.App.Context.Notify(new string('n', 90));
         var after = console.Screen().Split('\n');
 
         Assert.Contains(after, row => row.Contains("nnn", StringComparison.Ordinal));
@@ -142,7 +142,7 @@ public sealed class DashboardTests
     {
         var console = With(80, 24).Press("3");
         var before = console.Screen().Split('\n');
-        console.App.Context.Say("said");
+        console.App.Context.Notify("said");
 
         var after = console.Screen().Split('\n');
 
@@ -175,7 +175,7 @@ public sealed class DashboardTests
     {
         var console = new HeadlessConsole(width, height);
         Update(console);
-        _ = console.Screen();
+        console.Screen();
         return console;
     }
 

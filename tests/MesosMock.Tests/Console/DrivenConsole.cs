@@ -22,7 +22,7 @@ internal sealed class DrivenConsole : IDisposable
         Cluster.Advance(1);
         var offer = Framework.Offers.First();
         var task = Preconditions.TaskFor(action, TestFramework.TaskOf(offer, "web-1"));
-        _ = Framework.Accept(offer, TestFramework.LaunchOf(task));
+        Framework.Accept(offer, TestFramework.LaunchOf(task));
         Cluster.Advance(1);
         Refresh();
     }
@@ -75,7 +75,7 @@ internal sealed class DrivenConsole : IDisposable
     {
         foreach (var name in names)
         {
-            _ = _console.Press(name);
+            _console.Press(name);
             Answers.AddRange(_console.Obey(command => Cluster.Apply(command)));
         }
 
@@ -84,7 +84,7 @@ internal sealed class DrivenConsole : IDisposable
 
     public DrivenConsole Type(string text)
     {
-        _ = _console.Type(text);
+        _console.Type(text);
         return this;
     }
 
@@ -92,7 +92,7 @@ internal sealed class DrivenConsole : IDisposable
     public void LaunchMany(int count)
     {
         var offer = Framework.Offers.Last();
-        _ = Framework.Accept(offer, [.. Enumerable.Range(2, count).Select(i =>
+        Framework.Accept(offer, [.. Enumerable.Range(2, count).Select(i =>
             TestFramework.LaunchOf(TestFramework.TaskOf(offer, $"web-{i}", "cpus:0.001;mem:1")))]);
         Refresh();
     }

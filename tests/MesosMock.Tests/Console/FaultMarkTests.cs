@@ -17,7 +17,7 @@ public sealed class FaultMarkTests
         Assert.Matches($"║▸.*{mark}", console.Screen());
         Assert.Matches($"║.*  fault {name}", console.Screen());
 
-        _ = console.Press("u");
+        console.Press("u");
         Assert.DoesNotContain(mark, console.Screen());
     }
 
@@ -27,10 +27,10 @@ public sealed class FaultMarkTests
         using var console = new DrivenConsole().Press("F");
         Assert.Contains("nothing is in force", console.Screen());
 
-        _ = console.Press("3", "x", "b", "F");
+        console.Press("3", "x", "b", "F");
         Assert.Matches("a  fault 1 agent.black-hole .*S0", console.Screen());
 
-        _ = console.Press("1", "h");
+        console.Press("1", "h");
 
         Assert.Equal("fault heal 1", console.Answers[^1].Line);
         Assert.True(console.Answers[^1].Reply.IsSuccess);
@@ -100,10 +100,10 @@ public sealed class FaultMarkTests
         using var console = new DrivenConsole();
         var other = console.Cluster.Subscribe("other");
         console.Cluster.Advance(1);
-        _ = other.Launch(other.Offers.Last(), "web-1");
+        other.Launch(other.Offers.Last(), "web-1");
 
-        _ = console.Cluster.Simulator.Faults.Add(new() { Fault = "kill.lost", Target = target });
-        _ = console.Press("4");
+        console.Cluster.Simulator.Faults.Add(new() { Fault = "kill.lost", Target = target });
+        console.Press("4");
 
         Assert.Matches("web-1 .* · fault +demo", console.Screen());
         Assert.Matches("web-1 .* other", console.Screen());
@@ -114,7 +114,7 @@ public sealed class FaultMarkTests
     public void An_empty_list_of_offers_says_who_does_not_want_any()
     {
         using var console = new DrivenConsole();
-        _ = console.Framework.Send(CallType.Suppress);
+        console.Framework.Send(CallType.Suppress);
         foreach (var offer in console.Framework.Offers.ToArray())
         {
             console.Framework.Decline(offer);
@@ -145,7 +145,7 @@ public sealed class FaultMarkTests
 
         console.Refresh();
         var kind = pane == "3" ? TargetKind.Agent : TargetKind.Framework;
-        _ = console.Press(pane, "/").Type($"state:={word}").Press("Enter");
+        console.Press(pane, "/").Type($"state:={word}").Press("Enter");
 
         Assert.Null(TargetStates.Check(kind, word));
         Assert.Matches($"▸.* {word} ", console.Screen());

@@ -12,7 +12,7 @@ public sealed class FormTests
         foreach (var info in infos.Take(2))
         {
             Assert.Contains($"║ {info.Help[..40]}", console.Screen());
-            _ = console.Press("Down");
+            console.Press("Down");
         }
     }
 
@@ -24,7 +24,7 @@ public sealed class FormTests
         Assert.Matches("║ reason +x", console.Screen());
         Assert.Matches("║ ✖ .*\"x\" is not allowed", console.Screen());
 
-        _ = console.Press("Backspace", "Enter");
+        console.Press("Backspace", "Enter");
         Assert.True(console.Answers[^1].Reply.IsSuccess);
         Assert.Null(console.App.Context.Dialog);
     }
@@ -37,7 +37,7 @@ public sealed class FormTests
         Assert.Empty(console.Answers);
         Assert.Matches("║ attributes", console.Screen());
 
-        _ = console.Press("Tab", "r", ":", "b", "Enter", "y");
+        console.Press("Tab", "r", ":", "b", "Enter", "y");
         Assert.Contains("--attributes r:b", Assert.Single(console.Answers).Line);
     }
 

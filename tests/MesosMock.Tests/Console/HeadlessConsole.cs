@@ -32,7 +32,7 @@ internal sealed class HeadlessConsole : IDisposable
             ? new Look(Theme.Plain, ColorDepth.Mono, isAscii)
             : new Look(theme, ColorDepth.TrueColor, isAscii);
         _screen = new ConsoleScreen(_gui, App, look, _ => { });
-        _ = _gui.Begin(_screen.Window);
+        _gui.Begin(_screen.Window);
         Settle();
         ClosesConsolesAttribute.Add(this);
     }
@@ -140,7 +140,7 @@ internal sealed class HeadlessConsole : IDisposable
         var cells = _gui.Driver!.Contents!;
         foreach (var (y, row) in Rows().Index())
         {
-            _ = text.Append(row.TrimEnd()).Append("\n  ");
+            text.Append(row.TrimEnd()).Append("\n  ");
             for (var x = 0; x < _size.Width; x++)
             {
                 if (x == 0 || cells[y, x].Attribute != cells[y, x - 1].Attribute)
@@ -148,12 +148,12 @@ internal sealed class HeadlessConsole : IDisposable
                     var look = cells[y, x].Attribute!.Value;
                     var below = look.Background == Color.None ? "" : $"/{look.Background}";
                     var style = look.Style == TextStyle.None ? "" : $"/{look.Style}";
-                    _ = text.Append(
+                    text.Append(
                         CultureInfo.InvariantCulture, $" {x}={look.Foreground}{below}{style}");
                 }
             }
 
-            _ = text.Append('\n');
+            text.Append('\n');
         }
 
         return text.ToString();
@@ -198,8 +198,16 @@ internal sealed class HeadlessConsole : IDisposable
                 ? new Key(char.ToLowerInvariant(letter[0]))
                 : new Key(letter[0]),
         };
-        key = parts.Contains("Ctrl") ? key.WithCtrl : key;
-        key = parts.Contains("Alt") ? key.WithAlt : key;
+        if (parts.Contains("Ctrl"))
+        {
+            key = key.WithCtrl;
+        }
+
+        if (parts.Contains("Alt"))
+        {
+            key = key.WithAlt;
+        }
+
         return parts.Contains("Shift") ? key.WithShift : key;
     }
 
@@ -207,7 +215,7 @@ internal sealed class HeadlessConsole : IDisposable
     private void Settle()
     {
         _screen.Show();
-        _ = _gui.TopRunnableView?.Layout();
+        _gui.TopRunnableView?.Layout();
     }
 
     private void Show()
@@ -230,8 +238,11 @@ internal sealed class HeadlessConsole : IDisposable
             for (var x = 0; x < _size.Width; x++)
             {
                 var letter = cells[y, x].Grapheme;
-                _ = row.Append(letter);
-                x += Terminal.Gui.Text.StringExtensions.GetColumns(letter) > 1 ? 1 : 0;
+                row.Append(letter);
+                if (Terminal.Gui.Text.StringExtensions.GetColumns(letter) > 1)
+                {
+                    x++;
+                }
             }
 
             rows[y] = row.ToString();

@@ -10,9 +10,9 @@ public sealed class HeldPageTests : IDisposable
     public HeldPageTests()
     {
         _console.Framework.Acknowledges = false;
-        _ = _console.Cluster.Act("messages hold framework:demo --type UPDATE,KILL");
-        _ = _console.Cluster.Act("tasks force task(web-1) RUNNING");
-        _ = _console.Framework.Kill("web-1");
+        _console.Cluster.Act("messages hold framework:demo --type UPDATE,KILL");
+        _console.Cluster.Act("tasks force task(web-1) RUNNING");
+        _console.Framework.Kill("web-1");
         _console.Refresh();
     }
 
@@ -29,7 +29,7 @@ public sealed class HeldPageTests : IDisposable
     [Fact]
     public void Help_over_them_presses_the_keys_of_the_pane_and_drops_none()
     {
-        _ = _console.Press("7", "h", "?").Type("enlarges").Press("Enter");
+        _console.Press("7", "h", "?").Type("enlarges").Press("Enter");
 
         Assert.Empty(_console.Answers);
         Assert.Null(_console.App.Context.Dialog);
@@ -47,7 +47,7 @@ public sealed class HeldPageTests : IDisposable
         Assert.Matches(@"2 +→ KILL web-1 of demo", list);
 
         Assert.Contains("\"task_id\": {", _console.Press("Down", "Enter").Screen());
-        _ = _console.Press("s");
+        _console.Press("s");
 
         Assert.Equal("messages send 2", Assert.Single(_console.Answers).Line);
         Assert.DoesNotContain("KILL web-1 of demo  ", _console.Screen());
@@ -59,7 +59,7 @@ public sealed class HeldPageTests : IDisposable
     [InlineData("D", "messages drop 1 --for-good")]
     public void In_the_list_a_letter_is_about_the_selected_one(string key, string line)
     {
-        _ = _console.Press("7", "h", key);
+        _console.Press("7", "h", key);
 
         var (sent, reply) = Assert.Single(_console.Answers);
         Assert.Equal((line, 200), (sent, reply.Status));
@@ -70,16 +70,16 @@ public sealed class HeldPageTests : IDisposable
     public void A_changed_message_is_typed_over_several_lines()
     {
         var before = _console.Framework.Updates.Count();
-        _ = _console.Press("7", "h", "Enter", "c");
+        _console.Press("7", "h", "Enter", "c");
         Assert.Contains("\"type\": \"UPDATE\",", _console.Screen());
 
         // The first line is {, the second one begins with the type.
-        _ = _console.Press("Down", "Home").Type("\"").Press("Ctrl-S");
+        _console.Press("Down", "Home").Type("\"").Press("Ctrl-S");
         Assert.Equal(400, _console.Answers[^1].Reply.Status);
         Assert.Matches("line 2, column [0-9]+: ", _console.Screen());
         Assert.Contains("Ctrl-S sends · Esc cancels · line 2, column 2", _console.Screen());
 
-        _ = _console.Press("Backspace", "End", "Enter", "Ctrl-S");
+        _console.Press("Backspace", "End", "Enter", "Ctrl-S");
         Assert.Equal(200, _console.Answers[^1].Reply.Status);
         Assert.Empty(_console.App.Context.Dialogs.OfType<Draft>());
         Assert.Equal(before + 1, _console.Framework.Updates.Count());

@@ -62,11 +62,17 @@ public sealed class KeyDocumentTests
         // Every page has the keys of the plain one, and only Ratios lacks those of a list.
         var isOfPages = places.Contains("a page");
         var isOfLists = lists.Except(places).Count() <= 1;
-        return string.Join(", ", places
-            .Select(place => lists.Contains(place) ? isOfLists ? "lists" : place
-                : isOfPages && place != "Board" ? "pages"
-                : place)
-            .Distinct());
+        return string.Join(", ", places.Select(Generalize).Distinct());
+
+        string Generalize(string place)
+        {
+            if (lists.Contains(place))
+            {
+                return isOfLists ? "lists" : place;
+            }
+
+            return isOfPages && place != "Board" ? "pages" : place;
+        }
     }
 
     private static string Code(string keys) =>

@@ -20,8 +20,8 @@ public sealed class LargeListTests
         [
             new("ID", 12, (row, line) =>
             {
-                _ = Interlocked.Increment(ref _written);
-                _ = line.Add("task-").Add(row);
+                Interlocked.Increment(ref _written);
+                line.Add("task-").Add(row);
             }),
             new("REST", 6, (row, line) => line.Add(row % 7))
             {
@@ -30,7 +30,7 @@ public sealed class LargeListTests
         ];
         _model = new(columns, row =>
         {
-            _ = Interlocked.Increment(ref _named);
+            Interlocked.Increment(ref _named);
             return new($"{row}");
         });
     }
@@ -41,8 +41,9 @@ public sealed class LargeListTests
         await FillAsync();
         foreach (var key in (string[])["PgDn", "End", "Up"])
         {
-            (_written, _named) = (0, 0);
-            var moves = KeyBinding.OfMoves(() => _model, (place, _) => _model.Select(place));
+            _written = 0;
+            _named = 0;
+            var moves = KeyBinding.CreateMoves(() => _model, (place, _) => _model.Select(place));
             moves.Single(move => move.Keys.Split(' ').Contains(key)).Run(new(TimeProvider.System));
             Draw();
 
@@ -55,7 +56,8 @@ public sealed class LargeListTests
     public async Task A_letter_of_a_filter_and_a_sort_wait_for_nothing_and_come_when_they_are_done()
     {
         await FillAsync();
-        (_written, _named) = (0, 0);
+        _written = 0;
+        _named = 0;
         _model.Ask(new TableQuery("task-19999", SortColumn: 1));
         Assert.True(_model.IsWorking);
         Assert.Equal(Rows, _model.Count);
@@ -70,7 +72,8 @@ public sealed class LargeListTests
     public async Task The_same_rows_again_cost_nothing()
     {
         var rows = await FillAsync();
-        (_written, _named) = (0, 0);
+        _written = 0;
+        _named = 0;
 
         _model.Update(rows);
 
@@ -95,7 +98,7 @@ public sealed class LargeListTests
         for (var place = top; place < Math.Min(_model.Count, top + ScreenRows); place++)
         {
             _model.Write(place, 0, _line.Clear());
-            _ = _model.IsMarked(place);
+            _model.IsMarked(place);
         }
     }
 }

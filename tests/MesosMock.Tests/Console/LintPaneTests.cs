@@ -79,7 +79,7 @@ public sealed class LintPaneTests : IDisposable
     {
         CallWithoutStreamId(_shop);
         var console = Open();
-        _ = _journal.Entries.RemoveAll(entry => entry.Kind != JournalKind.Lint);
+        _journal.Entries.RemoveAll(entry => entry.Kind != JournalKind.Lint);
 
         Assert.Matches(@"entry \d+ is no longer in the journal", console.Press("9").Screen());
         Assert.Matches("▸.* lint +error CALL-STREAM-ID", console.Press("c").Screen());
@@ -100,7 +100,7 @@ public sealed class LintPaneTests : IDisposable
     public void The_status_line_counts_new_findings()
     {
         var console = Open();
-        _ = console.Screen();
+        console.Screen();
 
         MakeMistakes();
         Refresh(console);
@@ -141,7 +141,7 @@ public sealed class LintPaneTests : IDisposable
     {
         var console = Open().Press("4");
         MakeMistakes();
-        _ = _shop.Launch(_shop.Offers.ElementAt(2), "web-2");
+        _shop.Launch(_shop.Offers.ElementAt(2), "web-2");
         Refresh(console);
 
         var screen = console.Press("/").Type("state:lint").Press("Enter").Screen();
@@ -172,8 +172,8 @@ public sealed class LintPaneTests : IDisposable
     public void L_finds_the_findings_of_a_task_with_an_odd_id(string part, int times)
     {
         var id = string.Concat(Enumerable.Repeat(part, times));
-        _ = _shop.Launch(_shop.Offers.First(), id);
-        _ = _shop.Launch(_shop.Offers.ElementAt(1), id);
+        _shop.Launch(_shop.Offers.First(), id);
+        _shop.Launch(_shop.Offers.ElementAt(1), id);
         CallWithoutStreamId(_shop);
 
         var console = Open().Press("4");
@@ -186,7 +186,7 @@ public sealed class LintPaneTests : IDisposable
     [Fact]
     public void L_on_a_task_without_findings_points_to_those_of_its_framework()
     {
-        _ = _shop.Launch(_shop.Offers.First(), "web-1");
+        _shop.Launch(_shop.Offers.First(), "web-1");
         CallWithoutStreamId(_shop);
 
         Assert.Contains("9 shows 1 about its framework", Open().Press("4", "l").Screen());
@@ -196,7 +196,7 @@ public sealed class LintPaneTests : IDisposable
     public void The_smallest_terminal_has_list_and_page_and_counts_dropped_findings()
     {
         var offer = _shop.Offers.First();
-        _ = _shop.Accept(offer, TestFramework.LaunchOf(
+        _shop.Accept(offer, TestFramework.LaunchOf(
         [
             .. Enumerable.Range(0, 2 * (LintView.FindingsMax + 3))
                 .Select(i => TestFramework.TaskOf(offer, $"t-{i / 2}", "cpus:0.001;mem:1")),
@@ -241,10 +241,10 @@ public sealed class LintPaneTests : IDisposable
     /// <summary>A warning, an error twice, and an error that is ignored.</summary>
     private void MakeMistakes()
     {
-        _ = _shop.Launch(_shop.Offers.First(), "web-1");
-        _ = _shop.Kill("web-1");
+        _shop.Launch(_shop.Offers.First(), "web-1");
+        _shop.Kill("web-1");
         _cluster.Advance(1);
-        _ = _shop.Launch(_shop.Offers.ElementAt(1), "web-1");
+        _shop.Launch(_shop.Offers.ElementAt(1), "web-1");
         CallWithoutStreamId(_cluster.Subscribe("legacy"));
         CallWithoutStreamId(_shop);
         CallWithoutStreamId(_shop);
@@ -266,10 +266,10 @@ public sealed class LintPaneTests : IDisposable
     {
         foreach (var (one, _) in _linter.TakeNews())
         {
-            _ = _cluster.Apply(new Command.Report(
+            _cluster.Apply(new Command.Report(
                 one.Rule, one.Severity, one.Framework, one.Message, one.Evidence[^1]));
         }
 
-        _ = console.App.Update(_cluster.Cluster.View);
+        console.App.Update(_cluster.Cluster.View);
     }
 }

@@ -48,8 +48,8 @@ public sealed class PaneGoldenTests
         var text = new StringBuilder();
         foreach (var pane in console.App.Deck.Panes)
         {
-            _ = console.Press($"{pane.Number}");
-            _ = text.Append(isColored ? console.StyledScreen() : console.Screen());
+            console.Press($"{pane.Number}");
+            text.Append(isColored ? console.StyledScreen() : console.Screen());
         }
 
         Golden.Verify($"Console/{name}.txt", text.ToString());
@@ -59,7 +59,7 @@ public sealed class PaneGoldenTests
     {
         var options = new ClusterOptions { Seed = 1 };
         var cluster = new Cluster(options, Instant.Epoch, journal);
-        _ = cluster.Apply(new Command.Subscribe("stream-1", new Call
+        cluster.Apply(new Command.Subscribe("stream-1", new Call
         {
             Type = CallType.Subscribe,
             Subscribe = new()
@@ -68,7 +68,7 @@ public sealed class PaneGoldenTests
             },
         }));
         var agent = cluster.View.AllAgents.Take(1).Single().Id.Value;
-        _ = cluster.Apply(new Command.Act($"agents partition agent({agent})"));
+        cluster.Apply(new Command.Act($"agents partition agent({agent})"));
         return cluster;
     }
 }

@@ -14,7 +14,7 @@ public sealed class QuestionTests
         var other = console.Cluster.Subscribe("other");
         console.Refresh();
 
-        _ = console.Press("2", "x", "e").Type(text).Press("Enter", "y");
+        console.Press("2", "x", "e").Type(text).Press("Enter", "y");
 
         Assert.Equal(text, console.Framework.Error);
         Assert.Null(other.Error);
@@ -24,10 +24,10 @@ public sealed class QuestionTests
     public void A_task_with_quotes_in_its_id_is_hit()
     {
         using var console = new DrivenConsole();
-        _ = console.Framework.Launch(console.Framework.Offers.Last(), "say \"so\"");
+        console.Framework.Launch(console.Framework.Offers.Last(), "say \"so\"");
         console.Refresh();
 
-        _ = console.Press("4", "Down", "f", "k");
+        console.Press("4", "Down", "f", "k");
 
         var (line, reply) = Assert.Single(console.Answers);
         Assert.Equal("tasks force task(\"say \"\"so\"\"\") KILLED", line);
@@ -40,7 +40,7 @@ public sealed class QuestionTests
         using var console = new DrivenConsole();
         console.Cluster.Act("agents gone agent:S0");
 
-        _ = console.Press(":").Type("agents gone agent:S0").Press("Enter");
+        console.Press(":").Type("agents gone agent:S0").Press("Enter");
 
         Assert.Null(console.App.Context.Dialog);
         Assert.Empty(console.Answers);
@@ -85,7 +85,7 @@ public sealed class QuestionTests
         using var console = new DrivenConsole();
         console.LaunchMany(11);
 
-        _ = console.Press("4", "*", "/").Type("web-1").Press("Enter", "f", "f");
+        console.Press("4", "*", "/").Type("web-1").Press("Enter", "f", "f");
 
         // web-1, web-10, web-11 and web-12 are seen.
         Assert.Contains("8 of them hidden by the filter", console.Screen());
@@ -113,10 +113,10 @@ public sealed class QuestionTests
     {
         using var console = new DrivenConsole();
         console.LaunchMany(2);
-        _ = console.Press("4");
-        console.App.Context.Say("what was done");
+        console.Press("4");
+        console.App.Context.Notify("what was done");
 
-        _ = console.Press(key);
+        console.Press(key);
 
         Assert.Null(console.App.Context.Note);
     }
@@ -146,9 +146,12 @@ public sealed class QuestionTests
     {
         // The form of a force, and an action that is none.
         using var console = new DrivenConsole().Press("4", "x", last);
-        _ = last == "f" ? console.Press("R", "Enter") : console;
+        if (last == "f")
+        {
+            console.Press("R", "Enter");
+        }
 
-        _ = console.Press("f", "Enter");
+        console.Press("f", "Enter");
 
         Assert.Equal($"tasks force task(web-1) {expected}", console.Answers[^1].Line);
     }

@@ -38,7 +38,7 @@ public sealed class RandomKeysTests
                     terminal.DrawAnew();
                     break;
                 case 2:
-                    _ = terminal.Screen();
+                    terminal.Screen();
                     break;
                 case < 10:
                     console.Wait(random.Next(3));

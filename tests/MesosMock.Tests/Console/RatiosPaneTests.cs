@@ -32,10 +32,10 @@ public sealed class RatiosPaneTests
         using var console = new DrivenConsole().Press("6", "t");
         for (var i = 0; i < 3; i++)
         {
-            _ = console.Press("Backspace");
+            console.Press("Backspace");
         }
 
-        _ = console.Type(text).Press("Enter");
+        console.Type(text).Press("Enter");
 
         Assert.Equal(
             "ratio set task_failed=0.5 for 10s", Assert.Single(console.Answers).Line);
@@ -47,10 +47,10 @@ public sealed class RatiosPaneTests
         using var console = new DrivenConsole().Press("6", "Enter");
         for (var i = 0; i < 4; i++)
         {
-            _ = console.Press("Backspace");
+            console.Press("Backspace");
         }
 
-        _ = console.Type("0,5").Press("Enter");
+        console.Type("0,5").Press("Enter");
 
         Assert.Contains("0,5 is not a percentage", console.Screen());
         Assert.Equal(0, console.Cluster.Cluster.View.Ratios.RatioTaskFailed);
@@ -62,10 +62,10 @@ public sealed class RatiosPaneTests
     public void A_mistyped_time_costs_nothing_that_was_set(int row, string text, string line)
     {
         using var console = new DrivenConsole().Press(["6", .. Enumerable.Repeat("Down", row)]);
-        _ = console.Press("Right", "t", "Backspace", "Backspace", "Backspace");
+        console.Press("Right", "t", "Backspace", "Backspace", "Backspace");
         var ratios = console.Cluster.Cluster.View.Ratios;
 
-        _ = console.Type(text).Press("Enter");
+        console.Type(text).Press("Enter");
 
         Assert.Equal(2, console.Answers.Count);
         Assert.Equal(line, console.Answers[1].Line);
@@ -78,7 +78,7 @@ public sealed class RatiosPaneTests
     {
         var console = OnDelay().Press("Enter", "Backspace", "Backspace").Type("3s").Press("Enter");
 
-        _ = console.Press("t", "Enter");
+        console.Press("t", "Enter");
 
         Assert.Contains("00:30 → 0s", console.Screen());
     }
@@ -91,7 +91,7 @@ public sealed class RatiosPaneTests
         console.Refresh();
         Assert.Contains("the 0 outcomes drawn", console.Screen());
 
-        _ = console.Framework.Launch(console.Framework.Offers.Last(), "web-2");
+        console.Framework.Launch(console.Framework.Offers.Last(), "web-2");
         console.Cluster.Advance(15);
         console.Refresh();
 
@@ -106,7 +106,7 @@ public sealed class RatiosPaneTests
     {
         using var console = new DrivenConsole().Press("6", "Right", "Down", "Enter");
 
-        _ = console.Press("Backspace", "Backspace", "Backspace", "Backspace").Type("100")
+        console.Press("Backspace", "Backspace", "Backspace", "Backspace").Type("100")
             .Press("Enter");
 
         Assert.Equal("ratio set task_dropped=0.99", console.Answers[^1].Line);
@@ -129,7 +129,7 @@ public sealed class RatiosPaneTests
         using var console = new DrivenConsole();
         Assert.DoesNotContain("paused", console.Screen());
 
-        _ = console.Press("T", "p");
+        console.Press("T", "p");
 
         Assert.Contains("‖ paused", console.Screen().Split('\n')[0]);
     }
@@ -142,10 +142,10 @@ public sealed class RatiosPaneTests
         using var console = new DrivenConsole().Press("6", "Enter").Type("50").Press("Enter");
         Assert.Equal(0.5, console.Cluster.Cluster.View.Ratios.RatioTaskFailed);
 
-        _ = console.Press("t", "Enter");
+        console.Press("t", "Enter");
         console.Cluster.Advance(seconds);
         console.Refresh();
-        _ = console.Press("u");
+        console.Press("u");
 
         Assert.Equal(0, console.Cluster.Cluster.View.Ratios.RatioTaskFailed);
         console.Cluster.Advance(60);
@@ -158,7 +158,7 @@ public sealed class RatiosPaneTests
         var console = OnDelay();
         Assert.Contains("▸ delay: staging", console.Screen());
 
-        _ = console.Press("Right", ">", "t", "Enter");
+        console.Press("Right", ">", "t", "Enter");
 
         Assert.Equal(
             [
@@ -175,17 +175,17 @@ public sealed class RatiosPaneTests
     public void A_distribution_is_typed_and_a_wrong_one_is_refused_in_words()
     {
         var console = OnDelay().Press("Enter", "Backspace", "Backspace").Type("5s +- 2s");
-        _ = console.Press("Enter");
+        console.Press("Enter");
 
         var (line, reply) = Assert.Single(console.Answers);
         Assert.Equal("ratio set delay_task_staging=\"5s +- 2s\"", line);
         Assert.True(reply.IsSuccess, reply.Body);
         var delay = console.Cluster.Cluster.View.Ratios.DelayTaskStaging;
         Assert.Equal("uniform(3s,7s)", delay.ToString());
-        _ = console.Press("Right");
+        console.Press("Right");
         Assert.Contains("press Enter to type a random delay", console.Screen());
 
-        _ = console.Press("Enter", "End").Type("x").Press("Enter");
+        console.Press("Enter", "End").Type("x").Press("Enter");
 
         Assert.StartsWith(
             "delay_task_staging: \"uniform(3s,7s)x\" is not allowed; allowed: seconds",
@@ -217,7 +217,7 @@ public sealed class RatiosPaneTests
         Assert.Equal((0.2, 0.1, 0.05),
             (ratios.RatioTaskFailed, ratios.RatioTaskLost, ratios.RatioTaskError));
 
-        _ = console.Press("u");
+        console.Press("u");
 
         ratios = console.Cluster.Cluster.View.Ratios;
         Assert.Equal((0.01, 0, 0),
@@ -232,7 +232,7 @@ public sealed class RatiosPaneTests
         Assert.Equal("ratio set task_dropped=0.99", console.Answers[^1].Line);
         Assert.Contains(" FAILED lock ", console.Screen());
 
-        _ = console.Press("=");
+        console.Press("=");
 
         var ratios = console.Cluster.Cluster.View.Ratios;
         Assert.Equal((0.01, 0.165), (ratios.RatioTaskFailed, ratios.RatioTaskDropped));

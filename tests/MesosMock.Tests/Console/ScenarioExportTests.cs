@@ -9,9 +9,9 @@ public sealed class ScenarioExportTests : IDisposable
     public ScenarioExportTests()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 2), _journal);
-        _ = cluster.Act("panic");
+        cluster.Act("panic");
         _console.App.Context.Sources.Journal = _journal;
-        _ = _console.App.Update(cluster.Cluster.View);
+        _console.App.Update(cluster.Cluster.View);
     }
 
     public void Dispose() => _console.Dispose();
@@ -30,7 +30,7 @@ public sealed class ScenarioExportTests : IDisposable
     [Fact]
     public void Without_a_file_the_command_asks_for_one()
     {
-        _ = _console.Press(":").Type("scenario export").Press("Enter");
+        _console.Press(":").Type("scenario export").Press("Enter");
 
         Assert.Contains("export all actions as a scenario", _console.Screen());
     }

@@ -23,8 +23,8 @@ public sealed class SearchTests
         var console = new HeadlessConsole(100, 30);
         console.App.Context.Sources.Traffic = new FakeTraffic();
         console.App.Update(new Cluster(new ClusterOptions(), Instant.Epoch).View);
-        _ = console.Press("7", "/").Type("ack").Press("Enter", "End", "Enter").Screen();
-        _ = console.Press("/").Type("value").Press("Enter");
+        console.Press("7", "/").Type("ack").Press("Enter", "End", "Enter").Screen();
+        console.Press("/").Type("value").Press("Enter");
         var first = SelectedLine(console);
         Assert.Contains("value", first);
 
@@ -33,7 +33,7 @@ public sealed class SearchTests
         Assert.Contains("value", second);
         Assert.NotEqual(first, second);
         Assert.Equal(first, SelectedLine(console.Press("N")));
-        _ = console.Press("/", "Escape");
+        console.Press("/", "Escape");
         Assert.NotNull(console.App.Context.Dialog);
         Assert.Contains("/xyz not found", console.Press("/").Type("xyz").Press("Enter").Screen());
     }
@@ -47,8 +47,8 @@ public sealed class SearchTests
             console.App.Context.Log(new(default, Tone.Text, $"line {i}"));
         }
 
-        _ = console.Press(":").Type("log").Press("Enter", "Home", "/").Type("line 57");
-        _ = console.Press("Enter");
+        console.Press(":").Type("log").Press("Enter", "Home", "/").Type("line 57");
+        console.Press("Enter");
 
         Assert.Contains("00:00:00.000 line 57 ", console.Screen());
         Assert.Contains("00:00:00.000 line 157 ", console.Press("End", "/").Type("157").Screen());
@@ -59,7 +59,7 @@ public sealed class SearchTests
     {
         using var console = new HeadlessConsole(100, 30);
         Log(0, 1_000);
-        _ = console.Press(":").Type("log").Press("Enter").Screen();
+        console.Press(":").Type("log").Press("Enter").Screen();
         var before = LinesOf(console.Press("PageUp", "PageUp").Screen());
 
         Log(1_000, 150);

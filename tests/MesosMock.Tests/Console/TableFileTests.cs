@@ -34,7 +34,7 @@ public sealed class TableFileTests
     {
         var console = Console();
         console.App.Context.Sources.Traffic = new FakeTraffic();
-        _ = console.Press("7");
+        console.Press("7");
 
         var rows = Written(console.Press("w").Type("t.jsonl").Press("Enter")).Text.Split('\n')
             .SkipLast(1).Select(line => JsonDocument.Parse(line).RootElement).ToArray();
@@ -89,7 +89,7 @@ public sealed class TableFileTests
     public void A_name_that_looks_like_a_formula_stays_text_in_a_spreadsheet()
     {
         using var driven = new DrivenConsole();
-        _ = driven.Cluster.Subscribe("=1+1");
+        driven.Cluster.Subscribe("=1+1");
         var console = new HeadlessConsole();
         console.App.Update(driven.Cluster.Cluster.View);
 

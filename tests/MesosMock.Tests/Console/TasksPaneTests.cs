@@ -7,10 +7,10 @@ public sealed class TasksPaneTests
     public void A_task_that_was_failed_stays_in_its_place_for_ten_seconds()
     {
         using var console = new DrivenConsole();
-        _ = console.Framework.Launch(console.Framework.Offers.Last(), "web-2");
+        console.Framework.Launch(console.Framework.Offers.Last(), "web-2");
         console.Refresh();
 
-        _ = console.Press("4", "f", "f", "Down");
+        console.Press("4", "f", "f", "Down");
         Pass(console, 9);
         Assert.Matches("(?s)web-1 .*✖ FAILED.*web-2 ", console.Screen());
 
@@ -33,7 +33,7 @@ public sealed class TasksPaneTests
         Pass(console, 2, speed);
         Assert.Contains("0 · the selected row is no longer", console.Screen());
 
-        _ = console.Type(":time speed 100").Press("Enter");
+        console.Type(":time speed 100").Press("Enter");
         Assert.Contains("0 · the selected row is no longer", console.Screen());
     }
 
@@ -41,10 +41,10 @@ public sealed class TasksPaneTests
     public void A_filter_that_matches_only_what_has_ended_says_so()
     {
         using var console = new DrivenConsole().Press("4", "f", "f");
-        _ = console.Framework.Launch(console.Framework.Offers.Last(), "web-2");
+        console.Framework.Launch(console.Framework.Offers.Last(), "web-2");
         Pass(console, 11);
 
-        _ = console.Press("/").Type("web-1").Press("Enter");
+        console.Press("/").Type("web-1").Press("Enter");
 
         Assert.Contains("1 ended task matches; a shows ended ones", console.Screen());
         Assert.Matches("web-1 .*FAILED", console.Press("a").Screen());

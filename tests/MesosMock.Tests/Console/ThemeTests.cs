@@ -39,8 +39,9 @@ public sealed class ThemeTests
             var isOnOwn = style.Background.Kind != ThemeColorKind.Default;
             var fitsAll = name == "terminal" && !isOnOwn;
             var least = fitsAll || tone == Tone.Border ? ContrastOfSignsMin : ContrastMin;
-            foreach (var below in
-                isOnOwn ? [style.Background] : fitsAll ? [.. Dark, .. Light] : Dark)
+            var terminals = fitsAll ? [.. Dark, .. Light] : Dark;
+            var backgrounds = isOnOwn ? [style.Background] : terminals;
+            foreach (var below in backgrounds)
             {
                 var contrast = Contrast(style.Foreground, below);
                 Assert.True(contrast >= least, $"{name}, {tone} on {below}: {contrast:0.00}");
@@ -127,7 +128,7 @@ public sealed class ThemeTests
     {
         using var file = new TemporaryFile("[ui]\ntext = \"red\"\n");
         var themes = new ThemeFiles();
-        _ = themes.Find(file.Path);
+        themes.Find(file.Path);
         Assert.Null(themes.Reload());
 
         File.WriteAllText(file.Path, "[ui]\ntext = \"blue\"\n");
@@ -176,7 +177,8 @@ public sealed class ThemeTests
     /// white.</summary>
     private static double Contrast(ThemeColor one, ThemeColor two)
     {
-        var (first, second) = (Luminance(one), Luminance(two));
+        var first = Luminance(one);
+        var second = Luminance(two);
         return (Math.Max(first, second) + 0.05) / (Math.Min(first, second) + 0.05);
     }
 

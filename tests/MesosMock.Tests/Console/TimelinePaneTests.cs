@@ -11,7 +11,7 @@ public sealed class TimelinePaneTests : IDisposable
         _console.App.Context.Sources.Journal = _journal;
         _journal.Add(3);
         Update();
-        _ = _console.Press("8", "z");
+        _console.Press("8", "z");
     }
 
     public void Dispose() => _console.Dispose();
@@ -33,7 +33,7 @@ public sealed class TimelinePaneTests : IDisposable
     [Fact]
     public void A_paused_view_stands_still_when_it_shows_everything_and_counts_its_rows()
     {
-        _ = _console.Press("p");
+        _console.Press("p");
         _journal.Add(2);
         _journal.Add(JournalKind.Call);
         Update();
@@ -48,12 +48,12 @@ public sealed class TimelinePaneTests : IDisposable
     [Fact]
     public void End_goes_on_from_a_pause()
     {
-        _ = _console.Press("p");
+        _console.Press("p");
         _journal.Add(2);
         Update();
         Assert.Contains("paused, 2 newer", _console.Screen());
 
-        _ = _console.Press("End");
+        _console.Press("End");
         Update();
 
         Assert.Contains("following", _console.Screen());

@@ -14,8 +14,8 @@ public sealed class TrafficPaneTests : IDisposable
         _console.App.Context.Sources.Traffic = _traffic;
         _console.App.Context.Sources.Url = "http://127.0.0.1:5050";
         Update();
-        _ = _console.Screen();
-        _ = _console.Press("7", "z");
+        _console.Screen();
+        _console.Press("7", "z");
     }
 
     public void Dispose() => _console.Dispose();
@@ -78,7 +78,7 @@ public sealed class TrafficPaneTests : IDisposable
     [InlineData("size:<0.4k !type:ACK", "1 of 3")]
     public void Filters_know_columns_and_numbers(string filter, string count)
     {
-        _ = _console.Press("/").Type(filter).Press("Enter");
+        _console.Press("/").Type(filter).Press("Enter");
 
         Assert.Contains(count, _console.Screen());
     }
@@ -90,10 +90,10 @@ public sealed class TrafficPaneTests : IDisposable
     [Fact]
     public void Who_looked_at_a_row_before_a_filter_looks_at_it_after_it()
     {
-        _ = _console.Press("g", "/").Type("zzz").Press("Enter", "Escape");
+        _console.Press("g", "/").Type("zzz").Press("Enter", "Escape");
         Assert.DoesNotContain("following", _console.Screen());
 
-        _ = _console.Press("/").Type("code:400").Press("Enter", "Escape");
+        _console.Press("/").Type("code:400").Press("Enter", "Escape");
 
         Assert.DoesNotContain("following", _console.Screen());
         Assert.Matches("▸ .*✖ 400 ", _console.Screen());
@@ -120,7 +120,7 @@ public sealed class TrafficPaneTests : IDisposable
     [Fact]
     public void Json_folds()
     {
-        _ = _console.Press("Enter");
+        _console.Press("Enter");
         Assert.Contains("\"state\": \"TASK_FAILED\"", _console.Screen());
 
         var folded = _console.Press("Enter").Screen();
@@ -132,7 +132,7 @@ public sealed class TrafficPaneTests : IDisposable
     [Fact]
     public void A_message_tells_its_keys()
     {
-        _ = _console.Press("Enter");
+        _console.Press("Enter");
         Assert.Contains("Tab other view · Enter folds · b full body", _console.Screen());
 
         Assert.Contains("[headers]", _console.Press("Tab").Screen());
@@ -141,7 +141,7 @@ public sealed class TrafficPaneTests : IDisposable
     [Fact]
     public void A_call_that_could_not_be_read_shows_its_answer_and_its_bytes()
     {
-        _ = _console.Press("g");
+        _console.Press("g");
         Assert.Contains("it's broken", _console.Screen());
 
         Assert.Contains("000000  7b", _console.Press("Enter", "Tab", "Tab").Screen());
@@ -231,7 +231,7 @@ public sealed class TrafficPaneTests : IDisposable
     [Fact]
     public void A_paused_view_counts_what_it_misses_kept_or_not()
     {
-        _ = _console.Press("p");
+        _console.Press("p");
         _traffic.Add(new TrafficRecord { IsCall = true });
         _traffic.Forget();
         _traffic.Add(new TrafficRecord { IsCall = true });

@@ -8,7 +8,7 @@ public sealed class WaitTests
     {
         using var console = new DrivenConsole(120, 30);
         console.Framework.Acknowledges = false;
-        _ = console.Framework.Launch(console.Framework.Offers.Last(), "web-2");
+        console.Framework.Launch(console.Framework.Offers.Last(), "web-2");
         console.Cluster.Advance(13);
         console.Refresh();
 
