@@ -343,13 +343,6 @@ internal sealed class Simulator
         Emit(new Effect.Note(NoteLevel.Information, text) { Agent = id, Content = change });
     }
 
-    public void Note(Agent agent, string words)
-    {
-        var summary = words.Split(':')[0];
-        var isState = summary.StartsWith("is ", StringComparison.Ordinal);
-        Note(agent, new AgentChange(words, summary, isState ? $"are {summary[3..]}" : summary));
-    }
-
     /// <summary>Logs what Mesos drops silently.</summary>
     public void Warn(string text) => Emit(new Effect.Note(NoteLevel.Warning, text));
 

@@ -33,7 +33,13 @@ public sealed record ActionReport
     /// <summary>The number of the fault rule that the action added.</summary>
     /// <value>Null if it added none.</value>
     [JsonIgnore]
-    public int? FaultNumber
+    public int? FaultNumber => Fault ?? FaultOfUndoAction;
+
+    [JsonInclude]
+    internal int? Fault { get; init; }
+
+    /// <summary>An older mock names the rule only in the line that heals it.</summary>
+    private int? FaultOfUndoAction
     {
         get
         {

@@ -21,7 +21,7 @@ internal static class ExecutorRuleReader
     };
 
     private static readonly OptionType<string> Data = OptionTypes.Text(
-        "bytes in Base64, such as \"b2s=\"", text => Base64.IsValid(text) ? null : "is not Base64");
+        "bytes in Base64, such as \"b2s=\"", ExecutorScript.CheckData);
 
     private static readonly string[] States =
         [.. ExecutorScript.States.Select(EnumNames<TaskState>.ShortName)];

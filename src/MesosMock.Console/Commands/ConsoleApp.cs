@@ -240,13 +240,13 @@ internal sealed class ConsoleApp
     {
         var key = KeyOf(GlobalKeys.Undo);
         var remark = Context.Remark.Length > 0 ? $"{Context.Remark} · " : "";
-        var actionName = ActionCatalogue.Read(result.Line, out _)?.Name ?? "";
-        var line = actionName == "undo" ? "undo" : ShortId.Shorten(result.Line);
+        var noun = ActionCatalogue.Read(result.Line, out _)?.Noun;
+        var line = noun == "undo" ? "undo" : ShortId.Shorten(result.Line);
         var effect = $"✓ {remark}{ShortId.Words(result.Effect)}";
         var echo = new LastAction(line, effect, Undo: "", IsRefused: false);
 
         // A user who steps through the effects of an action wants to undo that, not the steps.
-        var isTimeAction = actionName.StartsWith("time ", StringComparison.Ordinal);
+        var isTimeAction = noun == "time";
         if (!isTimeAction)
         {
             _lastUndoable = result.UndoAction is null ? null : result.Sequence;

@@ -116,7 +116,7 @@ internal sealed class TimelineFeed(int rowsMax)
     private void Count(in JournalEntry entry)
     {
         var isOfAgent = entry.Kind == JournalKind.Note;
-        var kind = (entry.Framework, entry.State ?? TimelineRow.WordsOfNote(entry), entry.Reason);
+        var kind = (entry.Framework, entry.State ?? AgentChange.TextOf(entry), entry.Reason);
         if (_counted.TryGetValue(kind, out var row)
             && (!isOfAgent || entry.Time - row.Entry.Time < NotesTimeMax))
         {

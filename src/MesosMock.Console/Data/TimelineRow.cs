@@ -24,19 +24,6 @@ internal sealed class TimelineRow(JournalEntry entry)
     /// <summary>The subject of the entry; the framework if there are several entries.</summary>
     public string Subject => _count == 1 ? entry.Subject : entry.Framework ?? "";
 
-    /// <summary>What a note says after the name of its agent.</summary>
-    public static string? WordsOfNote(in JournalEntry note)
-    {
-        const string EndOfName = ") ";
-        if (note.Detail is not { } detail)
-        {
-            return null;
-        }
-
-        var start = detail.IndexOf(EndOfName, StringComparison.Ordinal) + EndOfName.Length;
-        return detail[start..];
-    }
-
     /// <summary>Adds the result of an action, if the note contains it.</summary>
     public bool TryAddEffect(in JournalEntry note)
     {
@@ -70,7 +57,7 @@ internal sealed class TimelineRow(JournalEntry entry)
         }
 
         return entry.Kind == JournalKind.Note
-            ? $"{_count:N0} agents: each {WordsOfNote(entry)}"
+            ? $"{_count:N0} agents: each {AgentChange.TextOf(entry)}"
             : $"{entry.Type} ×{_count:N0} {entry.State} of {entry.Framework}";
     }
 }

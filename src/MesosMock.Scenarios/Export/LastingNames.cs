@@ -127,9 +127,9 @@ internal sealed partial class LastingNames
         // An offer stands for its agent here, and the answer has named that.
         if (kind == TargetKind.Offer && selector.IsExact
             && found.Step.Action is { Parsed.Action.Info.Targets: TargetKind.Agent } action
-            && OneAgent().Match(action.Effect) is { Success: true } agent)
+            && action.Facts.Agent is { } agent)
         {
-            return new(TargetKind.Agent, [new(AgentOf(agent.Groups[1].Value))], []);
+            return new(TargetKind.Agent, [new(AgentOf(agent))], []);
         }
 
         if (kind == TargetKind.Offer && !selector.Names.Any())
@@ -340,9 +340,6 @@ internal sealed partial class LastingNames
     // A part of a UUID, a hash or a timestamp.
     [GeneratedRegex("[0-9a-fA-F]{8}")]
     private static partial Regex RandomPart();
-
-    [GeneratedRegex(@"^agent (\S+) ")]
-    private static partial Regex OneAgent();
 
     /// <summary>What was learned about the targets of one step.</summary>
     private sealed class Targets(WrittenStep step)

@@ -78,12 +78,12 @@ internal sealed class PastRun
                 _asked = entry;
                 break;
             case { Kind: JournalKind.Note }
-                when _asked is { } asked && ActionNote.Read(asked, entry) is { } note:
+                when _asked is { } asked && ActionSummary.Find(asked, entry) is { } note:
                 _asked = null;
                 if (!note.IsRefusal && ActionLineParser.Parse(asked.Detail ?? "", out var parsed)
                     is null)
                 {
-                    _actions.Add(new(asked, parsed!, note.Text)); // not refused, so parsed
+                    _actions.Add(new(asked, parsed!, note.Facts)); // not refused, so parsed
                 }
 
                 break;
@@ -124,8 +124,8 @@ internal sealed class PastRun
 /// <summary>An action that the cluster has carried out.</summary>
 /// <param name="Entry">Its entry in the journal.</param>
 /// <param name="Parsed">Its line.</param>
-/// <param name="Effect">What the cluster said that it did.</param>
-internal sealed record DoneAction(JournalEntry Entry, ParsedAction Parsed, string Effect)
+/// <param name="Facts">What it did.</param>
+internal sealed record DoneAction(JournalEntry Entry, ParsedAction Parsed, ActionFacts Facts)
 {
     public string Name => Parsed.Action.Info.Name;
 

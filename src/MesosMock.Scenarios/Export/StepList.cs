@@ -1,13 +1,8 @@
-using System.Globalization;
-using System.Text.RegularExpressions;
-
 namespace MesosMock.Scenarios.Export;
 
 /// <summary>Turns the actions of a run into steps.</summary>
-internal sealed partial class StepList
+internal sealed class StepList
 {
-    private const string Jumps = "time jumps by ";
-
     private static readonly string[] Lengths = ["for", "return-after", "down", "gap", "detect"];
 
     private readonly LastingNames _names;
@@ -124,7 +119,7 @@ internal sealed partial class StepList
             case "messages send" or "messages drop":
                 return "the message has another number next time";
             case "time next":
-                step.Line = $"time step {DurationText.Format(JumpOf(action))}";
+                step.Line = $"time step {DurationText.Format(action.Facts.TimeJump)}";
                 return null;
             case "undo":
                 if (undone is null || !_written.TryGetValue(undone.Entry.Sequence, out var first))
@@ -161,8 +156,7 @@ internal sealed partial class StepList
             return _standing.Find(done => $"{done.Entry.Sequence}" == number.TrimStart('0'));
         }
 
-        return _standing.FindLast(
-            done => action.Effect.StartsWith($"undid {done.Line}: ", StringComparison.Ordinal));
+        return _standing.FindLast(done => done.Line == action.Facts.UndoneLine);
     }
 
     /// <summary>The number of the rule that an action has added; null for none.</summary>
@@ -175,9 +169,9 @@ internal sealed partial class StepList
         }
 
         if (action.Parsed.Action is AddFault or FaultShortcut
-            && AddedRule().Match(action.Effect) is { Success: true } match)
+            && action.Facts.RuleAdded is { } number)
         {
-            _lastRule = int.Parse(match.Groups[1].Value, CultureInfo.InvariantCulture);
+            _lastRule = number;
             return _lastRule;
         }
 
@@ -202,7 +196,7 @@ internal sealed partial class StepList
             step.After = action.Entry.Time - previousEnd;
         }
 
-        _now = action.Entry.Time + JumpOf(action);
+        _now = action.Entry.Time + action.Facts.TimeJump;
         RealTime += step.After / _speed;
 
         // An undo may slow the time down again, so this stays on the safe side.
@@ -216,11 +210,6 @@ internal sealed partial class StepList
         }
     }
 
-    private static TimeSpan JumpOf(DoneAction action) =>
-        action.Effect.StartsWith(Jumps, StringComparison.Ordinal)
-            ? SpanOf(action.Effect[Jumps.Length..].Split(' ')[0])
-            : TimeSpan.Zero;
-
     /// <summary>A duration, or the 99th percentile of a distribution.</summary>
     private static TimeSpan SpanOf(string text) =>
         DurationText.TryParse(text, out DurationDistribution? span, out _) && span is not null
@@ -229,9 +218,6 @@ internal sealed partial class StepList
 
     private static IEnumerable<TimeSpan> LengthsOf(DoneAction action) =>
         Lengths.Select(action.Parsed.Arguments.Text).OfType<string>().Select(SpanOf);
-
-    [GeneratedRegex(@"\bfault ([0-9]{1,9}) added: ", RegexOptions.RightToLeft)]
-    private static partial Regex AddedRule();
 }
 
 /// <summary>An action as a step of a scenario.</summary>

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using MesosMock.Simulation.Journal;
 
 namespace MesosMock.Scenarios.Files;
 

@@ -1,5 +1,3 @@
-using MesosMock.Simulation.Journal;
-
 namespace MesosMock.Scenarios.Running;
 
 /// <summary>

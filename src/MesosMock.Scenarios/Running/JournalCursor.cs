@@ -139,7 +139,7 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
         JournalKind.Call => entry.Type is not ("ACKNOWLEDGE" or "DECLINE"),
         JournalKind.Event => entry.Type is not ("OFFERS" or "HEARTBEAT")
             && entry.State is not ("TASK_STAGING" or "TASK_STARTING"),
-        JournalKind.Stream => entry.Type != "attempt to subscribe",
+        JournalKind.Stream => entry.StreamChange != StreamChange.SubscribeAttempted,
         JournalKind.Action or JournalKind.Fault or JournalKind.Refusal
             or JournalKind.End or JournalKind.Lint => true,
 

@@ -131,6 +131,10 @@ internal sealed class ActionHandlers(EndpointServices services)
         });
         json.WriteString("undo"u8, JournalJson.NameOf(result.Undo));
         json.WriteString("undo_action"u8, result.UndoAction);
+        if (result.Facts.RuleAdded is { } rule)
+        {
+            json.WriteNumber("fault"u8, rule);
+        }
     }
 
     private static void Write(ActionInfo info, Utf8JsonWriter json)

@@ -89,7 +89,7 @@ internal sealed class AgentOutages(Simulator simulator)
         var recovery = AgentRecovery.Of(agent, start, simulator.Allocator);
         if (recovery.Refusal is { } refusal)
         {
-            simulator.Note(agent, $"refuses to start: {refusal}");
+            simulator.Note(agent, AgentChange.RefusedToStart(refusal));
             var detection = agent.Trouble?.Detection;
             agent.Trouble = new AgentOutage(AgentOutageKind.Killed) { Detection = detection };
         }

@@ -71,7 +71,7 @@ internal sealed class CommandExecutorExits(Simulator simulator)
             var hasStayedDown = IsDown(task.Agent) && task.Agent.ReregisteredAt == registeredAt;
             if (hasStayedDown && task is { Updates: { } updates, LastReport: { } end })
             {
-                simulator.Note(task.Agent, $"is down, and loses the end of task {task.Id.Value}");
+                simulator.Note(task.Agent, AgentChange.LostEndOfTask(task.Id.Value));
                 task.LastReport = simulator.Statuses.ExecutorTerminated(task);
                 updates.Replace(end, task.LastReport);
             }

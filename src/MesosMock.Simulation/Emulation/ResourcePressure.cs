@@ -87,7 +87,7 @@ internal sealed class ResourcePressure(Simulator simulator) : Timer
         }
 
         simulator.Allocator.Shrink(agent, lost);
-        simulator.Note(agent, $"lost {lost}");
+        simulator.Note(agent, AgentChange.LostResources($"{lost}"));
         var delay = Options.DelayReturn.Sample(
             simulator.Random.Uniform("resources_return", (ulong)agent.Index, _round));
         simulator.Timers.Set(new Comeback(agent, lost), simulator.Now + delay);

@@ -188,7 +188,7 @@ internal sealed class AgentRegistration(Simulator simulator)
 
         agent.Drain = drain with { IsComplete = true };
         agent.DrainKnownToAgent = null;
-        simulator.Note(agent, "is drained");
+        simulator.Note(agent, AgentChange.Drained);
         if (drain.MarkGone)
         {
             Losses.MarkGone(agent);
@@ -253,7 +253,7 @@ internal sealed class AgentRegistration(Simulator simulator)
     {
         agent.Status = AgentStatus.Registered;
         CountReturn(agent);
-        simulator.Note(agent, "is back before it was given up");
+        simulator.Note(agent, AgentChange.BackInTime);
         simulator.ForcedStates.FindLostByMaster(agent);
         Resume(agent, CountKnownFrameworks(agent));
         simulator.Allocator.Reconsider(agent);
@@ -297,7 +297,7 @@ internal sealed class AgentRegistration(Simulator simulator)
         agent.Status = AgentStatus.Registered;
         agent.RegisteredAt = simulator.Now;
         CountReturn(agent);
-        simulator.Note(agent, "is back");
+        simulator.Note(agent, AgentChange.Back);
         agent.UnreachableAt = null;
         simulator.Allocator.Add(agent);
         if (!wasUnreachable)

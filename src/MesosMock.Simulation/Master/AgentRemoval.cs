@@ -13,7 +13,7 @@ internal sealed class AgentRemoval(Simulator simulator)
     public void Disconnect(Agent agent)
     {
         agent.Status = AgentStatus.Disconnected;
-        simulator.Note(agent, "disconnected");
+        simulator.Note(agent, AgentChange.Disconnected);
         simulator.Offers.RescindAll(agent);
         foreach (var task in agent.Tasks.Where(task => task.Place != TaskPlace.Tracked).ToArray())
         {
@@ -51,7 +51,7 @@ internal sealed class AgentRemoval(Simulator simulator)
     {
         agent.Status = AgentStatus.Unreachable;
         agent.UnreachableAt = simulator.Now;
-        simulator.Note(agent, $"is marked unreachable: {message}");
+        simulator.Note(agent, AgentChange.Unreachable(message));
         simulator.Metrics.Count(MasterCounter.AgentRemovalsReasonUnhealthy);
         simulator.Metrics.Count(MasterCounter.AgentRemovals);
         simulator.Operations.Report(
@@ -104,7 +104,7 @@ internal sealed class AgentRemoval(Simulator simulator)
     {
         agent.Status = AgentStatus.Unreachable;
         agent.UnreachableAt = simulator.Now;
-        simulator.Note(agent, "did not register again with the new master");
+        simulator.Note(agent, AgentChange.NotReregistered);
         simulator.Metrics.Count(MasterCounter.AgentRemovalsReasonUnhealthy);
         SendFailure(agent);
     }
@@ -122,7 +122,7 @@ internal sealed class AgentRemoval(Simulator simulator)
 
         var wasRegistered = agent.IsRegistered;
         agent.Status = AgentStatus.Gone;
-        simulator.Note(agent, "is marked gone");
+        simulator.Note(agent, AgentChange.Gone);
         if (wasRegistered)
         {
             simulator.Operations.Report(
@@ -154,7 +154,7 @@ internal sealed class AgentRemoval(Simulator simulator)
     public void Remove(Agent agent, string reason)
     {
         agent.Status = AgentStatus.Removed;
-        simulator.Note(agent, $"is removed: {reason}");
+        simulator.Note(agent, AgentChange.Removed(reason));
         simulator.Metrics.Count(MasterCounter.AgentRemovals);
         foreach (var task in TrackedTasks(agent))
         {

@@ -16,6 +16,12 @@ public sealed partial class FolderEdgeTests
     [InlineData("Simulation", "Resources", "Master")]
     [InlineData("Simulation", "Configuration", "Master")]
     [InlineData("Simulation", "Selectors", "Actions")]
+    [InlineData("Simulation", "Journal", "Lint")]
+    [InlineData("Simulation", "Journal", "Judging")]
+    [InlineData("Simulation", "Journal", "Stories")]
+    [InlineData("Simulation", "Journal", "Waits")]
+    [InlineData("Simulation", "Judging", "Waits")]
+    [InlineData("Simulation", "Stories", "Waits")]
     public void A_lower_folder_names_no_type_of_a_higher_one(
         string project, string lower, string higher)
     {
