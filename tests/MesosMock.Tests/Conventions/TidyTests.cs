@@ -61,6 +61,26 @@ public sealed partial class TidyTests
         file => Matching(WithoutComments(file), file, ThisMember()));
 
     [Fact]
+    public void No_statement_hides_a_branch_or_an_assignment() => Refuse(
+        file => file.IsTest ? [] : DenseStatements.Find(file));
+
+    [Theory]
+    [InlineData("_ = marks > 0 ? line.Add(marks) : line;", true)]
+    [InlineData("_ = isNew && seen.Add(id);", true)]
+    [InlineData("(_view, _count) = (null, 0);", true)]
+    [InlineData("var (low, high) = isWide ? (0, 9) : Range();", true)]
+    [InlineData("var sign = x < 0 ? -1 : x > 0 ? 1 : 0;", true)]
+    [InlineData("(low, high) = (high, low);", false)]
+    [InlineData("var (low, high) = Range();", false)]
+    [InlineData("_ = SendAsync(isLast ? end : next);", false)]
+    public void A_dense_statement_is_told_from_a_plain_one(string statement, bool isDense)
+    {
+        var found = DenseStatements.Find(new SourceFile("Sample.cs", [statement]));
+
+        Assert.Equal(isDense, found.Any());
+    }
+
+    [Fact]
     public void Tests_never_sleep() => Refuse(
         file => file.IsTest && !file.Path.EndsWith("TidyTests.cs", StringComparison.Ordinal)
             ? Matching(file.Code, file, Sleep())
