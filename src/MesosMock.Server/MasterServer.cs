@@ -299,7 +299,7 @@ public sealed class MasterServer : IAsyncDisposable
         var cluster = new Cluster(options.Cluster, start, journal);
         var agents = opened.Add(
             options.Cluster.AgentPort is null ? null : new AgentListeners(logger));
-        var realTime = cluster.Simulator.RealTime;
+        var realTime = cluster.Simulator.Observers.RealTime;
         var loop = opened.Add(new ClusterLoop(cluster, clock, hub, fault, log, waits)
         {
             Agents = agents,

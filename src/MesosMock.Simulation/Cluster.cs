@@ -72,8 +72,8 @@ public sealed class Cluster
     /// <summary>Starts a linter. Call it before the first command.</summary>
     public Linter StartLinter(LintOptions options)
     {
-        _simulator.Linter = new Linter(_simulator, options);
-        return _simulator.Linter;
+        _simulator.Observers.Linter = new Linter(_simulator, options);
+        return _simulator.Observers.Linter;
     }
 
     /// <summary>Advances the time and fires all timers that are due on the way, in order.</summary>
@@ -88,18 +88,18 @@ public sealed class Cluster
             }
 
             _simulator.Journal.BeginTimer(timer);
-            _simulator.Linter?.Turn.Begin(timer);
+            _simulator.Observers.OnTimerDue(timer);
             timer.Fire(_simulator);
             _simulator.RealTasks?.EndTurn();
-            _simulator.Linter?.Turn.End();
+            _simulator.Observers.OnTimerFired();
             _simulator.AgentProcesses.Report();
-            _simulator.Stories.EndTurn();
+            _simulator.Observers.OnTurnEnded();
         }
 
         if (instant > _simulator.Now)
         {
             _simulator.Now = instant;
-            _simulator.Stories.EndTurn();
+            _simulator.Observers.OnTurnEnded();
         }
     }
 
@@ -109,13 +109,12 @@ public sealed class Cluster
     public CallReply Apply(Command command)
     {
         _simulator.Journal.OnCommand(command);
-        var turn = _simulator.Linter?.Turn;
-        var entry = turn?.Begin(command) ?? 0;
+        _simulator.Observers.OnCommand(command);
         var reply = Handle(command);
         _simulator.RealTasks?.EndTurn();
-        turn?.End(command, entry, reply);
+        _simulator.Observers.OnCommandApplied(command, reply);
         _simulator.AgentProcesses.Report();
-        _simulator.Stories.EndTurn();
+        _simulator.Observers.OnTurnEnded();
         return reply;
     }
 

@@ -59,12 +59,7 @@ internal sealed class Simulator
         Actions = new(this);
         Faults = new(this);
         Messages = new(this);
-        RealTime = new(this);
-
-        var judges = new Judges(this);
-        Stories = new(this, judges);
-        WaitJudge = new(this, judges);
-        judges.Listener = WaitJudge;
+        Observers = new(this);
     }
 
     /// <summary>The settings of the cluster; some may change at runtime.</summary>
@@ -181,14 +176,7 @@ internal sealed class Simulator
 
     public JournalWriter Journal { get; }
 
-    /// <summary>Judges frameworks; null if nobody does.</summary>
-    public Linter? Linter { get; set; }
-
-    public StoryRecorder Stories { get; }
-
-    public WaitJudge WaitJudge { get; }
-
-    public RealTime RealTime { get; }
+    public Observers Observers { get; }
 
     /// <summary>
     /// Is called with each event that a fault keeps from a framework; may be null.
@@ -235,7 +223,7 @@ internal sealed class Simulator
             return;
         }
 
-        Linter?.Turn.OnMade(message);
+        Observers.OnEventMade(message);
         if (Faults.Events is { } faults)
         {
             FaultInjector.Send(faults, framework, message, this);
@@ -274,7 +262,7 @@ internal sealed class Simulator
     /// <summary>Sends an event to a stream that no framework is bound to.</summary>
     public void SendTo(string streamId, Event message)
     {
-        Linter?.Turn.OnMade(message);
+        Observers.OnEventMade(message);
         Emit(new Effect.Send(streamId, message));
     }
 
@@ -311,7 +299,7 @@ internal sealed class Simulator
     public void Emit(Effect effect)
     {
         Journal.OnEffect(effect);
-        Linter?.Turn.OnEffect(effect);
+        Observers.OnEffect(effect);
         _effects.Add(effect);
     }
 

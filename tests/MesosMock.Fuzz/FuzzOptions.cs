@@ -1,4 +1,5 @@
 using System.Globalization;
+using MesosMock.Simulation.Journal;
 
 namespace MesosMock.Fuzz;
 
@@ -16,6 +17,11 @@ internal sealed record FuzzOptions
 
     /// <summary>Whether every command and note is printed.</summary>
     public bool IsVerbose { get; init; }
+
+    public bool HasLinter { get; init; } = true;
+
+    /// <summary>Keeps the journal, which stories need; null for none.</summary>
+    public IJournal? Journal { get; init; }
 
     /// <exception cref="FormatException">An option or its value is unknown.</exception>
     public static FuzzOptions Parse(string[] arguments)

@@ -1,4 +1,3 @@
-using System.Buffers.Text;
 using MesosMock.Protocol.V1;
 using MesosMock.Simulation.Emulation;
 

@@ -70,7 +70,7 @@ internal sealed class LivePlay(
         {
             var (clock, stories) = await Server.ReadAsync(cluster =>
             {
-                var views = _firstEntry is null ? null : cluster.Simulator.Stories.Views;
+                var views = _firstEntry is null ? null : cluster.Simulator.Observers.Stories.Views;
                 return (cluster.Simulator.Clock, views);
             });
             if (clock.Speed is not 1)

@@ -175,7 +175,8 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         run.Subject.MarkStart(line);
         if (line is Step.Restart or Step.Pause)
         {
-            run.Cluster.Simulator.Linter?.OnProcessStopped(run.Subject.Name, line == Step.Restart);
+            run.Cluster.Simulator.Observers.Linter?.OnProcessStopped(
+                run.Subject.Name, line == Step.Restart);
             if (step.IsOptional && run.Subject.ExitCode is not null)
             {
                 return Task.FromResult(LineOutcome.Refused("the process has exited"));

@@ -57,7 +57,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     {
         get
         {
-            var lost = _simulator.RealTime.Standstill - _standstillBefore;
+            var lost = _simulator.Observers.RealTime.Standstill - _standstillBefore;
             return lost > TimeSpan.Zero ? new Doubt(DoubtKind.TooSlow, SpanText.Rough(lost)) : null;
         }
     }
@@ -90,7 +90,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     private IEnumerable<ClusterTask> Running =>
         Record?.Tasks.Where(task => task.State == TaskState.Running) ?? [];
 
-    private TimeSpan Now => _simulator.RealTime.Now;
+    private TimeSpan Now => _simulator.Observers.RealTime.Now;
 
     /// <summary>A scenario begins.</summary>
     public void Begin(Assumptions assumptions, Simulator simulator)
@@ -99,7 +99,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         _simulator = simulator;
         _recorder = new TimelineRecorder(
             simulator.Now, keepsFinished: assumptions.Kind == FrameworkKind.Batch);
-        _standstillBefore = simulator.RealTime.Standstill;
+        _standstillBefore = simulator.Observers.RealTime.Standstill;
         _wasStopped = false;
         if (assumptions.LearnsAnew)
         {
@@ -186,7 +186,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     }
 
     /// <summary>Whether failures were injected after an entry, and none has hit anything.</summary>
-    public bool IsUntested(long entry) => !_wasStopped && _simulator.Stories.HasOnlyMissed(entry);
+    public bool IsUntested(long entry) =>
+        !_wasStopped && _simulator.Observers.Stories.HasOnlyMissed(entry);
 
     /// <summary>
     /// A framework reacts to a mock that stands still, as by a new SUBSCRIBE, which must fail no
@@ -201,7 +202,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         }
 
         var isJudged = result.Problem is { Kind: not ProblemKind.Removed };
-        var hasLintError = _simulator.Linter is { } lint && lint.View.From(Severity.Error).Any();
+        var hasLintError =
+            _simulator.Observers.Linter is { } lint && lint.View.From(Severity.Error).Any();
         if (isJudged || HasExited || hasLintError)
         {
             return result;

@@ -72,13 +72,13 @@ internal sealed class ScenarioRun(
     /// <summary>Updates the time, the process and what is known of the framework.</summary>
     public void BeginTurn(Cluster cluster)
     {
-        var now = cluster.Simulator.RealTime.Now;
+        var now = cluster.Simulator.Observers.RealTime.Now;
         if (_origin is null)
         {
             _origin = now;
             _firstEntry = Subject.Name is null ? 0 : Journal.Last;
             NewestDo = _firstEntry;
-            _findingsBefore = cluster.Simulator.Linter?.View ?? LintView.Off;
+            _findingsBefore = cluster.Simulator.Observers.Linter?.View ?? LintView.Off;
             Subject.Begin(Scenario.Assumptions, cluster.Simulator);
             Results.Begin(Scenario);
         }
@@ -182,7 +182,7 @@ internal sealed class ScenarioRun(
 
         var result = Results.Close(
             Scenario, _firstEntry, skip: step => ResultOf(step, Verdict.Skipped, Now));
-        var findings = Cluster.Simulator.Linter?.View.Findings ?? [];
+        var findings = Cluster.Simulator.Observers.Linter?.View.Findings ?? [];
         Result = result with
         {
             AbortReason = abortReason,

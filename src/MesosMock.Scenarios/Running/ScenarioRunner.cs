@@ -310,7 +310,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
             return;
         }
 
-        cluster.Simulator.RealTime.Starved += _starvation.Take();
+        cluster.Simulator.Observers.RealTime.Starved += _starvation.Take();
         var now = _time.GetElapsedTime(_start);
         if (now >= _nextLookAt || interpreter.IsUrgent || _isInterrupted)
         {

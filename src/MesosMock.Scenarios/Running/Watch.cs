@@ -84,7 +84,7 @@ internal sealed partial class Watch(
     /// <returns>The verdict, which is <see cref="Verdict.Open"/> while it waits.</returns>
     public Verdict Decide(in WaitFacts facts, FrameworkUnderTest subject, bool mayRevive)
     {
-        var time = facts.Simulator!.RealTime; // a scenario has its cluster
+        var time = facts.Simulator!.Observers.RealTime; // a scenario has its cluster
         _deadline ??= new Deadline(new Limits(step.Within, Limit), time);
         if (Holds(facts))
         {

@@ -85,8 +85,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     /// <summary>The run so far; only read it after the last command.</summary>
     public ClusterSummary Summary => _cluster.Summary;
 
-    private bool NeedsTurns => _waits is { IsWatching: true }
-        || _cluster.Simulator is { Linter.IsWatching: true } or { Stories.IsFollowing: true };
+    private bool NeedsTurns =>
+        _waits is { IsWatching: true } || _cluster.Simulator.Observers.NeedsTurns;
 
     /// <summary>The loop's figures so far; may be one turn old.</summary>
     public LoopFigures Figures => new(

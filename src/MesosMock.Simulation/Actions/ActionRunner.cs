@@ -20,14 +20,14 @@ internal sealed class ActionRunner(Simulator simulator)
         }
 
         line = ActionFormatter.Of(parsed!); // not refused, so parsed
-        simulator.Stories.BeforeAction(parsed!.Action.Info);
+        simulator.Observers.OnAction(parsed!.Action.Info);
         var sequence = simulator.Journal.Act(line);
         var outcome = Run(parsed, sequence);
         if (outcome.Refusal is { } refusal)
         {
             simulator.Note(
                 new ActionSummary(line, refusal.Message, IsRefusal: true, ActionFacts.None));
-            simulator.Stories.AfterAction(parsed, result: null);
+            simulator.Observers.OnActionEnded(parsed, result: null);
             return Refuse(refusal);
         }
 
@@ -46,7 +46,7 @@ internal sealed class ActionRunner(Simulator simulator)
         }
 
         simulator.Note(new ActionSummary(line, result.Effect, IsRefusal: false, result.Facts));
-        simulator.Stories.AfterAction(parsed, result);
+        simulator.Observers.OnActionEnded(parsed, result);
         return new(200, result.Effect, new ReplyContent.Action(result));
     }
 

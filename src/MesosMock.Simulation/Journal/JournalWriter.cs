@@ -183,11 +183,7 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
         var sequence = ++Last;
         var numbered = entry with { Sequence = sequence, Time = simulator.Now, Cause = Cause };
         journal?.Add(numbered);
-        if (simulator.Stories.IsOn)
-        {
-            simulator.Stories.Observe(numbered);
-        }
-
+        simulator.Observers.OnJournalEntry(numbered);
         return sequence;
     }
 }

@@ -56,7 +56,7 @@ internal sealed class Judge
     /// <summary>How long its stream and services have stayed the same.</summary>
     public TimeSpan CalmFor => Now - _calmSince;
 
-    private TimeSpan Now => _simulator.RealTime.Now;
+    private TimeSpan Now => _simulator.Observers.RealTime.Now;
 
     private string Name => Framework.Info.Name;
 
@@ -190,7 +190,8 @@ internal sealed class Judge
     private WorkComparison Adopt(bool learnsWork)
     {
         // Before the first action, nothing has given it a reason to kill a task.
-        if (_simulator.Stories.IsEmpty && Framework.CompletedTasks.Any(task => task.IsKillAsked))
+        if (_simulator.Observers.Stories.IsEmpty
+            && Framework.CompletedTasks.Any(task => task.IsKillAsked))
         {
             _healthy.KillsByDesign = true;
         }

@@ -22,7 +22,7 @@ internal sealed class Judges(Simulator simulator)
     public IEnumerable<Judge> All => _watched.Select(watched => watched.Judge);
 
     /// <summary>Whether the next look would not delay the cluster.</summary>
-    public bool MayLook => simulator.RealTime.Now >= _nextLookAt;
+    public bool MayLook => simulator.Observers.RealTime.Now >= _nextLookAt;
 
     /// <summary>Takes all frameworks as they are now.</summary>
     /// <param name="learnsWork">Whether to learn which tasks do the same work.</param>
@@ -112,7 +112,7 @@ internal sealed class Judges(Simulator simulator)
         var tasks = frameworks.Sum(framework => framework.Tasks.Count
             + framework.UnreachableTasks.Count + framework.CompletedTasks.Count + 1);
         var pause = TimeSpan.FromTicks(Math.Min(PausePerTask.Ticks * tasks, PauseMax.Ticks));
-        _nextLookAt = simulator.RealTime.Now + pause;
+        _nextLookAt = simulator.Observers.RealTime.Now + pause;
         return tasks <= Steadiness.CensusTasksMax && frameworks.Count <= CensusFrameworksMax;
     }
 
@@ -125,7 +125,7 @@ internal sealed class Judges(Simulator simulator)
             {
                 var judge = new Judge(framework, simulator);
                 judge.Presume(learnsWork, earlierReplicas: 0);
-                var deadline = new Deadline(Limits.Usual, simulator.RealTime);
+                var deadline = new Deadline(Limits.Usual, simulator.Observers.RealTime);
                 _watched.Add(new WatchedFramework(judge, deadline));
             }
         }
@@ -177,7 +177,7 @@ internal sealed class Judges(Simulator simulator)
 
     private void Restart(WatchedFramework watched)
     {
-        watched.Deadline = new(Limits.Usual, simulator.RealTime);
+        watched.Deadline = new(Limits.Usual, simulator.Observers.RealTime);
         watched.Progress = ProgressOf(watched.Judge);
     }
 

@@ -6,7 +6,7 @@ internal sealed class Presence(Framework framework, Simulator simulator)
 {
     private Framework[] _namesakes = [];
     private long _frameworksSeen = -1;
-    private TimeSpan _presentAt = simulator.RealTime.Now;
+    private TimeSpan _presentAt = simulator.Observers.RealTime.Now;
     private TimeSpan _standstill;
     private bool _hasNewId;
 
@@ -19,7 +19,7 @@ internal sealed class Presence(Framework framework, Simulator simulator)
     /// <summary>Whether another scheduler has taken its id, and it has not come back.</summary>
     public bool IsTakenOver { get; private set; }
 
-    public TimeSpan AbsentFor => simulator.RealTime.Now - _presentAt;
+    public TimeSpan AbsentFor => simulator.Observers.RealTime.Now - _presentAt;
 
     private bool IsRemoved => Framework.UnregisteredAt is not null;
 
@@ -30,7 +30,7 @@ internal sealed class Presence(Framework framework, Simulator simulator)
     private bool IsRemovedByOthers => IsRemoved && !Framework.HasLeft && !HasTimedOutByItself;
 
     private bool HasTimedOutByItself =>
-        Framework.HasTimedOut && simulator.RealTime.Standstill <= _standstill;
+        Framework.HasTimedOut && simulator.Observers.RealTime.Standstill <= _standstill;
 
     /// <param name="mayChangeId">Whether it loses nothing with its id.</param>
     /// <returns>Why it is not there with the id that it had; null if it is.</returns>
@@ -54,8 +54,8 @@ internal sealed class Presence(Framework framework, Simulator simulator)
             return DescribeAbsence(mayChangeId);
         }
 
-        _presentAt = simulator.RealTime.Now;
-        _standstill = simulator.RealTime.Standstill;
+        _presentAt = simulator.Observers.RealTime.Now;
+        _standstill = simulator.Observers.RealTime.Standstill;
         if (_frameworksSeen != simulator.FrameworkTable.Seen)
         {
             _frameworksSeen = simulator.FrameworkTable.Seen;

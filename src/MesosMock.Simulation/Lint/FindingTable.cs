@@ -68,10 +68,10 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
             };
         }
 
-        if (simulator.Stories.IsOn)
+        if (simulator.Observers.Stories.IsOn)
         {
             var newestEvidence = claim.Evidence.Append(0).Max();
-            simulator.Stories.OnFinding(finding, newestEvidence);
+            simulator.Observers.Stories.OnFinding(finding, newestEvidence);
         }
 
         if (known is null && !MakeRoom(finding, (rule.Id, owner)))

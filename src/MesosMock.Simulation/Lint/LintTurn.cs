@@ -20,8 +20,7 @@ internal sealed class LintTurn(Linter linter)
     private long LastEntry => linter.Simulator.Journal.Last;
 
     /// <summary>A command arrives; its entry is the journal's newest.</summary>
-    /// <returns>The number of that entry.</returns>
-    public long Begin(Command command)
+    public void Begin(Command command)
     {
         switch (command)
         {
@@ -35,8 +34,6 @@ internal sealed class LintTurn(Linter linter)
                 linter.OnRequest(request);
                 break;
         }
-
-        return LastEntry;
     }
 
     /// <summary>The master has made an event; faults may yet change it.</summary>

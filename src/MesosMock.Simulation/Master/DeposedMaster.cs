@@ -26,7 +26,7 @@ internal sealed class DeposedMaster
             if (framework.StreamId is { } stream && !simulator.InternalStreams.Contains(stream))
             {
                 _streams.Add(stream);
-                simulator.Linter?.OnEnded(stream, simulator.Journal.Last, isByClient: false);
+                simulator.Observers.OnStreamDeposed(stream);
                 simulator.Frameworks.OnStreamClosed(stream);
             }
         }

@@ -245,7 +245,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     public void Refuse(string streamId, FrameworkInfo info, MasterRefusal refusal)
     {
         simulator.Warn($"Refusing subscription of framework '{info.Name}': {refusal.Message}");
-        simulator.Linter?.OnSubscribeInvalid(streamId, refusal.Kind);
+        simulator.Observers.OnSubscribeInvalid(streamId, refusal.Kind);
         simulator.SendTo(streamId, Error(refusal.Message));
         simulator.EndStream(streamId);
     }

@@ -53,7 +53,7 @@ internal sealed class OfferOperations(Simulator simulator)
     /// <summary>The master refuses an operation for its content, and not for its offers.</summary>
     public void RefuseInvalid(Framework framework, OfferOperation info, string message)
     {
-        simulator.Linter?.Turn.OnDropped(info, message);
+        simulator.Observers.OnOperationDropped(info, message);
         Refuse(framework, info, message);
     }
 

@@ -23,7 +23,7 @@ internal sealed class TaskTable(Simulator simulator)
         Ends.Launched++;
         task.Agent.Launches++;
         task.Framework.Launches++;
-        simulator.Stories.OnLaunch(task);
+        simulator.Observers.OnTaskLaunched(task);
         simulator.OperatorStreams?.Publish(OperatorEvents.TaskAdded(task), task);
     }
 

@@ -42,7 +42,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     public void Follow()
     {
         IsFollowed = true;
-        LastEffect = simulator.RealTime.Now;
+        LastEffect = simulator.Observers.RealTime.Now;
         LastEntry = long.MaxValue;
     }
 

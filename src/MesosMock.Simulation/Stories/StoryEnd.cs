@@ -127,7 +127,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     private void OnProblem(Problem problem)
     {
-        var now = simulator.RealTime.Now;
+        var now = simulator.Observers.RealTime.Now;
         _problemSeenAt = simulator.Now;
         if (Judgement.Doubt is null)
         {

@@ -66,13 +66,13 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
                 Look();
             }
 
-            var allOwed = simulator.Linter?.FindOwed() ?? [];
+            var allOwed = simulator.Observers.Linter?.FindOwed() ?? [];
             var owedByStory = allOwed.ToLookup(owed => FindByEntry(owed.Entry), owed => owed.Text);
             return _stories.ConvertAll(story => story.View(owedByStory[story].FirstOrDefault()));
         }
     }
 
-    private TimeSpan Now => simulator.RealTime.Now;
+    private TimeSpan Now => simulator.Observers.RealTime.Now;
 
     /// <summary>Whether failures were injected after an entry, and none has hit anything.</summary>
     public bool HasOnlyMissed(long entry)

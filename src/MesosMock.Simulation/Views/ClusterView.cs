@@ -45,8 +45,8 @@ public sealed partial class ClusterView
         Settings = simulator.Roles;
         Unacknowledged = simulator.PendingStatuses.Views;
         HeldMessages = simulator.Messages.Views;
-        Lint = simulator.Linter?.View ?? LintView.Off;
-        Stories = simulator.Stories.Views;
+        Lint = simulator.Observers.Linter?.View ?? LintView.Off;
+        Stories = simulator.Observers.Stories.Views;
         StartedAt = simulator.Started;
     }
 

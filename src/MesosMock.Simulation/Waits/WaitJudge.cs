@@ -23,10 +23,10 @@ internal sealed class WaitJudge(Simulator simulator, Judges judges) : IJudgesLis
     /// <param name="began">The real time at which the wait began.</param>
     public Judgement Decide(TimeSpan began)
     {
-        simulator.Stories.EndTurn();
+        simulator.Observers.Stories.EndTurn();
 
         // While the stories follow an action, they make the judges look.
-        var isDisturbed = simulator.Stories.IsFollowing;
+        var isDisturbed = simulator.Observers.Stories.IsFollowing;
         if (!isDisturbed && judges.MayLook)
         {
             Look();
@@ -95,7 +95,7 @@ internal sealed class WaitJudge(Simulator simulator, Judges judges) : IJudgesLis
         if (problem.Kind == ProblemKind.Left)
         {
             _teardown = problem;
-            _teardownSeenAt = simulator.RealTime.Now;
+            _teardownSeenAt = simulator.Observers.RealTime.Now;
         }
     }
 

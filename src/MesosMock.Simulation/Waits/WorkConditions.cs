@@ -99,8 +99,8 @@ internal sealed class SteadyCondition : StateCondition
             return null;
         }
 
-        _began ??= simulator.RealTime.Now;
-        var judgement = simulator.WaitJudge.Decide(_began.Value);
+        _began ??= simulator.Observers.RealTime.Now;
+        var judgement = simulator.Observers.WaitJudge.Decide(_began.Value);
         _doubt = judgement.Doubt;
         if (judgement.Problem is { } problem)
         {
@@ -110,7 +110,7 @@ internal sealed class SteadyCondition : StateCondition
         }
 
         // The client may just have done something to the framework that has not shown yet.
-        var isEarly = simulator.RealTime.Now - _began < Steadiness.CalmTime;
+        var isEarly = simulator.Observers.RealTime.Now - _began < Steadiness.CalmTime;
         Unmet = isEarly ? $"steady needs a wait of {SpanText.Rough(Steadiness.CalmTime)}" : null;
         return isEarly ? null : true;
     }

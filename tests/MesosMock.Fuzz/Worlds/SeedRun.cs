@@ -27,13 +27,17 @@ internal sealed class SeedRun : IDisposable
     private long _commands;
     private long _effectCount;
 
-    private SeedRun(int seed, bool isVerbose, Func<World, Rule>? more)
+    private SeedRun(int seed, FuzzOptions options, Func<World, Rule>? more)
     {
         _random = new(seed);
         _isQuiet = seed % QuietEvery == 0;
-        _isVerbose = isVerbose;
-        _world = new(RandomOptions.Make(seed, _random, _isQuiet));
-        _ = _world.Cluster.StartLinter(new());
+        _isVerbose = options.IsVerbose;
+        _world = new(RandomOptions.Make(seed, _random, _isQuiet), options.Journal);
+        if (options.HasLinter)
+        {
+            _world.Cluster.StartLinter(new());
+        }
+
         _rules = [.. MakeRules(_world), .. more is null ? [] : (Rule[])[more(_world)]];
         _happenings = new(_world, _random);
         _host = new(_world, _random);
@@ -52,7 +56,7 @@ internal sealed class SeedRun : IDisposable
     public static SeedResult Execute(
         int seed, FuzzOptions options, Func<World, Rule>? more = null)
     {
-        using var run = new SeedRun(seed, options.IsVerbose, more);
+        using var run = new SeedRun(seed, options, more);
         var hasFailed = false;
         try
         {
@@ -96,7 +100,7 @@ internal sealed class SeedRun : IDisposable
     {
         for (var step = 0; step < steps; step++)
         {
-            Simulator();
+            Step();
             while (_world.Options.RunsTasks && _random.Next(3) > 0 && _host.Next() is { } command)
             {
                 Apply(command);
@@ -114,7 +118,7 @@ internal sealed class SeedRun : IDisposable
         }
     }
 
-    private void Simulator()
+    private void Step()
     {
         switch (_random.Next(_isQuiet ? 14 : 20))
         {

@@ -1,13 +1,14 @@
+using MesosMock.Simulation.Journal;
 using MesosMock.Simulation.Lint;
 
 namespace MesosMock.Fuzz.Worlds;
 
 /// <summary>A cluster under test and what the outside knows of it.</summary>
-internal sealed class World(ClusterOptions options)
+internal sealed class World(ClusterOptions options, IJournal? journal)
 {
     public ClusterOptions Options { get; } = options;
 
-    public Cluster Cluster { get; } = new(options, new Instant(17_000_000_000_000_000));
+    public Cluster Cluster { get; } = new(options, new Instant(17_000_000_000_000_000), journal);
 
     public Simulator Simulator => Cluster.Simulator;
 
@@ -20,7 +21,11 @@ internal sealed class World(ClusterOptions options)
     /// <summary>Lets the linter's real time pass; it must not fail, whatever it has seen.</summary>
     public void PassRealTime(TimeSpan span)
     {
-        var linter = Simulator.Linter!; // a run starts it
+        if (Simulator.Observers.Linter is not { } linter)
+        {
+            return;
+        }
+
         for (var left = span; left > TimeSpan.Zero; left -= Linter.TickInterval)
         {
             linter.Now += Linter.TickInterval;

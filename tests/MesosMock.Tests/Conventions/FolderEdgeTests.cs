@@ -7,6 +7,8 @@ public sealed partial class FolderEdgeTests
 {
     private const string Root = "";
 
+    private static readonly string[] ObserverFolders = ["Lint", "Stories", "Judging", "Waits"];
+
     [Theory]
     [InlineData("Server", "Loop", "Control")]
     [InlineData("Server", "Streams", "Endpoints")]
@@ -16,10 +18,6 @@ public sealed partial class FolderEdgeTests
     [InlineData("Simulation", "Resources", "Master")]
     [InlineData("Simulation", "Configuration", "Master")]
     [InlineData("Simulation", "Selectors", "Actions")]
-    [InlineData("Simulation", "Journal", "Lint")]
-    [InlineData("Simulation", "Journal", "Judging")]
-    [InlineData("Simulation", "Journal", "Stories")]
-    [InlineData("Simulation", "Journal", "Waits")]
     [InlineData("Simulation", "Judging", "Waits")]
     [InlineData("Simulation", "Stories", "Waits")]
     public void A_lower_folder_names_no_type_of_a_higher_one(
@@ -39,6 +37,25 @@ public sealed partial class FolderEdgeTests
         Assert.Empty(Uses([.. others], [.. folders[Root]]));
     }
 
+    [Theory]
+    [InlineData("Master")]
+    [InlineData("Agents")]
+    [InlineData("Emulation")]
+    [InlineData("Faults")]
+    [InlineData("Actions")]
+    [InlineData("Selectors")]
+    [InlineData("Resources")]
+    [InlineData("Journal")]
+    public void What_makes_a_run_only_notifies_the_observers(string folder)
+    {
+        var folders = FoldersOf("Simulation");
+        var observers = ObserverFolders.SelectMany(name => folders[name]);
+        var lines = folders[folder].SelectMany(file => file.Code);
+
+        Assert.Empty(Uses([.. folders[folder]], [.. observers]));
+        Assert.DoesNotContain(lines, line => ObserversButNoNotification().IsMatch(line.Text));
+    }
+
     private static ILookup<string, SourceFile> FoldersOf(string project) => SourceTree.Files
         .Where(file => file.Path.Split('/')[1] == $"MesosMock.{project}")
         .ToLookup(file => file.Path.Split('/') is [_, _, var folder, _, ..] ? folder : Root);
@@ -54,6 +71,9 @@ public sealed partial class FolderEdgeTests
                where types.Contains(name.Value)
                select $"{file.Path}:{line.Number} names {name.Value}";
     }
+
+    [GeneratedRegex(@"\bObservers\b(?!\.On[A-Z])")]
+    private static partial Regex ObserversButNoNotification();
 
     /// <summary>
     /// A name that is no member and no property being declared or set; or a text in quotes, which

@@ -210,16 +210,16 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
 
     private void Pass()
     {
-        if (!_cluster.Simulator.Stories.IsEmpty)
+        if (!_cluster.Simulator.Observers.Stories.IsEmpty)
         {
             _firstActionAt ??= Now;
         }
 
         Now += Stride;
-        _cluster.Simulator.RealTime.Now = Now;
+        _cluster.Simulator.Observers.RealTime.Now = Now;
         if (IsStarved)
         {
-            _cluster.Simulator.RealTime.Starved += Stride;
+            _cluster.Simulator.Observers.RealTime.Starved += Stride;
         }
         else if (!_isPaused)
         {

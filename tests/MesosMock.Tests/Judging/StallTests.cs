@@ -11,7 +11,7 @@ public sealed class StallTests
     public void A_gap_is_a_stall_only_if_a_turn_was_due(bool wasDue, double now, int standstill)
     {
         var options = TestCluster.Options(1) with { HeartbeatInterval = TimeSpan.FromSeconds(3) };
-        var real = new TestCluster(options).Simulator.RealTime;
+        var real = new TestCluster(options).Simulator.Observers.RealTime;
         var time = new FakeTimeProvider();
         using var driver = new RealTimeDriver(real, time, detectsStalls: true);
         driver.EndTurn(wasDue, () => { });
@@ -32,7 +32,7 @@ public sealed class StallTests
         host.World.Subscribe();
         host.Pass(7);
 
-        host.World.Cluster.Simulator.RealTime.OnStall(TimeSpan.FromMinutes(1));
+        host.World.Cluster.Simulator.Observers.RealTime.OnStall(TimeSpan.FromMinutes(1));
         host.World.Act("frameworks disconnect all");
         host.ExitCode = crashes ? 1 : null;
 

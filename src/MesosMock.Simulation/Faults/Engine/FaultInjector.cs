@@ -18,7 +18,7 @@ internal static class FaultInjector
             verdict = fault.OnCall(framework, call);
             if (!verdict.IsPass)
             {
-                simulator.Linter?.Turn.OnIntercepted();
+                simulator.Observers.OnCallIntercepted();
                 simulator.Faults.Interference =
                     Interference.Of(((Fault)fault).Rule, isTaken: !verdict.IsApplied);
                 break;

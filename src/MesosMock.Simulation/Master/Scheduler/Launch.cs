@@ -318,7 +318,7 @@ internal static class TaskErrors
 
         foreach (var task in tasks)
         {
-            simulator.Linter?.Turn.OnInvalid(task, refusal);
+            simulator.Observers.OnTaskInvalid(task, refusal);
         }
     }
 

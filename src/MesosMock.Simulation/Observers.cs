@@ -1,0 +1,97 @@
+using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
+
+namespace MesosMock.Simulation;
+
+/// <summary>
+/// The only way from the simulator to the linter, the stories and the judge. The simulator calls
+/// the methods, which return nothing, so no observer can change a run. The properties are for
+/// views, waits, the host and the observers themselves.
+/// </summary>
+internal sealed class Observers
+{
+    private readonly Simulator _simulator;
+
+    // The journal entry of the command that is being applied.
+    private long _commandEntry;
+
+    public Observers(Simulator simulator)
+    {
+        _simulator = simulator;
+        RealTime = new RealTime(simulator);
+
+        var judges = new Judges(simulator);
+        Stories = new StoryRecorder(simulator, judges);
+        WaitJudge = new WaitJudge(simulator, judges);
+        judges.Listener = WaitJudge;
+    }
+
+    /// <summary>Null if the run has no linter.</summary>
+    public Linter? Linter { get; set; }
+
+    public StoryRecorder Stories { get; }
+
+    public WaitJudge WaitJudge { get; }
+
+    public RealTime RealTime { get; }
+
+    /// <summary>Whether an observer waits for real time to pass.</summary>
+    public bool NeedsTurns => Linter is { IsWatching: true } || Stories.IsFollowing;
+
+    /// <summary>A command arrives; its entry is the journal's newest.</summary>
+    public void OnCommand(Command command)
+    {
+        _commandEntry = _simulator.Journal.Last;
+        Linter?.Turn.Begin(command);
+    }
+
+    public void OnCommandApplied(Command command, CallReply reply) =>
+        Linter?.Turn.End(command, _commandEntry, reply);
+
+    public void OnTimerDue(Timer timer) => Linter?.Turn.Begin(timer);
+
+    public void OnTimerFired() => Linter?.Turn.End();
+
+    /// <summary>A command or a timer has had all its effects, or time has passed.</summary>
+    public void OnTurnEnded() => Stories.EndTurn();
+
+    public void OnJournalEntry(in JournalEntry entry)
+    {
+        if (Stories.IsOn)
+        {
+            Stories.Observe(entry);
+        }
+    }
+
+    /// <summary>An action is about to run.</summary>
+    public void OnAction(ActionInfo action) => Stories.BeforeAction(action);
+
+    /// <param name="action">The action that has run.</param>
+    /// <param name="result">What it did; null if it was refused.</param>
+    public void OnActionEnded(ParsedAction action, ActionResult? result) =>
+        Stories.AfterAction(action, result);
+
+    /// <summary>A fault decides what happens to the current call.</summary>
+    public void OnCallIntercepted() => Linter?.Turn.OnIntercepted();
+
+    public void OnSubscribeInvalid(string streamId, RefusalKind kind) =>
+        Linter?.OnSubscribeInvalid(streamId, kind);
+
+    public void OnTaskInvalid(TaskInfo task, MasterRefusal refusal) =>
+        Linter?.Turn.OnInvalid(task, refusal);
+
+    public void OnTaskLaunched(ClusterTask task) => Stories.OnLaunch(task);
+
+    public void OnOperationDropped(OfferOperation operation, string reason) =>
+        Linter?.Turn.OnDropped(operation, reason);
+
+    /// <summary>The master has made an event; faults may yet change it.</summary>
+    public void OnEventMade(Event message) => Linter?.Turn.OnMade(message);
+
+    /// <summary>An effect leaves the simulator; its entry is the journal's newest.</summary>
+    public void OnEffect(Effect effect) => Linter?.Turn.OnEffect(effect);
+
+    /// <summary>A stream stays open at a master that no longer leads.</summary>
+    public void OnStreamDeposed(string streamId) =>
+        Linter?.OnEnded(streamId, _simulator.Journal.Last, isByClient: false);
+}

@@ -1,0 +1,57 @@
+namespace MesosMock.Tests.Simulation;
+
+/// <summary>The linter, the stories and the judge cannot change a run.</summary>
+public sealed class ObserverTests
+{
+    // Every fifth seed has no actions, and so no stories.
+    public static TheoryData<int> Seeds => [1, 2, 3, 4, 6, 7];
+
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    public void A_random_run_has_the_same_digest_with_and_without_observers(int seed)
+    {
+        CuriousClient? client = null;
+
+        var alone = SeedRun.Execute(seed, new FuzzOptions { HasLinter = false });
+        var observed = SeedRun.Execute(
+            seed,
+            new FuzzOptions { Journal = new KeptJournal() },
+            world => client = new CuriousClient(world));
+
+        Assert.False(alone.HasFailed);
+        Assert.Equal(alone, observed);
+        Assert.NotNull(client?.View);
+        Assert.NotEmpty(client.View.Lint.Findings);
+        Assert.Contains(client.View.Stories, story => story.Judgement is not null);
+    }
+
+    [Fact]
+    public void No_notification_returns_a_value()
+    {
+        var notifications = typeof(Observers).GetMethods()
+            .Where(method => method.Name.StartsWith("On", StringComparison.Ordinal));
+
+        Assert.Equal([typeof(void)], notifications.Select(method => method.ReturnType).Distinct());
+    }
+
+    /// <summary>Reads the stories and findings after each step, and waits for steady.</summary>
+    private sealed class CuriousClient : Rule
+    {
+        private readonly WaitExpression _steady;
+
+        public CuriousClient(World world)
+            : base(world)
+        {
+            Assert.True(WaitExpression.TryParse("steady", out var steady, out _));
+            _steady = steady!; // parsed, as just asserted
+        }
+
+        public ClusterView? View { get; private set; }
+
+        public override void AfterStep()
+        {
+            _steady.IsMet(World.Cluster);
+            View = World.Cluster.View;
+        }
+    }
+}
