@@ -38,13 +38,17 @@ internal sealed partial record WorkKey(string Framework, string Text, bool IsNam
 
     /// <summary>
     /// The same for all launches of a piece of work, without a look at other tasks: the name, and
-    /// the stem of the id. An id without a known form may be new each time, and does not count.
+    /// the stem of the id.
     /// </summary>
-    public static string OfLaunch(string name, TaskId id)
+    /// <param name="name">The task's name.</param>
+    /// <param name="id">The task's id.</param>
+    /// <param name="countsAnyId">Whether an id without a known form tells work apart, too. Such an
+    /// id may be new at each launch, so a rule chooses what spares a correct framework.</param>
+    public static string OfLaunch(string name, TaskId id, bool countsAnyId = false)
     {
         var stem = StemOf(id.Value);
         var hasKnownForm = stem.Length < id.Value.Length;
-        return hasKnownForm ? string.Concat(name, "\n", stem) : name;
+        return hasKnownForm || countsAnyId ? string.Concat(name, "\n", stem) : name;
     }
 
     /// <summary>An id without its trailing counter.</summary>

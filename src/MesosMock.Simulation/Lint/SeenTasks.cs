@@ -206,8 +206,7 @@ internal sealed class SeenTask(TaskId id)
     /// The work that the task does, even if other work has its name: that name, and the stem of its
     /// id (<see cref="WorkKey"/>). Null if its launch was not seen.
     /// </summary>
-    public string? Work =>
-        Name is null ? null : string.Concat(Name, "\n", WorkKey.StemOf(id.Value));
+    public string? Work => Name is null ? null : WorkKey.OfLaunch(Name, id, countsAnyId: true);
 
     public void RecordUpdate(TaskStatusInfo status, TimeSpan now, long entry)
     {
