@@ -184,7 +184,7 @@ internal static class FailureReport
         Uri url,
         MockState state,
         IReadOnlyList<MockJournalEntry> journal,
-        string file) => FailureText.Of(failed with { JournalFile = file }, new ReportedCluster
+        string file) => FailureText.Format(failed with { JournalFile = file }, new ReportedCluster
         {
             Address = url.Authority,
             Seed = state.Seed,

@@ -5,7 +5,7 @@ namespace MesosMock.Console.Commands;
 /// <summary>Where the parts of the screen are; an empty rectangle is not shown. In a large terminal
 /// the board and a list are shown together. In others they take turns in the same place.</summary>
 internal readonly record struct ScreenLayout(
-    Rectangle Board, Rectangle List, Rectangle Stories, Rectangle InForce)
+    Rectangle Board, Rectangle List, Rectangle Stories, Rectangle ActiveChanges)
 {
     // From this size on, the board and a list are shown together.
     private const int LargeWidth = 160;
@@ -13,8 +13,8 @@ internal readonly record struct ScreenLayout(
 
     // From this width on, what is in force has a panel.
     private const int PanelsWidth = 110;
-    private const int InForceWidth = 36;
-    private const int InForceHeight = 8;
+    private const int ActiveChangesWidth = 36;
+    private const int ActiveChangesHeight = 8;
 
     // Below these heights, a pane needs all rows, or a list leaves one line to the newest story.
     private const int StoriesHeightMin = 14;
@@ -36,14 +36,14 @@ internal readonly record struct ScreenLayout(
         {
             var (board, below) = SplitRows(body, body.Height * 3 / 5);
             var (list, right) = SplitColumns(below, body.Width * 2 / 5);
-            var (stories, inForce) = SplitRows(right, InForceHeight);
-            return new(board, list, stories, inForce);
+            var (stories, active) = SplitRows(right, ActiveChangesHeight);
+            return new(board, list, stories, active);
         }
 
         var rows = isZoomed ? 0 : PanelRowsOf(body.Height, isOnBoard, hasStories);
         var (pane, panels) = SplitRows(body, rows);
         var hasSidePanel = body.Width >= PanelsWidth && rows > OneLine;
-        var (left, side) = SplitColumns(panels, hasSidePanel ? InForceWidth : 0);
+        var (left, side) = SplitColumns(panels, hasSidePanel ? ActiveChangesWidth : 0);
         return isOnBoard
             ? new(Board: pane, List: Rectangle.Empty, left, side)
             : new(Board: Rectangle.Empty, List: pane, left, side);

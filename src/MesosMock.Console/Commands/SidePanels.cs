@@ -72,17 +72,17 @@ internal sealed class SidePanels(
         return lines;
     }
 
-    public IReadOnlyList<ToneText> WriteInForce(Size size)
+    public IReadOnlyList<ToneText> WriteActiveChanges(Size size)
     {
-        if (Context.View is not { } view || view.InForce.Count == 0)
+        if (Context.View is not { } view || view.ActiveChanges.Count == 0)
         {
             return [ToneText.Of(Tone.Dim, "nothing")];
         }
 
-        var all = view.InForce;
+        var all = view.ActiveChanges;
         var shown = all.Count > size.Height ? size.Height - 1 : all.Count;
         var lines = all.Take(shown).Select(item => new TextLine()
-            .Add(InForceText.ToneOf(item), InForceText.LineOf(item, view.Now))
+            .Add(ActiveChangeText.ToneOf(item), ActiveChangeText.LineOf(item, view.Now))
             .Add(Tone.Dim, $"  {item.Note}")
             .Finish());
         var more = shown < all.Count ? $"and {all.Count - shown} more" : "";

@@ -26,12 +26,12 @@ internal static class StatusLine
         }
 
         // If that is not enough, one summary replaces the last outages, faults and ratios.
-        var count = app.Context.View?.InForce.Count;
-        while (WidthOf(parts) > room && parts.Exists(part => part.IsInForce))
+        var count = app.Context.View?.ActiveChanges.Count;
+        while (WidthOf(parts) > room && parts.Exists(part => part.IsActive))
         {
-            parts.RemoveAt(parts.FindLastIndex(part => part.IsInForce));
+            parts.RemoveAt(parts.FindLastIndex(part => part.IsActive));
             parts.RemoveAll(part => part.Rank == Summary);
-            var summary = $"{count} in force: {app.KeyOf(GlobalKeys.InForce)}";
+            var summary = $"{count} in force: {app.KeyOf(GlobalKeys.ActiveChanges)}";
             parts.Add(new Part(Summary, ToneText.Of(Tone.Failed, summary)));
         }
 
@@ -68,11 +68,11 @@ internal static class StatusLine
             .AddTime(view.Now - view.StartedAt);
         parts.Add(new Part(Rank: 4, uptime.Finish()));
         parts.Add(new Part(Essential, MasterText.DescribeLeader(view)));
-        parts.AddRange(InForceOf(view).Select(
-            text => new Part(Essential, text) { IsInForce = true }));
-        if (view.InForce.Count > 0)
+        parts.AddRange(ActiveChangesOf(view).Select(
+            text => new Part(Essential, text) { IsActive = true }));
+        if (view.ActiveChanges.Count > 0)
         {
-            var key = context.KeyOf(GlobalKeys.InForce, context.Everywhere);
+            var key = context.KeyOf(GlobalKeys.ActiveChanges, context.Everywhere);
             parts.Add(new Part(Rank: 1, ToneText.Of(Tone.Dim, $"{key} ends")));
         }
 
@@ -111,18 +111,19 @@ internal static class StatusLine
     }
 
     /// <summary>The clock comes first, since it explains why nothing else moves.</summary>
-    private static IEnumerable<ToneText> InForceOf(ClusterView view)
+    private static IEnumerable<ToneText> ActiveChangesOf(ClusterView view)
     {
-        var faults = view.InForce.Count(item => item.Kind == InForceKind.Fault);
+        var faults = view.ActiveChanges.Count(item => item.Kind == ActiveChangeKind.Fault);
         HashSet<string> shown = [];
-        foreach (var item in view.InForce.OrderBy(item => item.Kind != InForceKind.Clock))
+        var clockFirst = view.ActiveChanges.OrderBy(item => item.Kind != ActiveChangeKind.Clock);
+        foreach (var item in clockFirst)
         {
-            var text = item.Kind == InForceKind.Fault && faults > 1
+            var text = item.Kind == ActiveChangeKind.Fault && faults > 1
                 ? $"{faults:N0} faults"
-                : InForceText.LineOf(item, view.Now);
+                : ActiveChangeText.LineOf(item, view.Now);
             if (shown.Add(text))
             {
-                var line = new TextLine().In(InForceText.ToneOf(item), RowLook.Alarm);
+                var line = new TextLine().In(ActiveChangeText.ToneOf(item), RowLook.Alarm);
                 yield return line.Add($" {text} ").Finish();
             }
         }
@@ -144,6 +145,6 @@ internal static class StatusLine
     /// <param name="Text">Its text.</param>
     private sealed record Part(int Rank, ToneText Text)
     {
-        public bool IsInForce { get; init; }
+        public bool IsActive { get; init; }
     }
 }

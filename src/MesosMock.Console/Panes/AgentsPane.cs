@@ -139,7 +139,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
 
     protected override Tone ProblemToneOf(AgentView row)
     {
-        var tone = InForceText.ToneOf(row.Condition);
+        var tone = ActiveChangeText.ToneOf(row.Condition);
         return tone is Tone.Failed or Tone.Unreachable ? tone : Tone.Text;
     }
 

@@ -21,7 +21,7 @@ internal sealed class MainWindow : Runnable
     private readonly BoardView _board;
     private readonly Dictionary<ListPane, PaneView> _lists;
     private readonly PanelView _stories;
-    private readonly PanelView _inForce;
+    private readonly PanelView _active;
     private readonly LineView _status;
     private readonly LineView _tabs;
     private readonly LineView _keys;
@@ -42,7 +42,7 @@ internal sealed class MainWindow : Runnable
         _lists = app.Deck.Panes.OfType<ListPane>()
             .ToDictionary(pane => pane, pane => new PaneView(pane, app, look));
         _stories = new(look, () => app.Run(GlobalKeys.Stories));
-        _inForce = new(look, () => app.Run(GlobalKeys.InForce));
+        _active = new(look, () => app.Run(GlobalKeys.ActiveChanges));
         _status = new LineView(
             look, (_, line) => IsTiny ? WriteSize(line) : _header.WriteFacts(line));
         _tabs = new LineView(
@@ -64,7 +64,7 @@ internal sealed class MainWindow : Runnable
             Visible = false,
         };
         _filter.TextChanged += (_, _) => _app.TypeFilter(_filter.Text);
-        Add([_status, _tabs, _keys, _board, .. _lists.Values, _stories, _inForce, _echo, _filter]);
+        Add([_status, _tabs, _keys, _board, .. _lists.Values, _stories, _active, _echo, _filter]);
     }
 
     private bool IsTiny => Frame.Width < WidthMin || Frame.Height < HeightMin;
@@ -125,12 +125,12 @@ internal sealed class MainWindow : Runnable
         }
 
         var stories = _app.KeyOf(GlobalKeys.Stories);
-        var inForce = _app.KeyOf(GlobalKeys.InForce);
+        var active = _app.KeyOf(GlobalKeys.ActiveChanges);
         _stories.Show(
             layout.Stories,
             $"What followed ─ {stories} all · {_app.KeyOf(GlobalKeys.Export)} keep as a test",
             _panels.WriteStories);
-        _inForce.Show(layout.InForce, $"In force ─ {inForce} ends", _panels.WriteInForce);
+        _active.Show(layout.ActiveChanges, $"In force ─ {active} ends", _panels.WriteActiveChanges);
     }
 
     private bool WriteSize(TextLine line)

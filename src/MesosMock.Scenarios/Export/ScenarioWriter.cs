@@ -234,9 +234,9 @@ internal static class ScenarioWriter
     private static IEnumerable<string> CuresOf(Doubt obstacle, ClusterView view)
     {
         yield return Doubt.HealAll;
-        foreach (var item in view.InForce)
+        foreach (var item in view.ActiveChanges)
         {
-            var isLastingRatio = item is { Kind: InForceKind.Ratio, Until: null };
+            var isLastingRatio = item is { Kind: ActiveChangeKind.Ratio, Until: null };
             var isOutOfService = item.Condition
                 is AgentCondition.Deactivated or AgentCondition.Draining or AgentCondition.Drained;
             if (isLastingRatio || isOutOfService)

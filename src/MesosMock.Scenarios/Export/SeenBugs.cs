@@ -61,7 +61,7 @@ internal sealed class SeenBugs
         LastPause = steps.End is { } end ? FindLastPause(end, run, isMarked) : TimeSpan.Zero;
         Obstacle = _written.Select(step => step.Story?.Judgement?.Doubt).LastOrDefault(
             doubt => doubt?.Kind is DoubtKind.NoRoom or DoubtKind.NoOffers or DoubtKind.NoLeader
-                or DoubtKind.FaultInForce);
+                or DoubtKind.FaultActive);
         if (Obstacle is not null && steps.End is { } lastStepAt)
         {
             // The obstacle lasts about as long as the user has watched it.
@@ -125,7 +125,7 @@ internal sealed class SeenBugs
     /// A problem after a step that the last look would miss, because a later step or the cluster
     /// itself may end it. Its length is the time that a mended framework gets, in real time.
     /// </summary>
-    public LastingTrouble? FindUnrecovered(WrittenStep step)
+    public LastingProblem? FindUnrecovered(WrittenStep step)
     {
         if (FindLasting(step) is not { } problem)
         {
@@ -148,7 +148,7 @@ internal sealed class SeenBugs
             length = Durations.Min(untilChange / _steps.Speed, RecoveryTime);
         }
 
-        return length < LastingTrouble.LengthMin
+        return length < LastingProblem.LengthMin
             ? null
             : problem with { From = from, Length = length };
     }
@@ -163,7 +163,7 @@ internal sealed class SeenBugs
     private static TimeSpan FindOnset(ActionStory story)
     {
         var firstEvent =
-            story.Steps.FirstOrDefault(step => step.IsCaused && step.Kind == StoryStepKind.Told);
+            story.Steps.FirstOrDefault(step => step.IsCaused && step.Kind == StoryStepKind.Event);
         return story.Lapse?.After ?? story.Unmended?.From ?? firstEvent?.After ?? TimeSpan.Zero;
     }
 
@@ -174,9 +174,9 @@ internal sealed class SeenBugs
         return problem?.Text;
     }
 
-    private LastingTrouble? FindLasting(WrittenStep step) =>
+    private LastingProblem? FindLasting(WrittenStep step) =>
         step.Story?.Unmended is { } problem
-        && problem.Length / _steps.Speed >= LastingTrouble.LengthMin
+        && problem.Length / _steps.Speed >= LastingProblem.LengthMin
             ? problem
             : null;
 

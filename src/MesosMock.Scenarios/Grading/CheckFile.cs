@@ -94,11 +94,11 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
 
     /// <summary>How long the framework may take to recover, from the end of the fault.</summary>
     public TimeSpan Timeout => plan.Profile == Profile.Full
-        ? Extra + Durations.Max(check.TimeoutOfFull, plan.Patience)
-        : Extra + plan.Patience;
+        ? Extra + Durations.Max(check.TimeoutOfFull, plan.Timeout)
+        : Extra + plan.Timeout;
 
     /// <summary>How long it may take without being slow.</summary>
-    public TimeSpan Prompt => Extra + (plan.Patience / 4);
+    public TimeSpan Prompt => Extra + (plan.Timeout / 4);
 
     /// <summary>The limits in the steps. <c>steady</c> holds only after a calm time.</summary>
     public IEnumerable<(string Name, string Value)> Variables

@@ -6,20 +6,20 @@ namespace MesosMock.Scenarios.Grading;
 /// <param name="Checks">The checks that are wanted, in their order.</param>
 internal sealed record GradePlan(MasterServerOptions Server, IReadOnlyList<Check> Checks)
 {
-    public static readonly TimeSpan PatienceDefault = Steadiness.Patience;
+    public static readonly TimeSpan TimeoutDefault = Steadiness.RecoveryTimeout;
 
     public Profile Profile { get; init; } = Profile.Standard;
 
     /// <summary>Whether <c>--only</c> has chosen the checks.</summary>
     public bool IsSelection { get; init; }
 
-    public TimeSpan Patience { get; init; } = PatienceDefault;
+    public TimeSpan Timeout { get; init; } = TimeoutDefault;
 
     /// <summary>Null to find it out.</summary>
     public FrameworkKind? Kind { get; init; }
 
     /// <summary>Null to find it out.</summary>
-    public int? Level { get; init; }
+    public int? Replicas { get; init; }
 
     /// <summary>Null for the first that subscribes.</summary>
     public string? Framework { get; init; }

@@ -226,12 +226,12 @@ internal sealed class LivePlay(
         }
 
         // An agent that stays away was away when the steady state was learned.
-        var fault = before.InForce
-            .Where(item => item.Kind != InForceKind.Clock)
-            .FirstOrDefault(item => item is not { Kind: InForceKind.Agent, Until: null });
+        var fault = before.ActiveChanges
+            .Where(item => item.Kind != ActiveChangeKind.Clock)
+            .FirstOrDefault(item => item is not { Kind: ActiveChangeKind.Agent, Until: null });
         return fault is null || result.Problem is not null
             ? null
-            : new Doubt(DoubtKind.FaultInForce, fault.Text);
+            : new Doubt(DoubtKind.FaultActive, fault.Text);
     }
 
     /// <summary>Ends what the check has left active. If the user has acted meanwhile, some of
@@ -244,10 +244,10 @@ internal sealed class LivePlay(
             return;
         }
 
-        var healable = view.InForce.Where(item =>
-            item.Kind is InForceKind.Fault or InForceKind.Framework
+        var healable = view.ActiveChanges.Where(item =>
+            item.Kind is ActiveChangeKind.Fault or ActiveChangeKind.Framework
             || item.Condition is AgentCondition.CutOff or AgentCondition.Deactivated);
-        var linesBefore = before.InForce.Select(item => item.EndLine);
+        var linesBefore = before.ActiveChanges.Select(item => item.EndLine);
         foreach (var line in healable.Select(item => item.EndLine).Except(linesBefore))
         {
             var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -33,8 +33,12 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     public static async Task<ScenarioResult> StartAsync(TestBed bed, FrameworkFacts facts)
     {
         await bed.StartAsync(facts.Kind);
-        var assumptions =
-            new Assumptions { Kind = facts.Kind, LearnsAnew = true, Level = facts.Seen.Replicas };
+        var assumptions = new Assumptions
+        {
+            Kind = facts.Kind,
+            LearnsAnew = true,
+            Replicas = facts.Seen.Replicas,
+        };
         CheckStep[] steps = facts.NeedsWork ? [CheckFile.Work, Steady] : [Steady];
         return await bed.PlayAsync(assumptions, steps);
     }
@@ -106,7 +110,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
 
         if (!hasTasks)
         {
-            var mayBeIdle = plan.Kind is null && plan.Level is null;
+            var mayBeIdle = plan.Kind is null && plan.Replicas is null;
             if (mayBeIdle && Last.Verdict == Verdict.NotApplicable && !Last.Framework.HasExited)
             {
                 var idle = new FrameworkFacts(FrameworkKind.Idle, "no task ran in 60 s");
@@ -141,7 +145,8 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     /// <returns>The facts, with a reason to abort if it was never steady.</returns>
     private async Task<FrameworkFacts> LearnReplicasAsync(FrameworkFacts facts)
     {
-        var learning = new Assumptions { Kind = facts.Kind, LearnsAnew = true, Level = plan.Level };
+        var learning =
+            new Assumptions { Kind = facts.Kind, LearnsAnew = true, Replicas = plan.Replicas };
         for (var round = 0; round < RoundsMax; round++)
         {
             if (await HoldsAsync(learning, CheckCatalogue.Baseline.Steps))

@@ -24,7 +24,7 @@ internal sealed class TestBed(
     /// <summary>The worst finding of each rule so far, also from between the checks.</summary>
     public IEnumerable<ProvenFinding> Findings => _findings.Values;
 
-    private TimeSpan LearningTime => Durations.Max(plan.Patience, LearningTimeMin);
+    private TimeSpan LearningTime => Durations.Max(plan.Timeout, LearningTimeMin);
 
     /// <summary>Starts a mock. The next scenario starts the framework.</summary>
     public async Task StartAsync(FrameworkKind kind)

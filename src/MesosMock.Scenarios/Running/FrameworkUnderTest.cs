@@ -37,7 +37,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     public string? Name => Info?.Name;
 
     /// <summary>How many tasks it keeps running; null until that is learned.</summary>
-    public int? Replicas => _judge?.Steady?.Level;
+    public int? Replicas => _judge?.Steady?.Replicas;
 
     public KnownWork? KnownWork => _judge?.Steady?.Known;
 

@@ -16,7 +16,7 @@ internal sealed class NeverSteps(ScenarioRun run)
         if (run.StartWatch(step) is { } watch)
         {
             _watches.Add(watch);
-            Check(watch);
+            FailIfMet(watch);
         }
     }
 
@@ -24,7 +24,7 @@ internal sealed class NeverSteps(ScenarioRun run)
     {
         foreach (var never in _watches.ToArray())
         {
-            Check(never);
+            FailIfMet(never);
         }
     }
 
@@ -34,7 +34,7 @@ internal sealed class NeverSteps(ScenarioRun run)
     /// <summary>Ends those whose <c>until</c> names a step.</summary>
     public void PassUntil(string id) => Pass(_watches.FindAll(never => never.Step.Until == id));
 
-    private void Check(Watch never)
+    private void FailIfMet(Watch never)
     {
         // The framework cannot be blamed for the cluster before it came.
         if (run.IsOver || run.SubscribedAt is null || !never.Holds(run.Facts))

@@ -70,7 +70,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     public Task Subscribed => _subscribed.Task;
 
     public TimeSpan? SubscribeTimeout =>
-        _plan is { Command: null, StartFramework: null } ? _plan.PatienceByHand : SubscribeTime;
+        _plan is { Command: null, StartFramework: null } ? _plan.ManualStartTimeout : SubscribeTime;
 
     /// <summary>Completes when the newest action has its reply.</summary>
     public Task LastAction { get; private set; } = Task.CompletedTask;
@@ -483,7 +483,7 @@ internal sealed record RunPlan(IReadOnlyList<string>? Command, string? Work)
     public Func<Task<string?>>? GiveWork { get; init; }
 
     /// <summary>How long somebody may take to start the framework; null for no limit.</summary>
-    public TimeSpan? PatienceByHand { get; init; }
+    public TimeSpan? ManualStartTimeout { get; init; }
 
     /// <summary>How long the commands of <c>--work</c> and <c>--reset</c> may run.</summary>
     public TimeSpan WorkTimeMax { get; init; } = Timeout.InfiniteTimeSpan;

@@ -91,7 +91,7 @@ internal static partial class FailureText
         ["call", "stream", "operator", "action", "fault", "event", "end", "note", "lint"];
 
     /// <summary>The full report.</summary>
-    public static string Of(FailedExpectation failed, ReportedCluster state)
+    public static string Format(FailedExpectation failed, ReportedCluster state)
     {
         var text = new StringBuilder();
         text.Append(CultureInfo.InvariantCulture, $"Expectation not met {failed.Time} ");

@@ -99,7 +99,7 @@ internal sealed class WaitHandler(EndpointServices services)
         var view = await services.Loop.TakeViewAsync();
         var journal = services.Journal.Read(
             services.Journal.Last - ReportedEntriesMax, ReportedEntriesMax, JournalQuery.All);
-        return FailureText.Of(
+        return FailureText.Format(
             failed with
             {
                 Repeat = [$"start the mock with --seed {view.Options.Seed}"],

@@ -118,7 +118,7 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
                 call.Type.ToString() ?? "", frameworkId, reply.Status, reply.Body);
         }
 
-        if (services.Traffic.TryTakeCall(context, call.Acknowledge is not null))
+        if (services.Traffic.TryReserveCall(context, call.Acknowledge is not null))
         {
             var message = new TrafficMessage.OfScheduler(call);
             var framework = services.Hub.FrameworkOf(streamId);

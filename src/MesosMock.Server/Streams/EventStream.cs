@@ -206,7 +206,7 @@ internal abstract class EventStream(
 
     /// <summary>Where the event that is sent now is kept; null if it is not kept.</summary>
     protected TrafficLog? ReserveTrafficLog() =>
-        context.Traffic.TryTakeEvent() ? context.Traffic : null;
+        context.Traffic.TryReserveEvent() ? context.Traffic : null;
 
     /// <summary>Encodes a record and frames it as RecordIO.</summary>
     /// <param name="record">The record.</param>

@@ -87,7 +87,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     /// <summary>
     /// Reserves room for an event that is about to be sent; without room it is only counted.
     /// </summary>
-    public bool TryTakeEvent()
+    public bool TryReserveEvent()
     {
         if (!_isOn)
         {
@@ -145,7 +145,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     /// <summary>
     /// Whether a call is to be kept with its reply; without room it is only counted.
     /// </summary>
-    public bool TryTakeCall(HttpContext context, bool isAcknowledgement)
+    public bool TryReserveCall(HttpContext context, bool isAcknowledgement)
     {
         if (!_isOn)
         {
@@ -186,7 +186,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         Interference? interference = null)
     {
         var isAcknowledgement = message?.UpdateUuid is not null;
-        if (!TryTakeCall(context, isAcknowledgement)
+        if (!TryReserveCall(context, isAcknowledgement)
             || context.Features.Get<PendingCall>() is not { } pending)
         {
             return;

@@ -14,7 +14,7 @@ internal sealed class AgentOutages(Simulator simulator)
     public void Kill(Agent agent, TimeSpan detection)
     {
         Forget(agent);
-        agent.Trouble = new AgentOutage(AgentOutageKind.Killed)
+        agent.Outage = new AgentOutage(AgentOutageKind.Killed)
         {
             Detection = LoseAfter(agent, detection, TaskStatusFactory.MissedPings),
         };
@@ -31,7 +31,7 @@ internal sealed class AgentOutages(Simulator simulator)
     {
         Forget(agent);
         agent.IsPartitioned = true;
-        agent.Trouble = new AgentOutage(AgentOutageKind.Partitioned)
+        agent.Outage = new AgentOutage(AgentOutageKind.Partitioned)
         {
             Detection = LoseAfter(agent, detection, TaskStatusFactory.MissedPings),
             Return = returnAfter is { } span ? Set(new ReturnTimer(agent), span) : null,
@@ -58,15 +58,15 @@ internal sealed class AgentOutages(Simulator simulator)
     /// <summary>Cancels what was to follow from the agent's outage.</summary>
     public void Forget(Agent agent)
     {
-        simulator.Timers.Cancel(agent.Trouble?.Detection);
-        simulator.Timers.Cancel(agent.Trouble?.Return);
-        agent.Trouble = null;
+        simulator.Timers.Cancel(agent.Outage?.Detection);
+        simulator.Timers.Cancel(agent.Outage?.Return);
+        agent.Outage = null;
     }
 
     private void GoDown(Agent agent, AgentOutageKind kind, Timer returnTimer, TimeSpan down)
     {
         Forget(agent);
-        agent.Trouble = new AgentOutage(kind)
+        agent.Outage = new AgentOutage(kind)
         {
             Detection = LoseAfter(
                 agent, simulator.Options.AgentReregisterTimeout, NeverReregistered),
@@ -90,8 +90,8 @@ internal sealed class AgentOutages(Simulator simulator)
         if (recovery.Refusal is { } refusal)
         {
             simulator.Note(agent, AgentChange.RefusedToStart(refusal));
-            var detection = agent.Trouble?.Detection;
-            agent.Trouble = new AgentOutage(AgentOutageKind.Killed) { Detection = detection };
+            var detection = agent.Outage?.Detection;
+            agent.Outage = new AgentOutage(AgentOutageKind.Killed) { Detection = detection };
         }
         else if (recovery.KeepsId)
         {

@@ -45,7 +45,7 @@ internal sealed class CommandExecutorExits(Simulator simulator)
     }
 
     private static bool IsDown(Agent agent) =>
-        agent.Trouble is { Kind: not AgentOutageKind.Partitioned };
+        agent.Outage is { Kind: not AgentOutageKind.Partitioned };
 
     /// <summary>The flag is for the executor of the Mesos containerizer only.</summary>
     private static bool SpeaksHttp(ClusterTask task) =>

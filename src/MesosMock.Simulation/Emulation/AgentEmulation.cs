@@ -27,7 +27,7 @@ internal sealed class AgentEmulation : Timer
         for (var index = 0; index < simulator.AgentTable.Count; index++)
         {
             var agent = simulator.AgentTable[index];
-            if (agent is { IsConnected: true, Trouble: null })
+            if (agent is { IsConnected: true, Outage: null })
             {
                 Draw(agent, simulator.AgentRatios, simulator);
             }

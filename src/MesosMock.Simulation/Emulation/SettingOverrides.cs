@@ -10,7 +10,7 @@ internal sealed class SettingOverrides(Simulator simulator)
     private readonly SortedDictionary<string, Temporary> _temporary = new(StringComparer.Ordinal);
 
     /// <summary>The settings that random draws are compared with.</summary>
-    public EmulationValues InForce => new(simulator.Ratios, simulator.AgentRatios);
+    public EmulationValues Active => new(simulator.Ratios, simulator.AgentRatios);
 
     /// <summary>The settings without temporary ones.</summary>
     public EmulationValues Lasting { get; private set; } =

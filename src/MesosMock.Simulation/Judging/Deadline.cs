@@ -7,7 +7,8 @@ internal readonly record struct Limits(TimeSpan Prompt, TimeSpan Timeout)
 {
     /// <summary>Those of <c>grade</c>, with the calm time that a recovery needs to show.</summary>
     public static Limits Usual => new(
-        (Steadiness.Patience / 4) + Steadiness.CalmTime, Steadiness.Patience + Steadiness.CalmTime);
+        (Steadiness.RecoveryTimeout / 4) + Steadiness.CalmTime,
+        Steadiness.RecoveryTimeout + Steadiness.CalmTime);
 }
 
 /// <summary>

@@ -140,13 +140,13 @@ internal sealed class HealthyTasks(Simulator simulator)
         }
 
         var agent = task.Agent;
-        var isRestarting = agent.Trouble is { Kind: AgentOutageKind.Restarting };
+        var isRestarting = agent.Outage is { Kind: AgentOutageKind.Restarting };
         if (isRestarting)
         {
             _isInterrupted = true;
         }
 
-        var hasOtherOutage = agent.Trouble is not null && !isRestarting;
+        var hasOtherOutage = agent.Outage is not null && !isRestarting;
         var isAgentAtRisk = hasOtherOutage
             || agent.IsPartitioned
             || agent.IsDeactivated

@@ -51,7 +51,7 @@ internal sealed class Judge
     public bool HasJobs { get; private set; }
 
     /// <summary>Whether it has only jobs, and some of them were not done.</summary>
-    public bool HasWorkUndone => Steady is { Level: 0 } && Undone.Any();
+    public bool HasWorkUndone => Steady is { Replicas: 0 } && Undone.Any();
 
     /// <summary>How long its stream and services have stayed the same.</summary>
     public TimeSpan CalmFor => Now - _calmSince;
@@ -60,7 +60,7 @@ internal sealed class Judge
 
     private string Name => Framework.Info.Name;
 
-    private bool HasNoWork => Steady is { Level: 0 } && !Undone.Any();
+    private bool HasNoWork => Steady is { Replicas: 0 } && !Undone.Any();
 
     private IEnumerable<string> Undone => _missing.Union(_liveJobs.Select(job => job.Info.Name));
 
@@ -109,12 +109,12 @@ internal sealed class Judge
         var before = Steady;
         var steady = Adopt(learnsWork);
         var age = (_simulator.Now - Framework.RegisteredAt) / _simulator.Clock.Speed;
-        steady.MayGrow = steady.Level < Math.Max(1, earlierReplicas)
+        steady.MayGrow = steady.Replicas < Math.Max(1, earlierReplicas)
             || age < Steadiness.LearningTime
             || IsGrowing(before, steady)
             || LacksOffersFor(_tasks.Services[0]);
         var averageCallRate = Framework.Metrics.AllCalls / Math.Max(1, age.TotalSeconds);
-        _calls.Usual = averageCallRate + steady.Level;
+        _calls.Usual = averageCallRate + steady.Replicas;
         Problem = FindRecentChange(Steadiness.CalmTime);
         Doubt = null;
         NoteUndone();
@@ -148,7 +148,7 @@ internal sealed class Judge
     private bool IsGrowing(WorkComparison? before, WorkComparison now)
     {
         // A recent launch that has only restored the replicas is no sign of more to come.
-        if (before is { MayGrow: false } && now.Level <= before.Level)
+        if (before is { MayGrow: false } && now.Replicas <= before.Replicas)
         {
             return false;
         }
@@ -227,7 +227,7 @@ internal sealed class Judge
             : null;
         var harm = Expected.MayReplaceTasks ? null : _healthy.Look(_presence, steady.Copies);
         var runsTasks = HasJobs || Expected.Kind != FrameworkKind.Idle;
-        var hasOnlyJobs = runsTasks && steady.Level == 0;
+        var hasOnlyJobs = runsTasks && steady.Replicas == 0;
         if (hasOnlyJobs && absence is { Kind: ProblemKind.Left })
         {
             // A framework that has only jobs may leave when they are done.
@@ -267,13 +267,13 @@ internal sealed class Judge
             return WorkComparison.Changing(busy);
         }
 
-        var calm = Expected.Level is null ? Steadiness.LearningTime : Steadiness.StartTime;
+        var calm = Expected.Replicas is null ? Steadiness.LearningTime : Steadiness.StartTime;
         return FindRecentChange(calm) ?? FindLateAcknowledgement();
     }
 
     private Problem? FindWrongReplicas()
     {
-        if (Expected.Level is not { } replicas)
+        if (Expected.Replicas is not { } replicas)
         {
             return _tasks.Running == 0 ? new(ProblemKind.NoTask, Name) : null;
         }
@@ -377,7 +377,7 @@ internal sealed class Judge
 
         if (host.IsStopped)
         {
-            return new(DoubtKind.FaultInForce, "a restart or pause of its process");
+            return new(DoubtKind.FaultActive, "a restart or pause of its process");
         }
 
         if (_presence.IsTakenOver)

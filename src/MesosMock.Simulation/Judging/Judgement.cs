@@ -131,7 +131,7 @@ internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLin
     public string Text => JudgementText.Of(this);
 
     public static Doubt Of(FaultRule rule) => new(
-        DoubtKind.FaultInForce,
+        DoubtKind.FaultActive,
         $"fault {rule.Number} {rule.Definition.Id}",
         $"fault heal {rule.Number}");
 }
@@ -142,7 +142,7 @@ internal enum DoubtKind
     NoRoom,
     NoOffers,
     NoLeader,
-    FaultInForce,
+    FaultActive,
     NotDetected,
     TooSlow,
     ClockChanged,

@@ -99,7 +99,7 @@ internal static class JudgementText
             DoubtKind.NoRoom => $"no agent has room for {subject}",
             DoubtKind.NoOffers => $"{subject} gets no offers",
             DoubtKind.NoLeader => "no master is leading",
-            DoubtKind.FaultInForce => $"{subject} is in force",
+            DoubtKind.FaultActive => $"{subject} is in force",
             DoubtKind.NotDetected => $"the master still waits for {subject}",
             DoubtKind.TooSlow =>
                 $"the computer was too slow, and {subject} were lost; run less beside the mock",

@@ -167,7 +167,7 @@ internal sealed class Judges(Simulator simulator)
         watched.HasFailed = unmet.Verdict == Verdict.Fail;
         if (watched.HasFailed)
         {
-            var replicas = watched.Judge.Steady?.Level ?? 0;
+            var replicas = watched.Judge.Steady?.Replicas ?? 0;
             watched.ReplicasAtFailure = Math.Max(watched.ReplicasAtFailure, replicas);
             Listener?.OnFailure(watched.Judge, problem);
         }

@@ -117,7 +117,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         }
 
         var id = SelectorMatcher.ShortIdOf(agent);
-        var staysAway = agent.Trouble is { ReturnsAt: null };
+        var staysAway = agent.Outage is { ReturnsAt: null };
         var endLine = staysAway ? $"agents heal agent({id})" : null;
         return new(DoubtKind.NotDetected, id, endLine);
     }
@@ -205,7 +205,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
             + ratios.DelayTaskNextState.Sample(Median);
         var isSlow = start > StartTimeMax * simulator.Clock.Speed;
         return problem.Kind == ProblemKind.TaskStarting && isSlow
-            ? new(DoubtKind.FaultInForce, $"a delay of {SpanText.Rough(start)} for each start")
+            ? new(DoubtKind.FaultActive, $"a delay of {SpanText.Rough(start)} for each start")
             : null;
     }
 

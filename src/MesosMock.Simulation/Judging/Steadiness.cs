@@ -28,7 +28,7 @@ internal static class Steadiness
     public static readonly TimeSpan ExitTime = TimeSpan.FromSeconds(2);
 
     /// <summary>How long a recovery may take, unless the user says otherwise.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    public static readonly TimeSpan RecoveryTimeout = TimeSpan.FromMinutes(2);
 
     public static readonly TimeSpan AcknowledgementTime = TimeSpan.FromSeconds(10);
 
@@ -44,7 +44,7 @@ internal record Expectation
     public FrameworkKind Kind { get; init; }
 
     /// <summary>The level that it must reach while it is learned; null for any.</summary>
-    public int? Level { get; init; }
+    public int? Replicas { get; init; }
 
     /// <summary>What a batch job does without faults; null while that is learned.</summary>
     public JobOutcome? Job { get; init; }

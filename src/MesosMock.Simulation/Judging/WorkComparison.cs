@@ -30,7 +30,8 @@ internal sealed class WorkComparison
         _simulator = simulator;
         _countsJobs = countsJobs;
         _since = simulator.Now;
-        Level = tasks.Services.Count(task => !task.IsKillAsked && task.State != TaskState.Killing);
+        Replicas =
+            tasks.Services.Count(task => !task.IsKillAsked && task.State != TaskState.Killing);
         if (learnsWork)
         {
             var census = TakeCensus(ofServices: true);
@@ -38,14 +39,14 @@ internal sealed class WorkComparison
             Naming = census.Naming;
         }
 
-        if (learnsWork || Level <= Steadiness.CensusTasksMax)
+        if (learnsWork || Replicas <= Steadiness.CensusTasksMax)
         {
             _pieces = [.. tasks.Services.Select(task => WorkCensus.PieceOf(task, Known))];
         }
     }
 
     /// <summary>How many services the framework keeps running.</summary>
-    public int Level { get; private set; }
+    public int Replicas { get; private set; }
 
     /// <summary>Null if it was not learned.</summary>
     public KnownWork? Known { get; }
@@ -114,9 +115,9 @@ internal sealed class WorkComparison
         var counts = new Problem(ProblemKind.WorkMissing, Framework.Info.Name)
         {
             Found = tasks.Running,
-            Expected = Level,
+            Expected = Replicas,
         };
-        if (tasks.Running + tasks.Starting < Level)
+        if (tasks.Running + tasks.Starting < Replicas)
         {
             return counts with { Tasks = NameMissing(tasks, census) };
         }
@@ -126,21 +127,22 @@ internal sealed class WorkComparison
             return counts with { Kind = ProblemKind.WorkTwice, Tasks = Copies };
         }
 
-        if (tasks.Running > Level && !MayGrow)
+        if (tasks.Running > Replicas && !MayGrow)
         {
             return counts with { Kind = ProblemKind.TooManyTasks };
         }
 
         if (tasks.Busy is { } busy)
         {
-            var kind = tasks.Running < Level ? ProblemKind.TaskStarting : ProblemKind.TaskChanging;
-            return Changing(busy) with { Kind = kind, Found = tasks.Running, Expected = Level };
+            var kind =
+                tasks.Running < Replicas ? ProblemKind.TaskStarting : ProblemKind.TaskChanging;
+            return Changing(busy) with { Kind = kind, Found = tasks.Running, Expected = Replicas };
         }
 
         // While an agent is away, a task beyond the level may be a replacement.
         if (tasks.Away is null && !tasks.Services.Exists(task => task.IsKillAsked))
         {
-            Level = tasks.Running;
+            Replicas = tasks.Running;
         }
 
         var pieces = tasks.Services.Select(task => WorkCensus.PieceOf(task, Known));
@@ -156,7 +158,7 @@ internal sealed class WorkComparison
     /// <returns>No name at all if the names do not explain the whole lack.</returns>
     private IReadOnlyList<string> NameMissing(TaskSurvey tasks, WorkCensus? census)
     {
-        var lack = Level - tasks.Running - tasks.Starting;
+        var lack = Replicas - tasks.Running - tasks.Starting;
         if (census?.FindMissing() is { } lost && lost.Count == lack)
         {
             return lost;

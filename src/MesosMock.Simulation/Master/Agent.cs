@@ -87,7 +87,7 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
         }
     } = AgentStatus.Registered;
 
-    public AgentOutage? Trouble
+    public AgentOutage? Outage
     {
         get;
         set
@@ -264,7 +264,7 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// is down, nor after it was told to shut down.
     /// </summary>
     public bool IsRunning => IsPresent && !IsReplaced
-        && Trouble?.Kind is null or AgentOutageKind.Partitioned;
+        && Outage?.Kind is null or AgentOutageKind.Partitioned;
 
     /// <summary>The counters of the agent's process; null if the agent does not listen.</summary>
     public AgentCounters? Counters { get; set; }

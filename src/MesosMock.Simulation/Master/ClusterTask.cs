@@ -96,7 +96,7 @@ internal sealed class ClusterTask
     /// The task's history until it last returned with its agent. The master then takes the agent's
     /// statuses, and forgets that it called the task unreachable.
     /// </summary>
-    public ToldState[] Earlier
+    public ReportedState[] Earlier
     {
         get;
         set => Set(ref field, value);

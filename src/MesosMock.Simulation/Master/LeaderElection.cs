@@ -146,7 +146,7 @@ internal sealed class LeaderElection(Simulator simulator)
 
     /// <summary>Whether an agent is recovered and has no outage of its own.</summary>
     public static bool IsAwaited(Agent agent) =>
-        agent is { Status: AgentStatus.Awaited, Trouble: null };
+        agent is { Status: AgentStatus.Awaited, Outage: null };
 
     /// <summary>The agents that will come back to the new master by themselves.</summary>
     public Agent[] Awaited() => [.. simulator.AgentTable.All.Where(IsAwaited)];
@@ -162,7 +162,7 @@ internal sealed class LeaderElection(Simulator simulator)
         simulator.Allocator.OnElected();
         var waiting = _waiting.ToArray();
         _waiting.Clear();
-        foreach (var agent in waiting.Where(agent => agent.Trouble is null))
+        foreach (var agent in waiting.Where(agent => agent.Outage is null))
         {
             simulator.Agents.Return(agent);
         }

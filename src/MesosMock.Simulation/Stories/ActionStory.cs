@@ -32,7 +32,7 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// A problem that lasted until the next action, or until now, although nothing kept the
     /// framework from recovering; null for none.
     /// </summary>
-    public LastingTrouble? Unmended { get; init; }
+    public LastingProblem? Unmended { get; init; }
 
     /// <summary>A mistake that counts even after a recovery; null for none.</summary>
     public Lapse? Lapse { get; init; }
@@ -59,7 +59,7 @@ internal enum StoryStepKind
     Cluster,
 
     /// <summary>A framework got an event.</summary>
-    Told,
+    Event,
 
     /// <summary>A framework made a call.</summary>
     Did,
@@ -101,7 +101,7 @@ internal sealed record Suggestion(string Reason, string Text, string Line);
 /// <param name="From">Its start, as the time since the action.</param>
 /// <param name="Length">How long it was seen.</param>
 /// <param name="Text">What was wrong.</param>
-internal sealed record LastingTrouble(TimeSpan From, TimeSpan Length, string Text)
+internal sealed record LastingProblem(TimeSpan From, TimeSpan Length, string Text)
 {
     /// <summary>A shorter problem may only have been the framework's usual delay.</summary>
     public static readonly TimeSpan LengthMin = TimeSpan.FromSeconds(15);

@@ -30,7 +30,7 @@ internal sealed class StoryCause(Simulator simulator)
 
     /// <summary>Whether a ratio still has the value that the action gave it.</summary>
     public bool IsInEffect(SettingValue ratio) =>
-        ratio.Key.Read(simulator.SettingOverrides.InForce) == ratio.Value;
+        ratio.Key.Read(simulator.SettingOverrides.Active) == ratio.Value;
 
     public bool HasActiveRatio(Func<EmulationSetting, bool> isMeant)
     {
@@ -69,7 +69,7 @@ internal sealed class StoryCause(Simulator simulator)
         var name = Ratios.Where(IsInEffect).Select(ratio => ratio.Key.Name).FirstOrDefault();
         return name is null
             ? null
-            : new(DoubtKind.FaultInForce, $"the ratio {name}", $"ratio set {name}=0");
+            : new(DoubtKind.FaultActive, $"the ratio {name}", $"ratio set {name}=0");
     }
 
     /// <summary>What has yet to happen before the action hits anything; null for nothing.</summary>

@@ -24,7 +24,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     // Since when the problem has had no excuse, and for how much real time.
     private (Instant At, TimeSpan RealTime)? _blamedSince;
     private TimeSpan _blamedFor;
-    private LastingTrouble? _unmendedBefore;
+    private LastingProblem? _unmendedBefore;
     private bool _hasNextAction;
 
     public Judgement Judgement { get; private set; } = new(Verdict.Open);
@@ -45,7 +45,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     public TimeSpan? RecoveredAfter => (_firstRecovery ?? FirmRecovery) - start;
 
-    public LastingTrouble? Unmended => _hasNextAction ? _unmendedBefore : FindUnmended();
+    public LastingProblem? Unmended => _hasNextAction ? _unmendedBefore : FindUnmended();
 
     /// <summary>Another action begins; it may repair what is wrong now.</summary>
     public void OnNextAction()
@@ -98,7 +98,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         }
 
         var lasting = cause.FindLasting();
-        var isLasting = _blamedFor >= LastingTrouble.LengthMin;
+        var isLasting = _blamedFor >= LastingProblem.LengthMin;
         var staysDead = isDead && isLasting;
         var hasFailed = Judgement.Verdict == Verdict.Fail || staysDead;
         if (lasting is not null && Failures.Count > 0 && !hasFailed)
@@ -157,14 +157,14 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         _isRecoveryFirm = false;
     }
 
-    private LastingTrouble? FindUnmended()
+    private LastingProblem? FindUnmended()
     {
         if (Problem is not { } problem || _blamedSince is not { } since)
         {
             return null;
         }
 
-        var length = problem.IsFinal ? LastingTrouble.LengthMin + _blamedFor : _blamedFor;
+        var length = problem.IsFinal ? LastingProblem.LengthMin + _blamedFor : _blamedFor;
         return new(since.At - start, length * simulator.Clock.Speed, JudgementText.Still(problem));
     }
 

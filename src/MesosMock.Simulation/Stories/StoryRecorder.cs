@@ -257,7 +257,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     };
 
     private bool HasJobGivenUp() =>
-        Now - _lastFollowedUntil < Steadiness.Patience
+        Now - _lastFollowedUntil < Steadiness.RecoveryTimeout
         && judges.All.Any(judge => !judge.Framework.IsConnected && judge.HasWorkUndone);
 
     private void Add(StoryDraft story)
@@ -564,7 +564,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     private string? DescribeRunning()
     {
         var all = judges.All.ToList();
-        var replicas = all.Sum(judge => judge.Steady?.Level ?? 0);
+        var replicas = all.Sum(judge => judge.Steady?.Replicas ?? 0);
         var kind = all.Exists(judge => judge.HasJobs) ? " services" : "";
         var count = replicas == 0 ? "" : $", {replicas:N0} of {replicas:N0}{kind} running";
         var isByNumber = all.Exists(judge => judge.Steady is { IsByNumber: true });

@@ -59,7 +59,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             return [];
         }
 
-        var active = simulator.SettingOverrides.InForce;
+        var active = simulator.SettingOverrides.Active;
         var keys = action.Pairs
             .Select(pair => EmulationSettings.Find(pair.Key))
             .OfType<EmulationSetting>();
@@ -84,7 +84,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
     /// <summary>Ratios decide how tasks end by themselves, and services never do.</summary>
     private Suggestion? SuggestForRatio(SettingValue[] ratios)
     {
-        var values = simulator.SettingOverrides.InForce;
+        var values = simulator.SettingOverrides.Active;
         var taskRatios = ratios
             .Select(ratio => ratio.Key)
             .Where(key => key.IsShare && !key.IsOfAgents);

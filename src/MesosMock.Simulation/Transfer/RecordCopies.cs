@@ -48,7 +48,7 @@ internal static class RecordCopies
         IsIgnored = codec.Flag(source?.IsIgnored),
     };
 
-    public static ToldState Of(ViewCodec codec, ToldState? source) => new(
+    public static ReportedState Of(ViewCodec codec, ReportedState? source) => new(
         codec.Message(source?.Status),
         codec.Number(source?.Time));
 

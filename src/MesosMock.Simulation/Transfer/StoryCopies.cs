@@ -60,7 +60,7 @@ internal static class StoryCopies
         codec.Text(source?.Text),
         codec.Text(source?.Line));
 
-    private static LastingTrouble Of(ViewCodec codec, LastingTrouble? source) => new(
+    private static LastingProblem Of(ViewCodec codec, LastingProblem? source) => new(
         codec.Number(source?.From),
         codec.Number(source?.Length),
         codec.Text(source?.Text));

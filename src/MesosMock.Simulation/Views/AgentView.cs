@@ -13,7 +13,7 @@ public sealed partial class AgentView : HolderView
 
     internal AgentView(Agent agent)
     {
-        _outage = agent.Trouble?.Kind;
+        _outage = agent.Outage?.Kind;
         Info = agent.Info;
         Id = agent.Id;
         Ip = agent.Ip;
@@ -26,7 +26,7 @@ public sealed partial class AgentView : HolderView
         RegisteredAt = agent.RegisteredAt;
         ReregisteredAt = agent.ReregisteredAt;
         UnreachableAt = agent.UnreachableAt;
-        ReturnsAt = agent.Trouble?.ReturnsAt;
+        ReturnsAt = agent.Outage?.ReturnsAt;
         Unavailability = agent.Unavailability;
         Total = new(agent.Total);
         Unallocated = new(agent.Unallocated);
@@ -102,7 +102,7 @@ public sealed partial class AgentView : HolderView
     /// registry, so it is lost when the agent is added anew, after a failover or after it was
     /// unreachable (src/master/http.cpp, Master::Http::_drainAgent).
     /// </summary>
-    internal Instant? DrainToldAt =>
+    internal Instant? DrainSentAt =>
         Drain is { } drain && drain.StartedAt >= RegisteredAt ? drain.StartedAt : null;
 
     /// <summary>When the agent registered, or re-registered after it was unreachable.</summary>

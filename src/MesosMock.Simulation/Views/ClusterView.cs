@@ -34,7 +34,7 @@ public sealed partial class ClusterView
         Clock = simulator.Clock;
         var overrides = simulator.SettingOverrides;
         var activeValues = EmulationSettings.All.Select(
-            key => KeyValuePair.Create(key.Name, key.Read(overrides.InForce)));
+            key => KeyValuePair.Create(key.Name, key.Read(overrides.Active)));
         RatioValues = [.. activeValues];
         var temporaryValues = overrides.Temporaries.Select(change =>
             new TemporaryRatio(change.Key.Name, change.Key.Read(overrides.Lasting), change.Until));
@@ -56,7 +56,7 @@ public sealed partial class ClusterView
     /// <summary>
     /// The outages, faults and settings that are active. Collected on first use.
     /// </summary>
-    internal IReadOnlyList<InForce> InForce => field ??= Views.InForce.FindAll(this);
+    internal IReadOnlyList<ActiveChange> ActiveChanges => field ??= ActiveChange.FindAll(this);
 
     /// <summary>When the run began; a failover does not change it.</summary>
     internal Instant StartedAt { get; }

@@ -11,7 +11,7 @@ namespace MesosMock.Simulation.Views;
 public sealed partial class TaskView
 {
     private readonly double[]? _firstTimes;
-    private readonly IReadOnlyList<ToldState> _earlier;
+    private readonly IReadOnlyList<ReportedState> _earlier;
 
     internal TaskView(ClusterTask task)
     {
@@ -84,12 +84,12 @@ public sealed partial class TaskView
     /// <summary>
     /// The task's states, oldest first, with those that the master has forgotten.
     /// </summary>
-    internal IReadOnlyList<ToldState> History
+    internal IReadOnlyList<ReportedState> History
     {
         get
         {
             var current = Statuses.Select(
-                (status, index) => new ToldState(status, ReachedAt(index)));
+                (status, index) => new ReportedState(status, ReachedAt(index)));
             if (_earlier.Count == 0)
             {
                 return [.. current];
@@ -97,7 +97,7 @@ public sealed partial class TaskView
 
             var lastEarlier = _earlier[^1];
             var later = current
-                .Where(state => state.Time + ToldState.Rounding > lastEarlier.Time)
+                .Where(state => state.Time + ReportedState.Rounding > lastEarlier.Time)
                 .Where(state => state.Status.State != lastEarlier.Status.State);
             return [.. _earlier, .. later];
         }
@@ -122,7 +122,7 @@ public sealed partial class TaskView
 }
 
 /// <summary>A state of a task, and when the task reached it.</summary>
-internal sealed record ToldState(TaskStatusInfo Status, Instant Time)
+internal sealed record ReportedState(TaskStatusInfo Status, Instant Time)
 {
     /// <summary>The times of statuses are seconds in a double.</summary>
     public static readonly TimeSpan Rounding = TimeSpan.FromMilliseconds(1);

@@ -111,7 +111,7 @@ internal sealed class WaitJudge(Simulator simulator, Judges judges) : IJudgesLis
     private static Problem? FindUnlearned(Judge judge, WorkComparison steady)
     {
         var name = judge.Framework.Info.Name;
-        if (steady.Level == 0 && !judge.HasJobs)
+        if (steady.Replicas == 0 && !judge.HasJobs)
         {
             return new(ProblemKind.NoTask, name);
         }
@@ -134,7 +134,7 @@ internal sealed class WaitJudge(Simulator simulator, Judges judges) : IJudgesLis
 
         judges.PlanNextLook();
         judges.AddNewcomers(learnsWork: true);
-        if (!_isPinned && Awaited is { Steady.Level: 0, HasJobs: true })
+        if (!_isPinned && Awaited is { Steady.Replicas: 0, HasJobs: true })
         {
             // As in a scenario, the tasks of a framework that has only jobs count as its replicas.
             Awaited = new Judge(Awaited.Framework, simulator);

@@ -157,7 +157,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
             new GradeProgress(plan, context.Output, context.IsOutputTerminal(), time);
         var run = _options.Framework.Read(line, framework, folder) with
         {
-            PatienceByHand = ManualStartTimeout,
+            ManualStartTimeout = ManualStartTimeout,
             OnListening = url =>
             {
                 if (plan.IsByHand)

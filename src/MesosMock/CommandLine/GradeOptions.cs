@@ -158,9 +158,9 @@ internal sealed class GradeOptions(string name)
         {
             Profile = profile,
             IsSelection = line.GetValue(_only) is { Length: > 0 },
-            Patience = ReadTimeout(line, problems),
+            Timeout = ReadTimeout(line, problems),
             Kind = replicas is null ? kind : FrameworkKind.Service,
-            Level = replicas,
+            Replicas = replicas,
             Framework = line.GetValue(_framework),
             HasWork = Framework.HasWork(line),
             IsSupervised = Framework.IsSupervised(line),
@@ -204,7 +204,7 @@ internal sealed class GradeOptions(string name)
             problems.Add($"{_timeout.Name}: is longer than {DurationText.Format(TimeoutMax)}");
         }
 
-        return timeout ?? GradePlan.PatienceDefault;
+        return timeout ?? GradePlan.TimeoutDefault;
     }
 
     private Check[] SelectChecks(ParseResult line, Profile profile, List<string> problems)

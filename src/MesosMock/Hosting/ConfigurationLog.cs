@@ -24,7 +24,7 @@ internal static partial class ConfigurationLog
         Level = LogLevel.Critical,
         Message = "The console has failed, and the mock goes on without it. Ctrl-C stops the mock; "
             + "mesosmock console {Url:l} opens another console")]
-    public static partial void ConsoleBroke(this ILogger logger, Exception error, string url);
+    public static partial void ConsoleFailed(this ILogger logger, Exception error, string url);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "{Line:l}")]
     public static partial void Announce(this ILogger logger, string line);

@@ -13,7 +13,7 @@ internal sealed class ConfigurationWatcher : IDisposable
     public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>A shell empties a file before the program that fills it has started.</summary>
-    public const int LooksWhileEmpty = 50;
+    public const int PollsWhileEmpty = 50;
 
     private readonly SemaphoreSlim _reloadLock = new(1);
     private readonly Lock _pollLock = new();
@@ -90,7 +90,7 @@ internal sealed class ConfigurationWatcher : IDisposable
                 return;
             }
 
-            if (stamp.Value.Length == 0 && _unchangedPolls < LooksWhileEmpty)
+            if (stamp.Value.Length == 0 && _unchangedPolls < PollsWhileEmpty)
             {
                 return;
             }

@@ -145,7 +145,7 @@ internal static class RunCommand
         {
             signals?.Dispose();
             sink?.Redirect(output);
-            logger.ConsoleBroke(error, announcement.Url);
+            logger.ConsoleFailed(error, announcement.Url);
         }
     }
 

@@ -43,6 +43,6 @@ public sealed class LiveCheckTests
         Assert.Matches(
             "^tasks force .*(web|api|db)",
             view.Stories.Single(story => story.Sequence == run.Story).Line);
-        Assert.DoesNotContain(view.InForce, item => item.Kind == InForceKind.Fault);
+        Assert.DoesNotContain(view.ActiveChanges, item => item.Kind == ActiveChangeKind.Fault);
     }
 }

@@ -29,7 +29,7 @@ public sealed class ConsoleHostTests
         var quit = ConsoleSession.WaitForQuitAsync(host, error =>
         {
             sink.Redirect(output);
-            loggers.CreateLogger("").ConsoleBroke(error, "http://mock");
+            loggers.CreateLogger("").ConsoleFailed(error, "http://mock");
             told.SetResult();
         });
         host.Start();

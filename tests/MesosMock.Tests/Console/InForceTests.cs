@@ -26,7 +26,7 @@ public sealed class InForceTests
         console.Press("F a");
 
         Assert.Single(console.Lines);
-        Assert.Empty(console.Run.Cluster.View.InForce);
+        Assert.Empty(console.Run.Cluster.View.ActiveChanges);
     }
 
     [Fact]
@@ -55,7 +55,7 @@ public sealed class InForceTests
 
         Assert.Equal(
             ["time pause", "time step 1s", "time step 1s", "time resume"], console.Lines[1..^1]);
-        Assert.Empty(console.Run.Cluster.View.InForce);
+        Assert.Empty(console.Run.Cluster.View.ActiveChanges);
     }
 
     [Fact]

@@ -24,11 +24,11 @@ public sealed class RealTaskConsoleTests
         var cluster = Start(console);
 
         cluster.Act("tasks pause all");
-        var pause = Assert.Single(cluster.Cluster.View.InForce);
+        var pause = Assert.Single(cluster.Cluster.View.ActiveChanges);
         cluster.Act(pause.EndLine);
 
         Assert.Equal("web-1 paused", pause.Text);
-        Assert.Empty(cluster.Cluster.View.InForce);
+        Assert.Empty(cluster.Cluster.View.ActiveChanges);
     }
 
     [Fact]

@@ -142,7 +142,7 @@ public sealed class GraderTests
         {
             Profile = Profile.Standard,
             Kind = FrameworkKind.Service,
-            Patience = TimeSpan.FromSeconds(patience),
+            Timeout = TimeSpan.FromSeconds(patience),
         };
 
         var grade = await RunAsync(new(bug) { Lateness = 120 }, plan);
@@ -187,7 +187,7 @@ public sealed class GraderTests
     public async Task A_level_that_is_not_reached_makes_all_unclear()
     {
         var grade = await RunAsync(
-            new(), Only("task-lost") with { Kind = FrameworkKind.Service, Level = 5 });
+            new(), Only("task-lost") with { Kind = FrameworkKind.Service, Replicas = 5 });
 
         Assert.Equal("it was never steady: 3 tasks running, not 5", grade.Checks[0].Sentence);
     }

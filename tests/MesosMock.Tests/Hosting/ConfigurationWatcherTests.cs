@@ -41,7 +41,7 @@ public sealed class ConfigurationWatcherTests : IDisposable
         File.WriteAllText(_folder.PathOf("a.toml"), "newer");
         Look(3);
         File.WriteAllText(_folder.PathOf("a.toml"), "");
-        Look(ConfigurationWatcher.LooksWhileEmpty + 2);
+        Look(ConfigurationWatcher.PollsWhileEmpty + 2);
 
         Assert.Equal(["newer", ""], _loaded);
     }

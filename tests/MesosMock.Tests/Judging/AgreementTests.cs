@@ -67,13 +67,13 @@ public sealed class AgreementTests
             new(Bug.DropsWorkWithoutOffers, $"{NoOffers} --for 20s;{Fail}", "Fail WorkMissing"),
         ["no leader"] = new(Bug.None, "master failover --gap 1h", "Unclear NoLeader"),
         ["a leader again"] = new(Bug.NeverResubscribes, "master failover", "Fail NotSubscribed"),
-        ["SUBSCRIBE is refused"] = new(Bug.None, $"{Refuse};{Disconnect}", "Unclear FaultInForce"),
+        ["SUBSCRIBE is refused"] = new(Bug.None, $"{Refuse};{Disconnect}", "Unclear FaultActive"),
         ["it does not even try"] =
             new(Bug.NeverResubscribes, $"{Refuse};{Disconnect}", "Fail NotSubscribed"),
-        ["a crash loop"] = new(Bug.None, Loop, "Unclear FaultInForce"),
+        ["a crash loop"] = new(Bug.None, Loop, "Unclear FaultActive"),
         ["it never launches again"] = new(Bug.IgnoresFailed, Loop, "Fail WorkMissing"),
         ["messages are held"] =
-            new(Bug.None, $"fault add message.held type=update;{Fail}", "Unclear FaultInForce"),
+            new(Bug.None, $"fault add message.held type=update;{Fail}", "Unclear FaultActive"),
         ["a fault that blocks nothing"] =
             new(Bug.IgnoresFailed, $"fault add update.duplicate;{Fail}", "Fail WorkMissing"),
         ["not detected"] =

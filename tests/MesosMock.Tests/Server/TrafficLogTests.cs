@@ -133,7 +133,7 @@ public sealed class TrafficLogTests
         log.Watch();
         SendMany(log, TrafficLog.RecordsMax);
 
-        Assert.False(log.TryTakeCall(new DefaultHttpContext(), isAcknowledgement: true));
+        Assert.False(log.TryReserveCall(new DefaultHttpContext(), isAcknowledgement: true));
 
         Assert.Equal((1, 1), (log.Totals.Calls, log.Totals.Acknowledgements));
         Assert.Equal(1, log.Missed);
@@ -157,7 +157,7 @@ public sealed class TrafficLogTests
     {
         for (var i = 0; i < count; i++)
         {
-            if (log.TryTakeEvent())
+            if (log.TryReserveEvent())
             {
                 log.Add(new TrafficRecord());
             }

@@ -112,7 +112,7 @@ public sealed class AgentEmulationTests
 
         var agents = cluster.Simulator.AgentTable.All;
         Assert.InRange(agents.Count(agent => agent.Status == AgentStatus.Gone), 70, 130);
-        Assert.InRange(agents.Count(agent => agent.Trouble is not null), 150, 250);
+        Assert.InRange(agents.Count(agent => agent.Outage is not null), 150, 250);
     }
 
     [Fact]

@@ -115,7 +115,7 @@ public sealed class ExportedBugTests
                     || story.Judgement?.Doubt?.Kind
                         is DoubtKind.TakenOver or DoubtKind.NotInjected);
             for (var waited = 0; waited < 150 && (waited < 15 || !IsWell()
-                || run.Cluster.View.InForce.Any(one => one.Until is not null)); waited += 5)
+                || run.Cluster.View.ActiveChanges.Any(one => one.Until is not null)); waited += 5)
             {
                 run.Wait(5);
             }

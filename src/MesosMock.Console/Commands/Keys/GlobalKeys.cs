@@ -6,7 +6,7 @@ internal static class GlobalKeys
     public const string Help = "help";
     public const string Undo = "undo";
     public const string Stories = "stories";
-    public const string InForce = "in-force";
+    public const string ActiveChanges = "in-force";
     public const string Suggested = "suggested";
     public const string Trial = "trial";
     public const string Export = "export";
@@ -19,8 +19,9 @@ internal static class GlobalKeys
     [
         new(Undo, "u", "undo", "undoes the last action, or heals its damage",
             context => context.Act(context.UndoLine)),
-        new(InForce, "F", "in force", "lists outages, faults and ratios, with a key to end each",
-            InForceMenu.Open),
+        new(ActiveChanges, "F", "in force",
+            "lists outages, faults and ratios, with a key to end each",
+            ActiveChangeMenu.Open),
         new(Stories, "W", "stories", "shows what followed each action",
             context => context.Open(new StoriesPage(context))),
         new(Export, "E", "export", "writes the run, or the marked actions, as a test",

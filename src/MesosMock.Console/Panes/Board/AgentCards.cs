@@ -120,7 +120,8 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
 
     private void DrawFrame(AgentCondition condition, Rectangle card)
     {
-        var tone = condition == AgentCondition.Well ? Tone.Border : InForceText.ToneOf(condition);
+        var tone =
+            condition == AgentCondition.Well ? Tone.Border : ActiveChangeText.ToneOf(condition);
         var lines = tone switch
         {
             Tone.Failed => DeadFrame,
@@ -156,16 +157,16 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
         if (condition != AgentCondition.Well)
         {
             var name = AgentConditions.WordOf(condition).ToUpperInvariant();
-            var countdown = InForceText.Countdown(agent.ReturnsAt, data.View.Now);
+            var countdown = ActiveChangeText.Countdown(agent.ReturnsAt, data.View.Now);
             var state = $"{name} {countdown}".TrimEnd();
-            var withSign = $"{InForceText.SignOf(condition)} {state}";
+            var withSign = $"{ActiveChangeText.SignOf(condition)} {state}";
             var words = withSign.Length <= inner.Width ? withSign : state;
             var centred = words.PadLeft((inner.Width + words.Length) / 2);
             picture.Put(
                 inner.X,
                 inner.Y,
                 inner.Width,
-                ToneText.Of(InForceText.ToneOf(condition), centred),
+                ToneText.Of(ActiveChangeText.ToneOf(condition), centred),
                 RowLook.Alarm);
             return 1;
         }
@@ -193,7 +194,7 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
     /// <summary>Fills an empty row, so that a lost agent stands out.</summary>
     private void DrawGap(AgentCondition condition, Rectangle row)
     {
-        switch (InForceText.ToneOf(condition))
+        switch (ActiveChangeText.ToneOf(condition))
         {
             case Tone.Failed:
                 picture.Put(row.X, row.Y, row.Width, ToneText.Of(Tone.Failed, ""), RowLook.Alarm);
@@ -242,7 +243,7 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
 
     private void DrawTask(TaskView task, AgentView agent, BoardSpot spot)
     {
-        var isOnDead = InForceText.ToneOf(agent.Condition) == Tone.Failed;
+        var isOnDead = ActiveChangeText.ToneOf(agent.Condition) == Tone.Failed;
         var own = ToneOf(task);
         var tone = isOnDead ? Tone.Failed : own;
         var isAlarm = tone is Tone.Failed or Tone.Lost

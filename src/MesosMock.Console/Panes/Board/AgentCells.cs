@@ -96,7 +96,8 @@ internal sealed class AgentCells(BoardPicture picture, BoardData data)
     {
         if (agent.Condition != AgentCondition.Well)
         {
-            return (InForceText.ToneOf(agent.Condition), InForceText.SignOf(agent.Condition));
+            return (
+                ActiveChangeText.ToneOf(agent.Condition), ActiveChangeText.SignOf(agent.Condition));
         }
 
         if (data.Ended[agent.Id].Any(BoardData.IsProblem))
@@ -121,8 +122,8 @@ internal sealed class AgentCells(BoardPicture picture, BoardData data)
         if (agent.Condition != AgentCondition.Well)
         {
             var word = AgentConditions.WordOf(agent.Condition);
-            var countdown = InForceText.Countdown(agent.ReturnsAt, data.View.Now);
-            line.Add(InForceText.ToneOf(agent.Condition), $"{word} {countdown} ");
+            var countdown = ActiveChangeText.Countdown(agent.ReturnsAt, data.View.Now);
+            line.Add(ActiveChangeText.ToneOf(agent.Condition), $"{word} {countdown} ");
         }
 
         line.Add(Tone.Accent, Counts.Of(agent.Offers.Count, "offer")).Add(' ');

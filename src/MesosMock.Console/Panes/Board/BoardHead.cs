@@ -27,10 +27,11 @@ internal sealed class BoardHead(ConsoleSources sources)
     public int Draw(BoardPicture picture, ClusterView view)
     {
         var right = new TextLine();
-        foreach (var ratio in view.InForce.Where(item => item.Kind == InForceKind.Ratio).Take(3))
+        var ratios = view.ActiveChanges.Where(item => item.Kind == ActiveChangeKind.Ratio);
+        foreach (var ratio in ratios.Take(3))
         {
             right.In(Tone.Failed, RowLook.Alarm)
-                .Add($" {InForceText.LineOf(ratio, view.Now)} ").Add(Tone.Text, " ");
+                .Add($" {ActiveChangeText.LineOf(ratio, view.Now)} ").Add(Tone.Text, " ");
         }
 
         if (picture.Size.Width >= GraphRoomMin && view.Frameworks.Count > 0)

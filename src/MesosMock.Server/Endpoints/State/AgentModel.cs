@@ -107,7 +107,7 @@ internal static class AgentModel
             WriteDrain(drain, ref json);
         }
 
-        if (agent.DrainToldAt is { } start)
+        if (agent.DrainSentAt is { } start)
         {
             Json.Member("estimated_drain_start_time_seconds"u8, start.UnixSeconds, ref json);
         }

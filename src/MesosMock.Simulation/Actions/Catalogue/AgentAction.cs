@@ -27,7 +27,7 @@ internal sealed class AgentAction(ActionInfo info)
             Key = 'k',
         })
         {
-            Refuse = (agent, _) => agent.Trouble?.Kind == AgentOutageKind.Killed
+            Refuse = (agent, _) => agent.Outage?.Kind == AgentOutageKind.Killed
                 ? $"agent {NameOf(agent)} is dead already"
                 : RefuseAbsent(agent),
             Forecast = ForecastKill,

@@ -41,7 +41,7 @@ internal static class RatioLines
     {
         var overrides = context.Simulator.SettingOverrides;
         var before = overrides.Lasting;
-        var active = overrides.InForce;
+        var active = overrides.Active;
         overrides.Reset();
         var configured = overrides.Lasting;
         var changed = EmulationSettings.All
@@ -110,7 +110,7 @@ internal sealed class SetRatios : ClusterAction
         }
 
         var keys = changes.ConvertAll(change => change.Key);
-        var before = RatioLines.Of(keys, overrides.InForce);
+        var before = RatioLines.Of(keys, overrides.Active);
         var former = Former(overrides.Lasting, changes, then);
         var interrupted = span is null ? FindInterrupted(changes, context.Simulator) : null;
         overrides.Set(then, null);
@@ -125,7 +125,7 @@ internal sealed class SetRatios : ClusterAction
             IsInEffect = () => changes.Exists(IsActive) || then.Exists(IsNewPermanentValue),
         };
 
-        bool IsActive(SettingValue change) => HasValue(overrides.InForce, change);
+        bool IsActive(SettingValue change) => HasValue(overrides.Active, change);
 
         bool IsNewPermanentValue(SettingValue change) =>
             HasValue(overrides.Lasting, change) && !HasValue(former, change);
@@ -151,7 +151,7 @@ internal sealed class SetRatios : ClusterAction
         }
 
         var timeLeft = temporaries.Max(ratio => ratio.Until) - simulator.Now;
-        var pair = RatioLines.Of([change.Key], overrides.InForce);
+        var pair = RatioLines.Of([change.Key], overrides.Active);
         return $"{pair} for {DurationText.Format(timeLeft)}";
     }
 
@@ -235,7 +235,7 @@ internal sealed class SetRatios : ClusterAction
             return ActionRefusal.Bad("ratio set needs KEY=VALUE such as task_failed=0.2");
         }
 
-        var preview = overrides.InForce.With(changes);
+        var preview = overrides.Active.With(changes);
         var staysValid = span is not null || overrides.Lasting.With(changes).IsValid;
         if (preview.IsValid && staysValid)
         {

@@ -234,7 +234,7 @@ internal sealed class RealTasks(Simulator simulator)
             return false;
         }
 
-        if (agent.Trouble is { Kind: AgentOutageKind.Killed })
+        if (agent.Outage is { Kind: AgentOutageKind.Killed })
         {
             agent.TasksLostByMaster.Remove(task);
             simulator.Executors.End(

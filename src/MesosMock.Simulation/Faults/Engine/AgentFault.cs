@@ -10,7 +10,7 @@ internal abstract class AgentFault : Fault, IActiveFault
         foreach (var agent in _affected)
         {
             // Nothing to heal if the outage is over or the agent is gone permanently.
-            if (agent is { IsPresent: true, Trouble: not null })
+            if (agent is { IsPresent: true, Outage: not null })
             {
                 Simulator.Agents.Return(agent);
             }
@@ -20,14 +20,14 @@ internal abstract class AgentFault : Fault, IActiveFault
     }
 
     public bool CanAct(in FaultSubject target) =>
-        target.Agent is { IsReachable: true, Trouble: null };
+        target.Agent is { IsReachable: true, Outage: null };
 
     public virtual int? Wanted(int candidates) => null;
 
     public void Act(in FaultSubject target)
     {
         var agent = target.Agent!; // CanAct checked it
-        _affected.RemoveAll(affected => affected.Trouble is null);
+        _affected.RemoveAll(affected => affected.Outage is null);
         _affected.Add(agent);
         Disrupt(agent, target);
     }

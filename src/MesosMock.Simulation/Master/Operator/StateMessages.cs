@@ -133,7 +133,7 @@ internal static class AgentMessage
         OfferedResources = RoleSums.ToOperatorWire(agent.OfferedByRole),
         Capabilities = AllCapabilities,
         DrainInfo = agent.Drain is { } drain ? InfoOf(drain) : null,
-        EstimatedDrainStartTime = agent.DrainToldAt is { } start
+        EstimatedDrainStartTime = agent.DrainSentAt is { } start
             ? new TimeInfo((long)start.UnixSeconds * NanosecondsPerSecond)
             : null,
     };

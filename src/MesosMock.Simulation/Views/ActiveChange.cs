@@ -6,7 +6,7 @@ namespace MesosMock.Simulation.Views;
 /// <param name="Kind">What it is.</param>
 /// <param name="Text">A few words that name it, such as <c>S2 cut off</c>.</param>
 /// <param name="EndLine">The action that ends it.</param>
-internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
+internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string EndLine)
 {
     private const int NamesMax = 3;
 
@@ -23,7 +23,7 @@ internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
     public int Rule { get; init; }
 
     /// <summary>Lists all that is active. Agents that are alike share an entry.</summary>
-    public static IReadOnlyList<InForce> FindAll(ClusterView view) =>
+    public static IReadOnlyList<ActiveChange> FindAll(ClusterView view) =>
     [
         .. FindAgents(view),
         .. FindPausedTasks(view),
@@ -34,18 +34,18 @@ internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
         .. FindClockChanges(view.Clock),
     ];
 
-    private static IEnumerable<InForce> FindAgents(ClusterView view) => view.AllAgents
+    private static IEnumerable<ActiveChange> FindAgents(ClusterView view) => view.AllAgents
         .Where(agent => EndingActionOf(agent.Condition) is not null)
         .GroupBy(agent => (agent.Condition, IsPermanent: agent.ReturnsAt is null))
         .OrderByDescending(agents => agents.Key.Condition)
         .Select(agents => DescribeAgents([.. agents], agents.Key.Condition));
 
-    private static InForce DescribeAgents(AgentView[] agents, AgentCondition condition)
+    private static ActiveChange DescribeAgents(AgentView[] agents, AgentCondition condition)
     {
         string[] ids = [.. agents.Select(agent => $"{ShortId.Of(agent.Id.Value)}")];
         var subject = ids.Length <= NamesMax ? string.Join(", ", ids) : $"{ids.Length:N0} agents";
-        return new InForce(
-            InForceKind.Agent,
+        return new ActiveChange(
+            ActiveChangeKind.Agent,
             $"{subject} {AgentConditions.WordOf(condition)}",
             $"{EndingActionOf(condition)} {SelectorWriter.Write(TargetKind.Agent, ids)}")
         {
@@ -54,7 +54,7 @@ internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
         };
     }
 
-    private static InForce[] FindPausedTasks(ClusterView view)
+    private static ActiveChange[] FindPausedTasks(ClusterView view)
     {
         // A simulated cluster may have too many tasks to look at each.
         if (!view.Options.RunsTasks)
@@ -74,7 +74,7 @@ internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
 
         var subject = ids is [var only] ? ShortId.Shorten(only) : $"{ids.Length:N0} tasks";
         var line = $"tasks resume {SelectorWriter.Write(TargetKind.Task, ids)}";
-        return [new InForce(InForceKind.Task, $"{subject} paused", line)];
+        return [new ActiveChange(ActiveChangeKind.Task, $"{subject} paused", line)];
     }
 
     private static string? EndingActionOf(AgentCondition condition) => condition switch
@@ -87,11 +87,11 @@ internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
         _ => null,
     };
 
-    private static InForce DescribeStarved(FrameworkView framework)
+    private static ActiveChange DescribeStarved(FrameworkView framework)
     {
         var text = $"no offers to {framework.Info.Name}";
         var selector = SelectorWriter.Write(TargetKind.Framework, [framework.Id.Value]);
-        return new InForce(InForceKind.Framework, text, $"frameworks heal {selector}")
+        return new ActiveChange(ActiveChangeKind.Framework, text, $"frameworks heal {selector}")
         {
             Until = framework.OfferedAgainAt,
         };
@@ -104,11 +104,11 @@ internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
         _ => false,
     };
 
-    private static InForce DescribeFault(FaultView fault)
+    private static ActiveChange DescribeFault(FaultView fault)
     {
         var text = $"fault {fault.Number} {fault.FaultId}";
         var target = fault.Target is null ? "" : $"on {ShortId.Shorten(fault.Target)}, ";
-        return new InForce(InForceKind.Fault, text, $"fault heal {fault.Number}")
+        return new ActiveChange(ActiveChangeKind.Fault, text, $"fault heal {fault.Number}")
         {
             Rule = fault.Number,
             Until = fault.HealsAt,
@@ -116,16 +116,16 @@ internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
         };
     }
 
-    private static IEnumerable<InForce> FindHeldMessages(ClusterView view) => view.HeldMessages
+    private static IEnumerable<ActiveChange> FindHeldMessages(ClusterView view) => view.HeldMessages
         .CountBy(message => message.Rule)
-        .Select(held => new InForce(
-            InForceKind.Held,
+        .Select(held => new ActiveChange(
+            ActiveChangeKind.Held,
             $"{Counts.Of(held.Value, "message")} held",
             $"fault heal {held.Key}"));
 
     /// <summary>Ratios above 0, and delays and switches that differ from the configuration.
     /// </summary>
-    private static IEnumerable<InForce> FindRatios(ClusterView view)
+    private static IEnumerable<ActiveChange> FindRatios(ClusterView view)
     {
         var configured = new EmulationValues(view.Options.TaskState, view.Options.Agent);
         foreach (var (name, value) in view.RatioValues)
@@ -140,7 +140,7 @@ internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
                 ? string.Create(CultureInfo.InvariantCulture, $"{NameOf(name)} {share * 100:0.##}%")
                 : $"{name} {value}";
             var line = ActionRequest.ToLine("ratio set", targets: null, [new(name, $"{usual}")]);
-            yield return new(InForceKind.Ratio, text, line)
+            yield return new(ActiveChangeKind.Ratio, text, line)
             {
                 Until = view.TemporaryRatios.Where(ratio => ratio.Name == name)
                     .Max(ratio => (Instant?)ratio.Until),
@@ -166,22 +166,22 @@ internal sealed record InForce(InForceKind Kind, string Text, string EndLine)
             ? ratio["task_".Length..].ToUpperInvariant()
             : ratio;
 
-    private static IEnumerable<InForce> FindClockChanges(ClockState clock)
+    private static IEnumerable<ActiveChange> FindClockChanges(ClockState clock)
     {
         if (clock.IsPaused)
         {
-            yield return new(InForceKind.Clock, "paused", "time resume");
+            yield return new(ActiveChangeKind.Clock, "paused", "time resume");
         }
 
         if (clock.Speed is not 1)
         {
             var speed = string.Create(CultureInfo.InvariantCulture, $"{clock.Speed:0.###}x");
-            yield return new(InForceKind.Clock, speed, "time speed 1");
+            yield return new(ActiveChangeKind.Clock, speed, "time speed 1");
         }
     }
 }
 
-internal enum InForceKind
+internal enum ActiveChangeKind
 {
     Agent,
     Task,

@@ -2,7 +2,7 @@ namespace MesosMock.Console.Commands;
 
 /// <summary>The menu of outages, faults and ratios. A letter ends an entry; a digit opens the other
 /// actions of a fault.</summary>
-internal static class InForceMenu
+internal static class ActiveChangeMenu
 {
     private const string Letters = "abcdefghijklmnopqrstuvwxyz";
     private const string Digits = "123456789";
@@ -13,7 +13,7 @@ internal static class InForceMenu
     public static void Open(ConsoleContext context)
     {
         var view = context.View;
-        var all = view?.InForce ?? [];
+        var all = view?.ActiveChanges ?? [];
         FaultView[] faults =
         [
             .. (view?.Faults ?? [])
@@ -53,12 +53,12 @@ internal static class InForceMenu
     }
 
     private static MenuEntry EntryOf(
-        InForce item, char letter, FaultView[] faults, ConsoleContext context)
+        ActiveChange item, char letter, FaultView[] faults, ConsoleContext context)
     {
         var entry = new MenuEntry(
-            letter, InForceText.TitleOf(item), () => context.Act(item.EndLine))
+            letter, ActiveChangeText.TitleOf(item), () => context.Act(item.EndLine))
         {
-            Tone = InForceText.ToneOf(item),
+            Tone = ActiveChangeText.ToneOf(item),
             LiveNote = () => NoteOf(item, context.View),
             Help = ShortId.Words(item.EndLine),
         };
@@ -76,10 +76,11 @@ internal static class InForceMenu
         };
     }
 
-    private static string NoteOf(InForce item, ClusterView? view)
+    private static string NoteOf(ActiveChange item, ClusterView? view)
     {
-        var isActive = view is not null && view.InForce.Any(other => other.EndLine == item.EndLine);
-        return isActive ? InForceText.NoteOf(item, view) : "has ended or changed";
+        var isActive =
+            view is not null && view.ActiveChanges.Any(other => other.EndLine == item.EndLine);
+        return isActive ? ActiveChangeText.NoteOf(item, view) : "has ended or changed";
     }
 
     private static void OpenFault(FaultView fault, ConsoleContext context)

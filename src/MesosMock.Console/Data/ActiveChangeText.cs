@@ -1,12 +1,12 @@
 namespace MesosMock.Console.Data;
 
 /// <summary>What is in force, and the conditions of agents, in words and tones.</summary>
-internal static class InForceText
+internal static class ActiveChangeText
 {
-    public static Tone ToneOf(InForce item) => item.Kind switch
+    public static Tone ToneOf(ActiveChange item) => item.Kind switch
     {
-        InForceKind.Agent => ToneOf(item.Condition),
-        InForceKind.Clock or InForceKind.Held => Tone.Changing,
+        ActiveChangeKind.Agent => ToneOf(item.Condition),
+        ActiveChangeKind.Clock or ActiveChangeKind.Held => Tone.Changing,
         _ => Tone.Failed,
     };
 
@@ -27,18 +27,18 @@ internal static class InForceText
         _ => IsInTransition(condition) ? "◐" : "◌",
     };
 
-    public static string TitleOf(InForce item) => item switch
+    public static string TitleOf(ActiveChange item) => item switch
     {
-        { Kind: InForceKind.Agent } => $"{SignOf(item.Condition)} {item.Text}",
-        { Kind: InForceKind.Clock, EndLine: "time resume" } => $"‖ {item.Text}",
+        { Kind: ActiveChangeKind.Agent } => $"{SignOf(item.Condition)} {item.Text}",
+        { Kind: ActiveChangeKind.Clock, EndLine: "time resume" } => $"‖ {item.Text}",
         _ => item.Text,
     };
 
     /// <summary>The title with the time that is left.</summary>
-    public static string LineOf(InForce item, Instant now) =>
+    public static string LineOf(ActiveChange item, Instant now) =>
         $"{TitleOf(item)} {Countdown(item.Until, now)}".TrimEnd();
 
-    public static string NoteOf(InForce item, ClusterView? view) =>
+    public static string NoteOf(ActiveChange item, ClusterView? view) =>
         $"{item.Note}  {Countdown(item.Until, view?.Now ?? default)}".Trim();
 
     /// <summary>Such as <c>0:52</c>; empty without an end.</summary>
