@@ -1,5 +1,4 @@
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MesosMock.Tests.Conventions;
@@ -7,18 +6,14 @@ namespace MesosMock.Tests.Conventions;
 /// <summary>Finds the forms of statements that hide a branch or an assignment.</summary>
 internal static class DenseStatements
 {
-    private static readonly CSharpParseOptions Options = new(LanguageVersion.Preview);
-
     /// <summary>A line for each such statement of a file, with what to write instead.</summary>
     public static IEnumerable<string> Find(SourceFile file)
     {
-        var tree = CSharpSyntaxTree.ParseText(string.Join('\n', file.Lines), Options);
-        foreach (var node in tree.GetRoot().DescendantNodes())
+        foreach (var node in file.Syntax.DescendantNodes())
         {
             if (FindRemedy(node) is { } remedy)
             {
-                var line = node.GetLocation().GetLineSpan().StartLinePosition.Line + 1;
-                yield return $"{file.Path}:{line}: {remedy}";
+                yield return $"{file.PlaceOf(node)}: {remedy}";
             }
         }
     }

@@ -1,4 +1,6 @@
 using System.Text.RegularExpressions;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MesosMock.Tests.Conventions;
 
@@ -56,6 +58,18 @@ public sealed partial class FolderEdgeTests
         Assert.DoesNotContain(lines, line => ObserversButNoNotification().IsMatch(line.Text));
     }
 
+    [Theory]
+    [InlineData("class A { Problem? Problem { get; } }", 1)]
+    [InlineData("class A { object B => Problem.None; }", 1)]
+    [InlineData("class A { string Problem { get; } int B => Problem.Length; }", 0)]
+    [InlineData("class A { object B => new C { Problem = d.Problem }; }", 0)]
+    public void A_type_is_told_from_a_member_of_its_name(string code, int count)
+    {
+        var used = new SourceFile("Problem.cs", ["internal sealed record Problem;"]);
+
+        Assert.Equal(count, Uses([new SourceFile("A.cs", [code])], [used]).Count());
+    }
+
     private static ILookup<string, SourceFile> FoldersOf(string project) => SourceTree.Files
         .Where(file => file.Path.Split('/')[1] == $"MesosMock.{project}")
         .ToLookup(file => file.Path.Split('/') is [_, _, var folder, _, ..] ? folder : Root);
@@ -66,21 +80,32 @@ public sealed partial class FolderEdgeTests
         Assert.NotEmpty(used);
         var types = used.SelectMany(file => file.Types).ToHashSet(StringComparer.Ordinal);
         return from file in users
-               from line in file.Code
-               from name in TypeNameOrText().Matches(line.Text)
-               where types.Contains(name.Value)
-               select $"{file.Path}:{line.Number} names {name.Value}";
+               from name in file.Syntax.DescendantNodes().OfType<SimpleNameSyntax>()
+               where types.Contains(name.Identifier.Text) && MayBeType(name, file)
+               select $"{file.PlaceOf(name)} names {name.Identifier}";
     }
+
+    /// <summary>False for a member or a parameter that only has the name of a type.</summary>
+    private static bool MayBeType(SimpleNameSyntax name, SourceFile file)
+    {
+        if (SyntaxFacts.IsInTypeOnlyContext(name))
+        {
+            return name.Parent is not QualifiedNameSyntax outer || outer.Left == name;
+        }
+
+        var isMember = name.Parent switch
+        {
+            MemberAccessExpressionSyntax access => access.Name == name,
+            MemberBindingExpressionSyntax or NameColonSyntax or AssignmentExpressionSyntax => true,
+            _ => false,
+        };
+        var isInPropertyPattern = name.Ancestors().OfType<ExpressionColonSyntax>().Any();
+        return !isMember && !isInPropertyPattern && !Declares(file, name.Identifier.Text);
+    }
+
+    private static bool Declares(SourceFile file, string name) => file.Syntax.DescendantTokens()
+        .Any(token => token.Text == name && token.Parent is not SimpleNameSyntax);
 
     [GeneratedRegex(@"\bObservers\b(?!\.On[A-Z])")]
     private static partial Regex ObserversButNoNotification();
-
-    /// <summary>
-    /// A name that is no member and no property being declared or set; or a text in quotes, which
-    /// equals no name.
-    /// </summary>
-    [GeneratedRegex("""
-        "(\\.|[^"\\])*"|(?<![\w.])[A-Z]\w*\b(?! = | \{ get)
-        """)]
-    private static partial Regex TypeNameOrText();
 }

@@ -1,10 +1,14 @@
 using System.Text.RegularExpressions;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
 
 namespace MesosMock.Tests.Conventions;
 
 /// <summary>One file, by its path from the project's root with forward slashes.</summary>
 internal sealed partial record SourceFile(string Path, IReadOnlyList<string> Lines)
 {
+    private static readonly CSharpParseOptions ParseOptions = new(LanguageVersion.Preview);
+
     public bool IsTest => !Path.StartsWith("src/", StringComparison.Ordinal);
 
     public string Name => System.IO.Path.GetFileNameWithoutExtension(Path);
@@ -26,7 +30,14 @@ internal sealed partial record SourceFile(string Path, IReadOnlyList<string> Lin
         .Select((text, index) => (index + 1, text))
         .Where(line => !line.text.TrimStart().StartsWith("//", StringComparison.Ordinal));
 
+    public SyntaxNode Syntax =>
+        field ??= CSharpSyntaxTree.ParseText(string.Join('\n', Lines), ParseOptions).GetRoot();
+
     private string[] Folders => Path.Split('/')[1..^1];
+
+    /// <summary>The path and the line of a part of <see cref="Syntax"/>.</summary>
+    public string PlaceOf(SyntaxNode node) =>
+        $"{Path}:{node.GetLocation().GetLineSpan().StartLinePosition.Line + 1}";
 
     private IEnumerable<string> Captured(Regex pattern) =>
         Lines.Select(line => pattern.Match(line))
