@@ -88,9 +88,14 @@ public sealed partial class FolderEdgeTests
     /// <summary>False for a member or a parameter that only has the name of a type.</summary>
     private static bool MayBeType(SimpleNameSyntax name, SourceFile file)
     {
+        if (name.Parent is QualifiedNameSyntax outer)
+        {
+            return outer.Left == name;
+        }
+
         if (SyntaxFacts.IsInTypeOnlyContext(name))
         {
-            return name.Parent is not QualifiedNameSyntax outer || outer.Left == name;
+            return true;
         }
 
         var isMember = name.Parent switch
