@@ -15,6 +15,12 @@ if (args is ["stories"])
     return;
 }
 
+if (args is ["kept"])
+{
+    KeptBytes.Run(Console.Out);
+    return;
+}
+
 // In this process: a build of its own for each benchmark would need the network.
 var config = DefaultConfig.Instance.AddJob(
     Job.ShortRun.WithToolchain(InProcessEmitToolchain.Instance).AsDefault());

@@ -19,7 +19,9 @@ internal sealed class BenchCluster
     /// <param name="agents">How many there are.</param>
     /// <param name="journal">Who keeps a journal; nobody by default.</param>
     /// <param name="running">How long tasks run; not at all by default.</param>
-    public BenchCluster(int agents, IJournal? journal = null, TimeSpan running = default)
+    /// <param name="hasLinter">Whether a linter watches, as in a server.</param>
+    public BenchCluster(
+        int agents, IJournal? journal = null, TimeSpan running = default, bool hasLinter = false)
     {
         var options = new ClusterOptions
         {
@@ -33,6 +35,11 @@ internal sealed class BenchCluster
             },
         };
         _cluster = new(options, new Instant(0), journal);
+        if (hasLinter)
+        {
+            _cluster.StartLinter(new());
+        }
+
         Apply(new Command.Subscribe(Stream, new()
         {
             Type = CallType.Subscribe,

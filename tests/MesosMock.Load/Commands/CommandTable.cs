@@ -23,6 +23,7 @@ internal static class CommandTable
         ["keys"] = KeysCommand.RunAsync,
         ["scale"] = ScaleCommand.RunAsync,
         ["churn"] = ChurnCommand.RunAsync,
+        ["bytes"] = BytesCommand.RunAsync,
         ["cores"] = CoresCommand.RunAsync,
         ["start"] = StartCommand.RunAsync,
         ["real"] = RealCommand.RunAsync,

@@ -1,0 +1,28 @@
+namespace MesosMock.Benchmarks.Simulator;
+
+/// <summary>How much the heap of the simulator and the linter grows with each task.</summary>
+internal static class KeptBytes
+{
+    private const int Agents = 1000;
+    private const int Tasks = 200_000;
+
+    public static void Run(TextWriter output)
+    {
+        output.WriteLine($"bytes per running task: {Measure(TimeSpan.FromDays(1)):0}");
+        output.WriteLine($"bytes per ended task: {Measure(TimeSpan.Zero):0}");
+    }
+
+    private static double Measure(TimeSpan runTime)
+    {
+        var cluster = new BenchCluster(Agents, running: runTime, hasLinter: true);
+
+        // These fill the lists that have a bound, such as the completed tasks.
+        cluster.Fill(Tasks);
+        var before = GC.GetTotalMemory(forceFullCollection: true);
+        cluster.Fill(Tasks);
+        var after = GC.GetTotalMemory(forceFullCollection: true);
+
+        GC.KeepAlive(cluster);
+        return (double)(after - before) / Tasks;
+    }
+}
