@@ -44,7 +44,12 @@ internal sealed class LintDriver(Linter linter, StreamHub hub, RealTime time, IL
         }
 
         var news = linter.TakeNews();
-        return news.Count > 0 ? Report(news) : [];
+        if (news.Count == 0)
+        {
+            return [];
+        }
+
+        return Report(news);
     }
 
     private List<Command.Report> Report(IReadOnlyList<LintNews> news)

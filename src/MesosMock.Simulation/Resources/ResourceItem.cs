@@ -287,6 +287,20 @@ internal sealed record ResourceDetails(
 
     public bool IsNone => Disk is null && ProviderId is null && !IsRevocable && !IsShared;
 
+    public static ResourceDetails FromWire(Resource resource)
+    {
+        if (resource is { Disk: null, ProviderId: null, Revocable: null, Shared: null })
+        {
+            return None;
+        }
+
+        return new ResourceDetails(
+            resource.Disk,
+            resource.ProviderId,
+            IsRevocable: resource.Revocable is not null,
+            IsShared: resource.Shared is not null);
+    }
+
     /// <summary>
     /// What is left of a persistent volume when the volume is destroyed: the disk it was made
     /// from (src/common/resources_utils.cpp, <c>getResourceConversions</c>).

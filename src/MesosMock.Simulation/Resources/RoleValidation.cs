@@ -12,8 +12,11 @@ internal static class RoleValidation
         [.., '/'] => $"Role '{role}' cannot end with a slash",
         _ when role.Contains("//", StringComparison.Ordinal) =>
             $"Role '{role}' cannot contain two adjacent slashes",
-        _ => Errors.First(role.Split('/'), part => ValidateComponent(role, part)),
+        _ => ValidateComponents(role),
     };
+
+    private static string? ValidateComponents(string role) =>
+        Errors.First(role.Split('/'), part => ValidateComponent(role, part));
 
     private static string? ValidateComponent(string role, string component) => component switch
     {

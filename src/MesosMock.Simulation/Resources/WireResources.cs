@@ -18,11 +18,7 @@ internal static class WireResources
     /// </summary>
     public static ResourceItem Read(Resource resource)
     {
-        var details = new ResourceDetails(
-            resource.Disk,
-            resource.ProviderId,
-            resource.Revocable is not null,
-            resource.Shared is not null);
+        var details = ResourceDetails.FromWire(resource);
         var kind = resource.Type is ValueKind.Ranges or ValueKind.Set
             ? resource.Type
             : ValueKind.Scalar;

@@ -10,10 +10,16 @@ internal static class CommandValidation
 {
     /// <param name="command">The command; null if there is none.</param>
     /// <param name="owner">Whose it is, such as <c>Task's</c>.</param>
-    public static string? Validate(CommandInfo? command, string owner) =>
-        Errors.First(command?.Environment?.Variables ?? [], Validate) is { } error
-            ? $"{owner} `CommandInfo` is invalid: {error}"
-            : null;
+    public static string? Validate(CommandInfo? command, string owner)
+    {
+        if (command?.Environment is not { } environment)
+        {
+            return null;
+        }
+
+        var error = Errors.First(environment.Variables, Validate);
+        return error is null ? null : $"{owner} `CommandInfo` is invalid: {error}";
+    }
 
     private static string? Validate(CommandEnvironmentVariable variable) => variable switch
     {

@@ -31,27 +31,8 @@ internal static class ResourceRules
             return $"Invalid resources: {error}";
         }
 
-        return Validate(RequestedResource.Read(resources, offerRole));
-    }
-
-    /// <summary>Gpus, disks and reservations of well-shaped resources.</summary>
-    public static string? Validate(IReadOnlyList<RequestedResource> resources)
-    {
-        var gpus = ResourceSet.Of(resources.Select(resource => resource.Item))
-            .Scalar(ResourceKey.GpusName);
-        if (gpus is { } thousandths && thousandths % FixedPoint.One != 0)
-        {
-            return "Invalid 'gpus' resource: The 'gpus' resource must be an unsigned integer";
-        }
-
-        if (Errors.First(resources, ValidateDisk) is { } diskError)
-        {
-            return $"Invalid DiskInfo: {diskError}";
-        }
-
-        return Errors.First(resources, ValidateReservation) is { } error
-            ? $"Invalid ReservationInfo: {error}"
-            : null;
+        var requested = RequestedResource.Read(resources, offerRole);
+        return Validate(requested, ResourceSet.FromWire(resources));
     }
 
     /// <summary>The resources of a task or an executor by itself.</summary>
@@ -60,18 +41,24 @@ internal static class ResourceRules
     /// <param name="user"><c>Task</c> or <c>Executor</c>.</param>
     public static string? ValidateUse(Repeated<Resource> resources, string role, string user)
     {
-        if (Validate(resources, role) is { } error)
+        if (ResourceValidation.Validate(resources) is { } shapeError)
+        {
+            return $"{user} uses invalid resources: Invalid resources: {shapeError}";
+        }
+
+        var requested = RequestedResource.Read(resources, role);
+        var set = ResourceSet.FromWire(resources);
+        if (Validate(requested, set) is { } error)
         {
             return $"{user} uses invalid resources: {error}";
         }
 
-        var set = ResourceSet.FromWire(resources);
         if (ValidateUniquePersistenceIds(set) is { } duplicate)
         {
             return $"{user} uses duplicate persistence ID: {duplicate}";
         }
 
-        if (ValidateSingleRole(RequestedResource.Read(resources, role)) is { } roleError)
+        if (ValidateSingleRole(requested) is { } roleError)
         {
             return $"Invalid {user.ToLowerInvariant()} resources: {roleError}";
         }
@@ -99,8 +86,14 @@ internal static class ResourceRules
     /// <summary>Each persistence id may occur only once per role.</summary>
     public static string? ValidateUniquePersistenceIds(ResourceSet resources)
     {
+        var volumes = resources.PersistentVolumes;
+        if (volumes.IsEmpty)
+        {
+            return null;
+        }
+
         var seen = new HashSet<(string? Role, string Id)>();
-        foreach (ref readonly var volume in resources.PersistentVolumes.Items)
+        foreach (ref readonly var volume in volumes.Items)
         {
             // PersistentVolumes has only items with a persistence.
             var id = volume.Key.Disk!.Persistence!.Id;
@@ -199,6 +192,25 @@ internal static class ResourceRules
         var together = sets.Aggregate(ResourceSet.Empty, (sum, set) => sum.Add(set));
         var countedSeparately = sets.Aggregate(0L, (sum, set) => FixedPoint.Add(sum, Count(set)));
         return countedSeparately != Count(together);
+    }
+
+    /// <summary>Gpus, disks and reservations of well-shaped resources.</summary>
+    private static string? Validate(IReadOnlyList<RequestedResource> resources, ResourceSet sum)
+    {
+        var gpus = sum.Scalar(ResourceKey.GpusName);
+        if (gpus is { } thousandths && thousandths % FixedPoint.One != 0)
+        {
+            return "Invalid 'gpus' resource: The 'gpus' resource must be an unsigned integer";
+        }
+
+        if (Errors.First(resources, ValidateDisk) is { } diskError)
+        {
+            return $"Invalid DiskInfo: {diskError}";
+        }
+
+        return Errors.First(resources, ValidateReservation) is { } error
+            ? $"Invalid ReservationInfo: {error}"
+            : null;
     }
 
     private static long Count(ResourceSet set)
