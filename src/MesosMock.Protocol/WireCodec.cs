@@ -165,6 +165,9 @@ public readonly record struct WireError(WireErrorKind Kind, string Detail)
 {
     /// <summary>The error of every protobuf body that cannot be read.</summary>
     internal static WireError BadProtobuf => new(WireErrorKind.Protobuf, "");
+
+    /// <summary>Whether a field named <c>uuid</c> is missing or cannot be converted.</summary>
+    internal bool IsAboutUuid { get; init; }
 }
 
 /// <summary>The step at which reading a body failed.</summary>

@@ -51,6 +51,9 @@ public abstract record ReplyContent
     /// <summary>The reason why an action was refused.</summary>
     public sealed record Refusal(ActionRefusal Reason) : ReplyContent;
 
+    /// <summary>A call was refused because its UUID is missing or invalid.</summary>
+    internal sealed record InvalidUuid : ReplyContent;
+
     /// <summary>A master's metrics, unsorted; see <see cref="MetricGroup.Sort"/>.</summary>
     public sealed record Metrics(IReadOnlyList<MetricGroup> Groups) : ReplyContent;
 

@@ -15,6 +15,8 @@ internal static class LenientReader
     /// <summary>In protobuf, a map entry adds a level of nesting that JSON does not have.</summary>
     private const int MessageDepthMax = LenientParser.DepthMax * 2;
 
+    private const string UuidField = "uuid";
+
     public static bool TryRead<T>(
         ReadOnlySpan<byte> body, [MaybeNullWhen(false)] out T message, out WireError error)
         where T : IWireMessage<T>
@@ -30,7 +32,7 @@ internal static class LenientReader
         var buffer = new ArrayBufferWriter<byte>();
         if (Convert<T>(root, buffer) is { } conversionError)
         {
-            error = new WireError(WireErrorKind.Conversion, conversionError);
+            error = conversionError;
             return false;
         }
 
@@ -43,27 +45,40 @@ internal static class LenientReader
         return true;
     }
 
-    private static string? Convert<T>(JsonNode root, ArrayBufferWriter<byte> buffer)
+    private static WireError? Convert<T>(JsonNode root, ArrayBufferWriter<byte> buffer)
         where T : IWireMessage<T>
     {
         if (root.Kind != JsonNodeKind.Object)
         {
-            return "Expecting a JSON object";
+            return new WireError(WireErrorKind.Conversion, "Expecting a JSON object");
         }
 
         var output = new ProtobufOutput(buffer);
-        if (LenientConverter.Convert(T.Descriptor, root, ref output) is { } error)
+        var converter = new LenientConverter();
+        if (converter.Convert(T.Descriptor, root, ref output) is { } error)
         {
             output.Abandon();
-            return error;
+            return new WireError(WireErrorKind.Conversion, error)
+            {
+                IsAboutUuid = converter.InvalidField?.Name == UuidField,
+            };
         }
 
         output.Flush();
         var missing = MissingFields.Find(T.Descriptor, root);
-        return missing.Count == 0
-            ? null
-            : "Missing required fields: " + string.Join(", ", missing);
+        if (missing.Count == 0)
+        {
+            return null;
+        }
+
+        var detail = "Missing required fields: " + string.Join(", ", missing);
+        return new WireError(WireErrorKind.Conversion, detail)
+        {
+            IsAboutUuid = missing.Any(IsPathOfUuid),
+        };
     }
+
+    private static bool IsPathOfUuid(string path) => path.Split('.')[^1] == UuidField;
 }
 
 /// <summary>
@@ -71,10 +86,13 @@ internal static class LenientReader
 /// first invalid one. Follows <c>protobuf::internal::Parser</c> of
 /// 3rdparty/stout/include/stout/protobuf.hpp case by case; each method returns null or the error.
 /// </summary>
-internal static class LenientConverter
+internal sealed class LenientConverter
 {
+    /// <summary>The innermost field that could not be converted; null without an error.</summary>
+    public FieldDescriptor? InvalidField { get; private set; }
+
     /// <summary>Writes the object's known members as fields of the message.</summary>
-    public static string? Convert(
+    public string? Convert(
         MessageDescriptor descriptor, JsonNode node, ref ProtobufOutput output)
     {
         foreach (var (name, value) in node.Members)
@@ -82,6 +100,7 @@ internal static class LenientConverter
             if (descriptor.Find(name) is { } field
                 && WriteField(field, value, ref output) is { } error)
             {
+                InvalidField ??= field;
                 return error;
             }
         }
@@ -89,7 +108,7 @@ internal static class LenientConverter
         return null;
     }
 
-    private static string? WriteField(
+    private string? WriteField(
         FieldDescriptor field, JsonNode node, ref ProtobufOutput output) => node.Kind switch
         {
             JsonNodeKind.Null => null,
@@ -100,7 +119,7 @@ internal static class LenientConverter
             _ => WriteNumber(field, node, ref output),
         };
 
-    private static string? WriteObject(
+    private string? WriteObject(
         FieldDescriptor field, JsonNode node, ref ProtobufOutput output)
     {
         if (field.Message is not { } message)
@@ -119,7 +138,7 @@ internal static class LenientConverter
         return error;
     }
 
-    private static string? WriteMap(
+    private string? WriteMap(
         int number, MessageDescriptor entry, JsonNode node, ref ProtobufOutput output)
     {
         foreach (var (key, value) in node.Members)
@@ -138,7 +157,7 @@ internal static class LenientConverter
     }
 
     /// <summary>Arrays within arrays are flattened, since the field is the same.</summary>
-    private static string? WriteArray(
+    private string? WriteArray(
         FieldDescriptor field, JsonNode node, ref ProtobufOutput output)
     {
         if (!field.IsRepeated)
@@ -199,7 +218,7 @@ internal static class LenientConverter
         }
     }
 
-    private static string? WriteString(
+    private string? WriteString(
         FieldDescriptor field, JsonNode node, ref ProtobufOutput output)
     {
         switch (field.Kind)
@@ -246,7 +265,7 @@ internal static class LenientConverter
     }
 
     /// <summary>A number or a boolean in a string is parsed as a JSON text of its own.</summary>
-    private static string? WriteParsed(
+    private string? WriteParsed(
         FieldDescriptor field, JsonNode node, ref ProtobufOutput output)
     {
         var isBool = field.Kind == FieldKind.Bool;

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http;
+using SchedulerCall = MesosMock.Protocol.V1.Scheduler.Call;
 
 namespace MesosMock.Server.Endpoints;
 
@@ -53,15 +54,23 @@ internal sealed class CallReader(EndpointServices services)
     {
         if (!WireCodec.TryRead<T>(body, format, out var call, out var error))
         {
-            return (null, CallReply.BadRequest(Describe(error)));
+            return (null, BadRequest(Describe(error), error.IsAboutUuid));
         }
 
         if (validate(call) is { } problem)
         {
-            return (null, CallReply.BadRequest(prefix + problem));
+            var isAboutUuid = call is SchedulerCall schedulerCall
+                && CallValidation.IsRefusedForUuid(schedulerCall);
+            return (null, BadRequest(prefix + problem, isAboutUuid));
         }
 
         return (call, default);
+    }
+
+    private static CallReply BadRequest(string text, bool isAboutUuid)
+    {
+        var reply = CallReply.BadRequest(text);
+        return isAboutUuid ? reply with { Content = new ReplyContent.InvalidUuid() } : reply;
     }
 
     private static string Describe(WireError error) => error.Kind switch

@@ -167,7 +167,10 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
         var streamId = StreamIdOf(context);
         if (!context.RequestAborted.IsCancellationRequested && refusal.Body.Length > 0)
         {
-            await ObserveAsync(new SeenRequest.Malformed(streamId, refusal.Status, refusal.Body));
+            await ObserveAsync(new SeenRequest.Malformed(streamId, refusal.Status, refusal.Body)
+            {
+                IsAboutUuid = refusal.Content is ReplyContent.InvalidUuid,
+            });
         }
 
         await _calls.RefuseAsync(context, refusal, streamId);

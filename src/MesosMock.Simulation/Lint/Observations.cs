@@ -144,7 +144,7 @@ public abstract record SeenRequest(string? StreamId)
         : SeenRequest(StreamId)
     {
         /// <summary>Whether an acknowledgement has no UUID where it needs one.</summary>
-        internal bool IsAboutUuid => Text.Contains("uuid", StringComparison.OrdinalIgnoreCase);
+        internal bool IsAboutUuid { get; init; }
     }
 
     /// <summary>A valid SUBSCRIBE was refused because it has a stream id.</summary>

@@ -126,7 +126,10 @@ internal sealed class StoryFrameworks(
                 return Observe(new SeenRequest.Malformed(
                     framework.StreamId,
                     int.Parse(status, CultureInfo.InvariantCulture),
-                    string.Join(' ', text)));
+                    string.Join(' ', text))
+                {
+                    IsAboutUuid = text.Contains("UUID"),
+                });
             case ["still", "waits", "for", var type]:
                 return Observe(new SeenRequest.Unanswered(
                     framework.StreamId, Enum.Parse<CallType>(type, ignoreCase: true)));

@@ -33,6 +33,17 @@ public static class CallValidation
         };
     }
 
+    /// <summary>Whether <see cref="Validate"/> refuses a call because of its UUID.</summary>
+    internal static bool IsRefusedForUuid(Call call) => call switch
+    {
+        { FrameworkId: null } => false,
+        { Type: CallType.Acknowledge, Acknowledge: { } body } =>
+            ValidateUuid(body.Uuid) is not null,
+        { Type: CallType.AcknowledgeOperationStatus, AcknowledgeOperationStatus: { } body } =>
+            ValidateUuid(body.Uuid) is not null,
+        _ => false,
+    };
+
     private static string? ValidateSubscribe(Call call, string? principal)
     {
         if (call.Subscribe is not { } subscribe)
