@@ -97,11 +97,11 @@ public sealed class ExecutorValidationTests
 
         Assert.Equal(
             expected,
-            TaskGroupValidation.Validate(
-                new() { Tasks = [GroupTask with { Executor = group }] }, group, Fixture));
+            TaskGroupValidation.FindRefusal(
+                new() { Tasks = [GroupTask with { Executor = group }] }, group, Fixture)?.Message);
         Assert.Equal(
             expected,
-            TaskValidation.Validate(CustomTask with { Executor = custom }, Fixture));
+            TaskValidation.FindRefusal(CustomTask with { Executor = custom }, Fixture)?.Message);
     }
 
     [Fact]
@@ -144,6 +144,7 @@ public sealed class ExecutorValidationTests
         var executor = CustomExecutor with { Type = type, Command = null };
 
         Assert.Equal(
-            expected, TaskValidation.Validate(CustomTask with { Executor = executor }, Fixture));
+            expected,
+            TaskValidation.FindRefusal(CustomTask with { Executor = executor }, Fixture)?.Message);
     }
 }

@@ -43,13 +43,14 @@ public sealed class FrameworkInfoValidationTests
 
     [Fact]
     [Trait("Fact", "S-087")]
-    public void No_roles_at_all_are_fine() => Assert.Null(FrameworkInfoValidation.Validate(Multi));
+    public void No_roles_at_all_are_fine() =>
+        Assert.Null(FrameworkInfoValidation.FindRefusal(Multi));
 
     [Fact]
     public void The_id_is_checked_unless_it_is_empty()
     {
         Refused(Single with { Id = new("..") }, "'..' is disallowed");
-        Assert.Null(FrameworkInfoValidation.Validate(Single with { Id = new("") }));
+        Assert.Null(FrameworkInfoValidation.FindRefusal(Single with { Id = new("") }));
     }
 
     [Theory]
@@ -70,7 +71,7 @@ public sealed class FrameworkInfoValidationTests
     [Fact]
     [Trait("Fact", "S-126")]
     public void Offer_filters_without_alternatives_are_fine() =>
-        Assert.Null(FrameworkInfoValidation.Validate(WithFilter()));
+        Assert.Null(FrameworkInfoValidation.FindRefusal(WithFilter()));
 
     [Theory]
     [InlineData(1e17, "1e+17")]
@@ -87,7 +88,7 @@ public sealed class FrameworkInfoValidationTests
     [InlineData(9.2e9)]
     [InlineData(double.NaN)]
     public void Odd_failover_timeouts_that_Mesos_takes_pass(double seconds) => Assert.Null(
-        FrameworkInfoValidation.Validate(Single with { FailoverTimeout = seconds }));
+        FrameworkInfoValidation.FindRefusal(Single with { FailoverTimeout = seconds })?.Message);
 
     [Fact]
     [Trait("Fact", "S-081")]
@@ -135,5 +136,5 @@ public sealed class FrameworkInfoValidationTests
         };
 
     private static void Refused(FrameworkInfo info, string expected) =>
-        Assert.Equal(expected, FrameworkInfoValidation.Validate(info));
+        Assert.Equal(expected, FrameworkInfoValidation.FindRefusal(info)?.Message);
 }

@@ -135,10 +135,11 @@ public sealed class TaskGroupValidationTests
         Assert.Equal(Expected, Validate(GroupExecutor, own, Second));
         Assert.Equal(
             Expected,
-            TaskGroupValidation.Validate(new() { Tasks = [own] }, GroupExecutor, running));
+            TaskGroupValidation.FindRefusal(
+                new() { Tasks = [own] }, GroupExecutor, running)?.Message);
         Assert.Null(Validate(GroupExecutor, own with { Limits = [new("cpus", new(1))] }));
     }
 
     private static string? Validate(ExecutorInfo executor, params TaskInfo[] tasks) =>
-        TaskGroupValidation.Validate(new() { Tasks = [.. tasks] }, executor, Fixture);
+        TaskGroupValidation.FindRefusal(new() { Tasks = [.. tasks] }, executor, Fixture)?.Message;
 }

@@ -144,7 +144,7 @@ public sealed class TaskValidationTests
     [Trait("Fact", "S-141")]
     [Trait("Fact", "S-146")]
     public void Mistakes_of_a_task_are_named(TaskInfo task, string expected) =>
-        Assert.Equal(expected, TaskValidation.Validate(task, Fixture));
+        Assert.Equal(expected, TaskValidation.FindRefusal(task, Fixture)?.Message);
 
     [Fact]
     public void Good_tasks_pass()
@@ -158,7 +158,7 @@ public sealed class TaskValidationTests
             Basic with { Resources = Wire("cpus:2;mem:1024;ports:[31003-31004]") },
         ];
 
-        Assert.All(fine, task => Assert.Null(TaskValidation.Validate(task, Fixture)));
+        Assert.All(fine, task => Assert.Null(TaskValidation.FindRefusal(task, Fixture)));
     }
 
     [Fact]
@@ -168,9 +168,11 @@ public sealed class TaskValidationTests
         const string Expected = "Task should have at least one (but not both) of CommandInfo or"
             + " ExecutorInfo present";
 
-        Assert.Equal(Expected, TaskValidation.Validate(Basic with { Command = null }, Fixture));
         Assert.Equal(
-            Expected, TaskValidation.Validate(Basic with { Executor = CustomExecutor }, Fixture));
+            Expected, TaskValidation.FindRefusal(Basic with { Command = null }, Fixture)?.Message);
+        Assert.Equal(
+            Expected,
+            TaskValidation.FindRefusal(Basic with { Executor = CustomExecutor }, Fixture)?.Message);
     }
 
     [Fact]
@@ -184,7 +186,7 @@ public sealed class TaskValidationTests
                 + " and its executor is more than available cpus(allocated: eng):2;"
                 + " mem(allocated: eng):1024; disk(allocated: eng):100;"
                 + " ports(allocated: eng):[31000-31009]",
-            TaskValidation.Validate(task, Fixture));
+            TaskValidation.FindRefusal(task, Fixture)?.Message);
     }
 
     [Fact]
@@ -199,7 +201,7 @@ public sealed class TaskValidationTests
         Assert.Equal(
             "Total resources cpus(allocated: ops):1 required by task and its executor is more than"
                 + " available cpus(allocated: eng):2",
-            TaskValidation.Validate(task, fixture));
+            TaskValidation.FindRefusal(task, fixture)?.Message);
     }
 
     [Fact]
@@ -215,7 +217,7 @@ public sealed class TaskValidationTests
             "There are overlapping resources in the task resources"
                 + " ports(allocated: eng):[31000-31003] and executor resources"
                 + " ports(allocated: eng):[31003-31004]",
-            TaskValidation.Validate(task, Fixture));
+            TaskValidation.FindRefusal(task, Fixture)?.Message);
     }
 
     [Fact]
@@ -229,6 +231,6 @@ public sealed class TaskValidationTests
         Assert.Equal(
             "Task and its executor mix revocable and non-revocable resources: Cannot use both"
                 + " revocable and non-revocable 'cpus' at the same time",
-            TaskValidation.Validate(task, Fixture));
+            TaskValidation.FindRefusal(task, Fixture)?.Message);
     }
 }

@@ -13,9 +13,6 @@ internal static class FrameworkInfoValidation
     private const double NanosecondsPerSecond = 1e9;
     private const double NanosecondsLimit = 9223372036854775808.0;
 
-    /// <summary>The message of <see cref="FindRefusal"/>; null for a valid info.</summary>
-    public static string? Validate(FrameworkInfo info) => FindRefusal(info)?.Message;
-
     /// <summary>Checks roles, id, offer filters and failover timeout, in this order.</summary>
     public static MasterRefusal? FindRefusal(FrameworkInfo info)
     {

@@ -12,11 +12,6 @@ internal static class TaskGroupValidation
     private const long CpusMin = 10;
     private const long MemMin = 32;
 
-    /// <summary>The message of <see cref="FindRefusal"/>; null for a valid group.</summary>
-    public static string? Validate(
-        TaskGroupInfo group, ExecutorInfo executor, ITaskValidationContext context) =>
-        FindRefusal(group, executor, context)?.Message;
-
     /// <summary>Checks each task, then the executor, then all together.</summary>
     /// <returns>
     /// The cause of every task's TASK_ERROR, or null if the group can be launched.

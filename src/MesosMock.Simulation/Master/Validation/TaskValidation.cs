@@ -8,10 +8,6 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal static class TaskValidation
 {
-    /// <summary>The message of <see cref="FindRefusal"/>; null for a valid task.</summary>
-    public static string? Validate(TaskInfo task, ITaskValidationContext context) =>
-        FindRefusal(task, context)?.Message;
-
     /// <summary>Checks the task, its executor and both against what is available.</summary>
     public static MasterRefusal? FindRefusal(TaskInfo task, ITaskValidationContext context) =>
         ValidateTask(task, context)
