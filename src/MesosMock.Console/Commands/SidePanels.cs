@@ -131,9 +131,14 @@ internal sealed class SidePanels(
                 .Add(CheckText.LineOf(run)).Finish()
             : SummarizeEnd(story);
 
-    private static ToneText SummarizeEnd(ActionStory story) => new TextLine()
-        .Add(Tone.Dim, $"#{story.Sequence} {string.Join(' ', story.Line.Split(' ').Take(3))} ")
-        .Add(StoryText.ToneOf(story.Outcome), StoryText.EndOf(story)).Finish();
+    private static ToneText SummarizeEnd(ActionStory story)
+    {
+        const int WordsMax = 3;
+        var shortLine = string.Join(' ', story.Line.Split(' ').Take(WordsMax));
+        return new TextLine()
+            .Add(Tone.Dim, $"#{story.Sequence} {shortLine} ")
+            .Add(StoryText.ToneOf(story.Outcome), StoryText.EndOf(story)).Finish();
+    }
 
     private IEnumerable<ToneText> WriteStory(
         ActionStory story, Instant now, Size room, bool isNewest)

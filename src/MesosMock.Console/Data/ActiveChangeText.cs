@@ -30,7 +30,7 @@ internal static class ActiveChangeText
     public static string TitleOf(ActiveChange item) => item switch
     {
         { Kind: ActiveChangeKind.Agent } => $"{SignOf(item.Condition)} {item.Text}",
-        { Kind: ActiveChangeKind.Clock, EndLine: "time resume" } => $"‖ {item.Text}",
+        { IsPause: true } => $"‖ {item.Text}",
         _ => item.Text,
     };
 

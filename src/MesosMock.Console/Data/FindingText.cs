@@ -139,7 +139,7 @@ internal static class FindingText
     /// <summary>Compares with a text that the linter may have truncated.</summary>
     private static bool IsSame(string kept, string whole)
     {
-        var isTruncated = kept.Length > 1 && kept.EndsWith('…');
-        return isTruncated ? whole.AsSpan().StartsWith(kept.AsSpan(..^1)) : kept == whole;
+        var start = FindingTable.StartOfTruncated(kept);
+        return start is null ? kept == whole : whole.StartsWith(start, StringComparison.Ordinal);
     }
 }

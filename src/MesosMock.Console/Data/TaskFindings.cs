@@ -9,8 +9,8 @@ internal sealed class TaskFindings(LintView lint)
     private readonly string[] _truncatedSubjects =
     [
         .. lint.Findings.Select(found => found.Subject)
-            .Where(subject => subject.Length > 1 && subject.EndsWith('…'))
-            .Select(subject => subject[..^1])
+            .Select(FindingTable.StartOfTruncated)
+            .OfType<string>()
             .Distinct(),
     ];
 

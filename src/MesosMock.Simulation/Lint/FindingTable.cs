@@ -9,6 +9,8 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
     // Frameworks choose ids and texts of any length.
     private const int TextLengthMax = 500;
 
+    private const char TruncationMark = '…';
+
     private readonly Dictionary<(string Rule, string Owner, string Subject), Finding> _kept = [];
     private readonly Dictionary<(string Rule, string Owner), int> _kinds = [];
     private readonly List<LintNews> _news = [];
@@ -102,6 +104,13 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
         return (new Glob(parts[0]), new Glob(framework));
     }
 
+    /// <summary>The beginning that is left of a truncated text; null for a whole text.</summary>
+    public static string? StartOfTruncated(string text)
+    {
+        var isTruncated = text.Length >= TextLengthMax && text.EndsWith(TruncationMark);
+        return isTruncated ? text[..^1] : null;
+    }
+
     private static int RankOf(Finding finding) =>
         finding.IsIgnored ? IgnoredRank : (int)finding.Severity;
 
@@ -114,7 +123,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
 
         var splitsSurrogatePair = char.IsLowSurrogate(text[TextLengthMax]);
         var length = splitsSurrogatePair ? TextLengthMax - 1 : TextLengthMax;
-        return $"{text[..length]}…";
+        return $"{text[..length]}{TruncationMark}";
     }
 
     private Finding Create(LintRuleInfo rule, string name, Claim claim, Severity severity) => new()

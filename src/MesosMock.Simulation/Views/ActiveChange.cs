@@ -19,6 +19,9 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
     /// <summary>What is the matter with its agents, if it is about agents.</summary>
     public AgentCondition Condition { get; init; }
 
+    /// <summary>Whether it is the pause of simulated time.</summary>
+    public bool IsPause { get; init; }
+
     /// <summary>The number of its fault rule; 0 for none.</summary>
     public int Rule { get; init; }
 
@@ -170,7 +173,7 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
     {
         if (clock.IsPaused)
         {
-            yield return new(ActiveChangeKind.Clock, "paused", "time resume");
+            yield return new(ActiveChangeKind.Clock, "paused", "time resume") { IsPause = true };
         }
 
         if (clock.Speed is not 1)

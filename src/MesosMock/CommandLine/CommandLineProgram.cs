@@ -40,9 +40,7 @@ internal static class CommandLineProgram
             if (!isHelpOrVersion && UsageError.Find(result) is { } problem)
             {
                 var page = HelpOf(result.CommandResult.Command);
-                var hint = problem.EndsWith('?') ? $" See {page}" : $"; see {page}";
-                await context.Error.WriteLineAsync(
-                    $"{Name}: {problem.ReplaceLineEndings(" ")}{hint}");
+                await context.Error.WriteLineAsync($"{Name}: {problem.Format(page)}");
                 return ExitCodes.Usage;
             }
 

@@ -196,19 +196,32 @@ internal sealed class HelpWithExamples(HelpAction defaultHelp) : SynchronousComm
     }
 }
 
-internal static class UsageError
+/// <summary>A mistake in the command line.</summary>
+/// <param name="Problem">What is wrong.</param>
+/// <param name="Question">Such as <c>; did you mean "run"?</c>; may be empty.</param>
+internal sealed record UsageError(string Problem, string Question = "")
 {
+    /// <summary>The error in one line, which ends with the command that shows help.</summary>
+    public string Format(string helpCommand)
+    {
+        var text = Question.Length > 0
+            ? $"{Problem}{Question} See {helpCommand}"
+            : $"{Problem}; see {helpCommand}";
+        return text.ReplaceLineEndings(" ");
+    }
+
     /// <summary>Finds the first error.</summary>
-    /// <returns>The error message, or null.</returns>
-    public static string? Find(ParseResult result)
+    /// <returns>The error, or null.</returns>
+    public static UsageError? Find(ParseResult result)
     {
         var command = result.CommandResult.Command;
         var stray = result.Tokens.FirstOrDefault(token =>
             token.Type == TokenType.Option && !NamesOf(command).Contains(token.Value));
         if (stray is not null)
         {
-            return $"\"{stray.Value}\" is not an option of \"{FullNameOf(command)}\""
-                + NearestName.Suggest(stray.Value, NamesOf(command));
+            return new UsageError(
+                $"\"{stray.Value}\" is not an option of \"{FullNameOf(command)}\"",
+                NearestName.Suggest(stray.Value, NamesOf(command)));
         }
 
         if (result.UnmatchedTokens.Count > 0 && result.Errors.Count > 0)
@@ -221,7 +234,7 @@ internal static class UsageError
 
         if (result.Errors.Count > 0)
         {
-            return DescribeError(result.Errors[0], command);
+            return new UsageError(DescribeError(result.Errors[0], command));
         }
 
         // The library reads an unknown option as an argument.
@@ -236,7 +249,7 @@ internal static class UsageError
         }
 
         var empty = arguments.FirstOrDefault(HasBlankValue);
-        return empty is null ? null : $"{empty.Argument.Name} is empty";
+        return empty is null ? null : new UsageError($"{empty.Argument.Name} is empty");
     }
 
     /// <summary>Full name of a command, with its parent commands.</summary>
@@ -257,30 +270,34 @@ internal static class UsageError
     private static bool HasSubcommand(Command command, string name) =>
         command.Subcommands.Any(child => child.Name == name);
 
-    private static string DescribeUnknown(string token, Command command)
+    private static UsageError DescribeUnknown(string token, Command command)
     {
         var name = token.Split('=')[0];
         if (name.StartsWith('-'))
         {
-            return $"unknown option \"{name}\"" + NearestName.Suggest(name, NamesOf(command));
+            return new UsageError(
+                $"unknown option \"{name}\"",
+                NearestName.Suggest(name, NamesOf(command)));
         }
 
         var commands = command.Subcommands.Select(child => child.Name).ToArray();
         var elsewhere = command.Subcommands.FirstOrDefault(child => HasSubcommand(child, token));
         if (elsewhere is not null)
         {
-            return $"unknown command \"{token}\"; did you mean \"{elsewhere.Name} {token}\"?";
+            return new UsageError(
+                $"unknown command \"{token}\"", $"; did you mean \"{elsewhere.Name} {token}\"?");
         }
 
         if (commands.Length > 0)
         {
-            return $"unknown command \"{token}\"; known: {string.Join(", ", commands)}"
-                + NearestName.Suggest(token, commands);
+            return new UsageError(
+                $"unknown command \"{token}\"; known: {string.Join(", ", commands)}",
+                NearestName.Suggest(token, commands));
         }
 
         var startsFramework = command.Name is GradeCommand.Name or ExploreCommand.Name;
         var hint = startsFramework ? "; the framework's command follows --" : "";
-        return $"unexpected argument \"{token}\"{hint}";
+        return new UsageError($"unexpected argument \"{token}\"{hint}");
     }
 
     private static string DescribeError(ParseError error, Command command)

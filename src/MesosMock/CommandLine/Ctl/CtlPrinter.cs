@@ -189,7 +189,8 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
         Context.Error.WriteLine($"{Place}: {SafeText.Of(error)}");
         foreach (var near in root.GetProperty("nearest").EnumerateArray())
         {
-            if (!error.Contains($"\"{near}\"", StringComparison.Ordinal))
+            var isPrintedAlready = error.Contains($"\"{near}\"", StringComparison.Ordinal);
+            if (!isPrintedAlready)
             {
                 Context.Error.WriteLine($"  {SafeText.Of($"{near}")}");
             }
