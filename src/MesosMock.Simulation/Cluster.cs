@@ -130,6 +130,10 @@ public sealed class Cluster
 
     /// <summary>For each action line, why it would be refused now; null if it would run.</summary>
     internal IReadOnlyList<string?> Check(IReadOnlyList<string> lines) =>
+        [.. FindRefusals(lines).Select(refusal => refusal?.Message)];
+
+    /// <inheritdoc cref="Check"/>
+    internal IReadOnlyList<ActionRefusal?> FindRefusals(IReadOnlyList<string> lines) =>
         _simulator.Actions.Check(lines);
 
     /// <summary>For each action line, what it would do; null where that is not certain.</summary>

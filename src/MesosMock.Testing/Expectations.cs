@@ -3,6 +3,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using MesosMock.Server.Control;
+using MesosMock.Simulation.Journal;
 
 namespace MesosMock.Testing;
 
@@ -50,8 +51,9 @@ internal sealed class Expectations(ControlClient control, Uri url)
             return report.Sequence.Value;
         }
 
+        var unmet = UnmetOf(report, expression);
         var failed = new FailedExpectation(
-            $"within {timeout.TotalSeconds:0.###} s", expression, report.Nearest, after);
+            $"within {timeout.TotalSeconds:0.###} s", expression, unmet, after);
         throw await FailAsync(failed, test, cancellationToken).ConfigureAwait(false);
     }
 
@@ -65,11 +67,11 @@ internal sealed class Expectations(ControlClient control, Uri url)
             .ConfigureAwait(false);
         if (report.IsMet || report.Forgotten)
         {
-            var misses = report.IsMet
-                ? [$"it held at journal entry {report.Sequence}"]
-                : report.Nearest;
+            var unmet = report.IsMet
+                ? [new Unmet($"it held at journal entry {report.Sequence}")]
+                : UnmetOf(report, expression);
             var failed = new FailedExpectation(
-                $"within {during.TotalSeconds:0.###} s", $"never {expression}", misses, after);
+                $"within {during.TotalSeconds:0.###} s", $"never {expression}", unmet, after);
             throw await FailAsync(failed, test, cancellationToken).ConfigureAwait(false);
         }
     }
@@ -90,10 +92,10 @@ internal sealed class Expectations(ControlClient control, Uri url)
         var test = TestRun.FindName();
         var lint = await control.GetLintAsync(
             severity, after: Start, cancellationToken: cancellationToken).ConfigureAwait(false);
-        string[] found =
+        Unmet[] found =
         [
-            .. lint.Findings.Where(finding => !finding.Ignored).Select(finding =>
-                $"{finding.Severity} {finding.Rule}: {finding.Message}. {finding.Remedy}"),
+            .. lint.Findings.Where(finding => !finding.Ignored).Select(finding => new Unmet(
+                $"{finding.Severity} {finding.Rule}: {finding.Message}. {finding.Remedy}")),
         ];
         if (found.Length > 0)
         {
@@ -110,6 +112,19 @@ internal sealed class Expectations(ControlClient control, Uri url)
             .ConfigureAwait(false);
         var file = JournalFile.Write(JournalFolder, url.Port, journal);
         return new($"{report}\njournal: {file}\nagain: {TestRun.CommandFor(Test, seed)}", journal);
+    }
+
+    private static Unmet[] UnmetOf(WaitReport report, string expression)
+    {
+        if (report.Unmet is null)
+        {
+            return [.. report.Nearest.Select(text => OlderMockText.ReadUnmet(expression, text))];
+        }
+
+        return [.. report.Nearest.Zip(report.Unmet, Combine)];
+
+        static Unmet Combine(string text, UnmetCondition parts) =>
+            new(text) { Seen = parts.Seen, Nearest = parts.Nearest };
     }
 
     private async Task<WaitReport> WaitAsync(

@@ -33,13 +33,13 @@ public sealed record ActionReport
     /// <summary>The number of the fault rule that the action added.</summary>
     /// <value>Null if it added none.</value>
     [JsonIgnore]
-    public int? FaultNumber => Fault ?? FaultOfUndoAction;
+    public int? FaultNumber => Fault ?? FaultOfOlderMock;
 
     [JsonInclude]
     internal int? Fault { get; init; }
 
     /// <summary>An older mock names the rule only in the line that heals it.</summary>
-    private int? FaultOfUndoAction
+    private int? FaultOfOlderMock
     {
         get
         {
@@ -138,7 +138,14 @@ public sealed record WaitReport
     [JsonIgnore]
     [MemberNotNullWhen(true, nameof(Sequence))]
     public bool IsMet => Sequence is not null;
+
+    /// <summary>The parts of each text of <see cref="Nearest"/>; null from an older mock.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyList<UnmetCondition>? Unmet { get; init; }
 }
+
+internal sealed record UnmetCondition(string Seen, string? Nearest);
 
 /// <summary>A snapshot of the cluster, or of the requested parts.</summary>
 public sealed record MockState

@@ -330,9 +330,7 @@ internal sealed partial class LastingNames
         return id[..lengthWithSeparator];
     }
 
-    /// <summary>The form with parentheses, which a file needs no quotes for.</summary>
-    private static string TextOf(Selector selector) =>
-        $"{selector}".Split(':', 2) is [var kind, var list] ? $"{kind}({list})" : $"{selector}";
+    private static string TextOf(Selector selector) => selector.ToStringWithParentheses();
 
     private string Escape(string text) => text.Replace("{", "{{").Replace("}", "}}")
         .Replace(_variable, $"{{{Template.Framework}}}");

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.RegularExpressions;
 using MesosMock.Simulation.Journal;
 
 namespace MesosMock.Scenarios.Running;
@@ -10,7 +9,7 @@ namespace MesosMock.Scenarios.Running;
 /// <param name="journal">The journal.</param>
 /// <param name="since">The entry after which events and calls count.</param>
 /// <param name="began">Real time at its start.</param>
-internal sealed partial class Watch(
+internal sealed class Watch(
     Step step, WaitExpression expression, IClusterJournal journal, long since, TimeSpan began)
 {
     // Nothing that these ask for changes once the framework has exited.
@@ -52,14 +51,8 @@ internal sealed partial class Watch(
 
     /// <summary>How many entries its first unmet condition on the journal has counted; null
     /// without such a condition.</summary>
-    public int? EntryCount
-    {
-        get
-        {
-            var count = CountInUnmet().Match(string.Concat(Unmet)).Groups[1];
-            return count.Success ? int.Parse(count.Value, CultureInfo.InvariantCulture) : null;
-        }
-    }
+    public int? EntryCount =>
+        expression.FindUnmet().FirstOrDefault(unmet => unmet.EntryCount is not null)?.EntryCount;
 
     /// <summary>A measured time, such as <c>12.4 s</c>.</summary>
     public static string Text(TimeSpan span) =>
@@ -95,9 +88,6 @@ internal sealed partial class Watch(
         _heldFrom = null;
         return DecideUnmet(_deadline, subject, mayRevive);
     }
-
-    [GeneratedRegex(" came ([0-9]+) times")]
-    private static partial Regex CountInUnmet();
 
     private Verdict DecideUnmet(Deadline deadline, FrameworkUnderTest subject, bool mayRevive)
     {

@@ -68,14 +68,37 @@ internal sealed class ActionHandlers(EndpointServices services)
         }
 
         string[] given = [.. lines.EnumerateArray().Select(line => line.GetString() ?? "")];
-        var reasons = await services.Loop.ReadAsync(cluster => cluster.Check(given));
+        var reasons = await services.Loop.ReadAsync(cluster => cluster.FindRefusals(given));
         var forecasts = await services.Loop.ReadAsync(cluster => cluster.Predict(given));
-        var refusals = reasons.Zip(given, (reason, line) => services.ForbidAction(line) ?? reason);
+        var refusals = reasons.Zip(given, (reason, line) => FindForbidden(line) ?? reason).ToList();
         return ControlAnswer.Create(json =>
         {
-            json.WriteStrings("reasons", refusals);
+            json.WriteStrings("reasons", refusals.Select(refusal => refusal?.Message));
+            WriteStatuses(refusals, json);
             json.WriteStrings("forecasts", forecasts);
         });
+    }
+
+    private ActionRefusal? FindForbidden(string line) => services.ForbidAction(line) is { } reason
+        ? new ActionRefusal(StatusCodes.Status403Forbidden, reason, Nearest: [])
+        : null;
+
+    private static void WriteStatuses(IEnumerable<ActionRefusal?> refusals, Utf8JsonWriter json)
+    {
+        json.WriteStartArray("statuses"u8);
+        foreach (var refusal in refusals)
+        {
+            if (refusal is null)
+            {
+                json.WriteNullValue();
+            }
+            else
+            {
+                json.WriteNumberValue(refusal.Status);
+            }
+        }
+
+        json.WriteEndArray();
     }
 
     private static void WriteCatalogue(Utf8JsonWriter json) =>

@@ -8,10 +8,10 @@ namespace MesosMock.Server.Control;
 /// <summary>An expectation of a test, and what happened instead.</summary>
 /// <param name="Time">How long the test waited, in words.</param>
 /// <param name="Expression">The expected expression.</param>
-/// <param name="Misses">What happened instead.</param>
+/// <param name="Unmet">What happened instead.</param>
 /// <param name="After">Only calls and events after this journal entry count.</param>
 internal sealed record FailedExpectation(
-    string Time, string Expression, IReadOnlyList<string> Misses, long? After)
+    string Time, string Expression, IReadOnlyList<Unmet> Unmet, long? After)
 {
     /// <summary>The frameworks that the test started.</summary>
     public IReadOnlyList<(string Status, IReadOnlyList<string> Output)> Started { get; init; } = [];
@@ -71,7 +71,10 @@ internal sealed record ReportedCluster
         DateTimeOffset.UnixEpoch.AddTicks(time.Ticks);
 }
 
-/// <summary>An entry of the journal. Only the few that a report shows need their texts.</summary>
+/// <summary>
+/// What a report needs of a journal entry, be it the simulator's or the client's. Only the few
+/// entries that are shown need their texts.
+/// </summary>
 internal sealed record ReportedEntry(
     long Sequence, DateTimeOffset Time, string Kind, Func<string> Text);
 
@@ -84,7 +87,6 @@ internal static partial class FailureText
     private const int NamesMax = 8;
     private const int OutputLinesMax = 10;
     private const int WaitsMax = 3;
-    private const string Nearest = "; nearest: ";
 
     // Timers, random draws and events for operators rarely help to understand a failed test.
     private static readonly string[] Kinds =
@@ -101,13 +103,12 @@ internal static partial class FailureText
             ? $"{failed.Expression} (calls and events after {failed.After})"
             : failed.Expression;
         Add(text, "expected", expected);
-        foreach (var miss in failed.Misses)
+        foreach (var unmet in failed.Unmet)
         {
-            var parts = miss.Split(Nearest, 2);
-            Add(text, "seen", SpelledAs(failed.Expression, parts[0]));
-            if (parts.Length == 2)
+            Add(text, "seen", unmet.Seen);
+            if (unmet.Nearest is { } nearest)
             {
-                Add(text, "nearest", ShortId.Shorten(parts[1]));
+                Add(text, "nearest", ShortId.Shorten(nearest));
             }
         }
 
@@ -128,18 +129,6 @@ internal static partial class FailureText
         AddMessages(text, entries);
         Add(text, "journal", failed.JournalFile);
         return text.ToString().TrimEnd();
-    }
-
-    /// <summary>
-    /// Restores the user's spelling: the mock writes <c>task(web-*)</c> as <c>task:web-*</c>.
-    /// </summary>
-    private static string SpelledAs(string expression, string miss)
-    {
-        return ShortCount().Replace(miss, Respell);
-
-        string Respell(Match count) => expression.Contains(count.Value, StringComparison.Ordinal)
-            ? count.Value
-            : count.Result("count(${kind}(${matches}))");
     }
 
     /// <summary>Adds the last entries of a kind, which routine messages would crowd out.</summary>
@@ -254,9 +243,6 @@ internal static partial class FailureText
         var shown = string.Join(", ", all.Take(NamesMax));
         return all.Length > NamesMax ? $"{shown} and {all.Length - NamesMax} more" : shown;
     }
-
-    [GeneratedRegex(@"^count\((?<kind>[a-z]+):(?<matches>.*)\)(?= is [0-9])")]
-    private static partial Regex ShortCount();
 
     [GeneratedRegex(@"\e\[[0-9;]*m")]
     private static partial Regex Colour();

@@ -67,7 +67,7 @@ internal sealed class WaitHandler(EndpointServices services)
 
             // The loop must not change the expression while it is described.
             services.Waits.Remove(wait);
-            var unmet = wait.Expression.DescribeUnmet();
+            var unmet = wait.Expression.FindUnmet();
             var failed = new FailedExpectation(
                 $"within {timeout.TotalSeconds:0.###} s", text, unmet, wait.After);
             var report = await ReportAsync(context, failed);
@@ -75,7 +75,8 @@ internal sealed class WaitHandler(EndpointServices services)
                 json =>
                 {
                     json.WriteString("error"u8, "it did not hold in time");
-                    json.WriteStrings("nearest", unmet);
+                    json.WriteStrings("nearest", unmet.Select(condition => condition.Text));
+                    json.WriteObjects("unmet", unmet, condition => Write(condition, json));
                     json.WriteBoolean("forgotten"u8, wait.Expression.IsForgotten);
                     json.WriteString("unclear"u8, wait.Expression.Doubt?.Text);
                     json.WriteString("report"u8, report);
@@ -92,6 +93,12 @@ internal sealed class WaitHandler(EndpointServices services)
         {
             services.Waits.Remove(wait);
         }
+    }
+
+    private static void Write(Unmet condition, Utf8JsonWriter json)
+    {
+        json.WriteString("seen"u8, condition.Seen);
+        json.WriteString("nearest"u8, condition.Nearest);
     }
 
     private async Task<string> ReportAsync(HttpContext context, FailedExpectation failed)

@@ -170,8 +170,7 @@ async function mayRun(line, warning, noTargetText) {
   const { body, error } = await call("check", { lines: [line] });
   const refusal = error ?? body.reasons[0];
   if (refusal) {
-    // Unlike `actions`, `check` gives no status for a line.
-    const hasNoTarget = refusal.includes(" matches no ");
+    const hasNoTarget = body?.statuses[0] === 404;
     showRefusal(line, refusal, hasNoTarget ? noTargetText : undefined);
     return false;
   }

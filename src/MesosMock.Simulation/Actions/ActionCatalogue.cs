@@ -126,7 +126,7 @@ internal abstract class ClusterAction
     /// Why the action would be refused now; null if it would not, or if only running it can tell.
     /// Changes nothing.
     /// </summary>
-    public virtual string? WhyNot(ActionContext context) => null;
+    public virtual ActionRefusal? WhyNot(ActionContext context) => null;
 
     /// <summary>
     /// What the action would do now, in a few words such as <c>restarts S2: 4 tasks run on</c>;
@@ -148,7 +148,8 @@ internal sealed class PlainAction(ActionInfo info) : ClusterAction
 
     public required Func<ActionContext, ActionOutcome> Act { get; init; }
 
-    public override string? WhyNot(ActionContext context) => Refuse(context);
+    public override ActionRefusal? WhyNot(ActionContext context) =>
+        ActionRefusal.FromReason(Refuse(context));
 
     public override ActionOutcome Run(ActionContext context) =>
         Refuse(context) is { } reason ? ActionRefusal.Impossible(reason) : Act(context);
@@ -234,15 +235,15 @@ internal abstract class TargetedAction<T>(
         };
     }
 
-    public sealed override string? WhyNot(ActionContext context)
+    public sealed override ActionRefusal? WhyNot(ActionContext context)
     {
         if (context.Find(Kind, out IReadOnlyList<T> found) is { } missing)
         {
-            return missing.Message;
+            return missing;
         }
 
         var appliesToAny = found.Any(target => Refuse(target, context) is null);
-        return appliesToAny ? null : Refuse(found[0], context);
+        return appliesToAny ? null : ActionRefusal.FromReason(Refuse(found[0], context));
     }
 
     public sealed override string? Foretell(ActionContext context)

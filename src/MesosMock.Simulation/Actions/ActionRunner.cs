@@ -54,7 +54,7 @@ internal sealed class ActionRunner(Simulator simulator)
     /// Why the action of each line is not possible now; null if it is, or if the line says too
     /// little to tell.
     /// </summary>
-    public IReadOnlyList<string?> Check(params IReadOnlyList<string> lines) =>
+    public IReadOnlyList<ActionRefusal?> Check(params IReadOnlyList<string> lines) =>
         Ask(lines, static (action, context) => action.WhyNot(context));
 
     /// <summary>What each line would do now; null if that is uncertain.</summary>
@@ -67,11 +67,11 @@ internal sealed class ActionRunner(Simulator simulator)
             ? invalid
             : Run(parsed!, sequence); // not refused, so parsed
 
-    private string?[] Ask(
-        IReadOnlyList<string> lines, Func<ClusterAction, ActionContext, string?> ask)
+    private T?[] Ask<T>(IReadOnlyList<string> lines, Func<ClusterAction, ActionContext, T?> ask)
+        where T : class
     {
         var cache = new TargetCache();
-        var answers = new string?[lines.Count];
+        var answers = new T?[lines.Count];
         for (var i = 0; i < lines.Count; i++)
         {
             ActionLineParser.Parse(lines[i], out var parsed);

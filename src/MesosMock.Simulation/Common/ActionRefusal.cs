@@ -26,4 +26,8 @@ public sealed record ActionRefusal(int Status, string Message, IReadOnlyList<str
     /// <summary>The action is not possible now.</summary>
     public static ActionRefusal Impossible(
         string message, IReadOnlyList<string>? nearest = null) => new(409, message, nearest ?? []);
+
+    /// <summary>The action is not possible now, if there is a reason; else null.</summary>
+    internal static ActionRefusal? FromReason(string? reason) =>
+        reason is null ? null : Impossible(reason);
 }

@@ -4,13 +4,14 @@ using System.Text.RegularExpressions;
 namespace MesosMock.Simulation.Journal;
 
 /// <summary>
-/// Reads the notes that an older mock sends to a remote console. They have no
-/// <see cref="NoteContent"/>. The patterns are those of released texts, so they never change.
+/// Reads the texts of an older mock, which sends no <see cref="NoteContent"/> and no
+/// <see cref="Unmet"/>. The patterns are those of released texts, so they never change.
 /// </summary>
 internal static partial class OlderMockText
 {
     private const string RefusalPrefix = "refused: ";
     private const string EndOfAgentName = ") ";
+    private const string NearestPrefix = "; nearest: ";
 
     /// <summary>Reads <c>LINE: EFFECT</c> or <c>LINE: refused: REASON</c>.</summary>
     /// <returns>Null if the note is not about this line.</returns>
@@ -33,6 +34,24 @@ internal static partial class OlderMockText
 
     /// <summary>The last part of <c>Agent ID (HOSTNAME) CHANGE</c>.</summary>
     public static string? ReadAgentChange(string? note) => note?.Split(EndOfAgentName, 2)[^1];
+
+    /// <summary>Reads what a report needs of <c>SEEN; nearest: ENTRY</c>.</summary>
+    /// <param name="expression">The expression of the wait, as the user wrote it.</param>
+    /// <param name="text">The sentence about one of its conditions.</param>
+    public static Unmet ReadUnmet(string expression, string text)
+    {
+        var parts = text.Split(NearestPrefix, 2);
+        return new Unmet(text)
+        {
+            Seen = CountWithColon().Replace(parts[0], Respell),
+            Nearest = parts.ElementAtOrDefault(1),
+        };
+
+        // The mock writes task(web-*) as task:web-*.
+        string Respell(Match count) => expression.Contains(count.Value, StringComparison.Ordinal)
+            ? count.Value
+            : count.Result("count(${kind}(${matches}))");
+    }
 
     /// <summary>Reads the facts that the export needs. Only the mock uses the others.</summary>
     private static ActionFacts ReadFacts(string effect) => new()
@@ -65,6 +84,9 @@ internal static partial class OlderMockText
         var match = pattern.Match(text);
         return match.Success ? match.Groups[1].Value : null;
     }
+
+    [GeneratedRegex(@"^count\((?<kind>[a-z]+):(?<matches>.*)\)(?= is [0-9])")]
+    private static partial Regex CountWithColon();
 
     // The line ends at the first colon and space that are not in quotes.
     [GeneratedRegex("""^undid ((?:[^"]|"[^"]*")*?): """)]

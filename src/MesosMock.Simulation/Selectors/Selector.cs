@@ -100,6 +100,9 @@ public sealed class Selector
     /// <summary>The form with a colon, which needs no quotes in a shell.</summary>
     public override string ToString() => SelectorWriter.Write(this);
 
+    /// <summary>The form with parentheses, which needs no quotes in a file.</summary>
+    internal string ToStringWithParentheses() => SelectorWriter.WriteWithParentheses(this);
+
     /// <summary>Parses a selector that was checked before.</summary>
     internal static Selector Of(string text)
     {

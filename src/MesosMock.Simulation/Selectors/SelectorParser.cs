@@ -220,22 +220,12 @@ internal static class SelectorWriter
 {
     private static readonly SearchValues<char> Special = SearchValues.Create(",()\"=");
 
-    public static string Write(Selector selector)
-    {
-        if (selector.Kind is not { } kind)
-        {
-            return SelectorParser.AllWord;
-        }
+    public static string Write(Selector selector) =>
+        selector.Kind is { } kind ? Join(kind, PartsOf(selector)) : SelectorParser.AllWord;
 
-        var parts = selector.Names.Select(name => Quote(name.Text)).ToList();
-        foreach (var field in selector.Fields)
-        {
-            var fieldName = Quote(TargetFields.NameOf(field.Field, field.Key));
-            parts.AddRange(field.Globs.Select(glob => $"{fieldName}={Quote(glob.Text)}"));
-        }
-
-        return Join(kind, parts);
-    }
+    public static string WriteWithParentheses(Selector selector) => selector.Kind is { } kind
+        ? $"{SelectorParser.WordOf(kind)}({ListOf(PartsOf(selector))})"
+        : SelectorParser.AllWord;
 
     /// <summary>Formats a selector of single targets.</summary>
     public static string Write(TargetKind kind, IEnumerable<string> names) =>
@@ -246,5 +236,20 @@ internal static class SelectorWriter
         QuotedText.IsWord(text, Special) ? text : QuotedText.Of(text);
 
     private static string Join(TargetKind kind, IEnumerable<string> parts) =>
-        $"{SelectorParser.WordOf(kind)}:{string.Join(',', parts.DefaultIfEmpty("*"))}";
+        $"{SelectorParser.WordOf(kind)}:{ListOf(parts)}";
+
+    private static string ListOf(IEnumerable<string> parts) =>
+        string.Join(',', parts.DefaultIfEmpty("*"));
+
+    private static List<string> PartsOf(Selector selector)
+    {
+        var parts = selector.Names.Select(name => Quote(name.Text)).ToList();
+        foreach (var field in selector.Fields)
+        {
+            var fieldName = Quote(TargetFields.NameOf(field.Field, field.Key));
+            parts.AddRange(field.Globs.Select(glob => $"{fieldName}={Quote(glob.Text)}"));
+        }
+
+        return parts;
+    }
 }

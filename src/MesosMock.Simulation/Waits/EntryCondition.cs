@@ -63,18 +63,25 @@ internal sealed class EntryCondition(
 
     public override bool? IsMet(in WaitFacts facts) => IsMet();
 
-    public override IEnumerable<string> DescribeUnmet()
+    public override IEnumerable<Unmet> FindUnmet()
     {
         var isMet = IsMet();
         if (isMet is null)
         {
-            yield return $"whether {this} came {comparison} times is not known: the journal has "
-                + "forgotten its first entries (wait with after, or let [journal] keep more)";
+            yield return new Unmet(
+                $"whether {this} came {comparison} times is not known: the journal has "
+                + "forgotten its first entries (wait with after, or let [journal] keep more)");
         }
         else if (!isMet.Value)
         {
-            var nearest = _nearestText is null ? "" : $"; nearest: {_nearestText}";
-            yield return $"{this} came {_count} times, not {comparison}{nearest}";
+            var seen = $"{this} came {_count} times, not {comparison}";
+            var text = _nearestText is null ? seen : $"{seen}; nearest: {_nearestText}";
+            yield return new Unmet(text)
+            {
+                Seen = seen,
+                Nearest = _nearestText,
+                EntryCount = _count,
+            };
         }
     }
 

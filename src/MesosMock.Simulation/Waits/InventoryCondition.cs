@@ -77,15 +77,15 @@ internal sealed class InventoryCondition(
     {
         if (facts.Simulator is not { } simulator)
         {
-            Unmet = $"count({text}) is not known without a cluster";
+            WhyNot = $"count({text}) is not known without a cluster";
             return null;
         }
 
         var count = kind == Operation
             ? simulator.FrameworkTable.Known.Sum(framework => framework.Operations.Count(Matches))
             : simulator.AgentTable.All.Sum(CountOn);
-        Unmet = comparison.Holds(count) ? null : $"count({text}) is {count}, not {comparison}";
-        return Unmet is null;
+        WhyNot = comparison.Holds(count) ? null : $"count({text}) is {count}, not {comparison}";
+        return WhyNot is null;
     }
 
     /// <summary>The fields of a kind. The first one is the default field.</summary>

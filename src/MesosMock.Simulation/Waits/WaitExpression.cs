@@ -78,7 +78,10 @@ public sealed class WaitExpression
     public bool IsForgotten { get; private set; }
 
     /// <summary>What is missing, as text.</summary>
-    public IReadOnlyList<string> DescribeUnmet() => [.. _root.DescribeUnmet()];
+    public IReadOnlyList<string> DescribeUnmet() => [.. FindUnmet().Select(unmet => unmet.Text)];
+
+    /// <summary>The conditions that did not hold at the last evaluation.</summary>
+    internal IReadOnlyList<Unmet> FindUnmet() => [.. _root.FindUnmet()];
 
     /// <summary>The old, released name of <see cref="DescribeUnmet"/>.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]

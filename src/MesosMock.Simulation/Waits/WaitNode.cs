@@ -23,8 +23,8 @@ internal abstract class WaitNode(params WaitNode[] parts)
     /// <returns>Null if that depends on entries that are no longer in the journal.</returns>
     public abstract bool? IsMet(in WaitFacts facts);
 
-    /// <summary>What is missing, as text; empty if it holds.</summary>
-    public abstract IEnumerable<string> DescribeUnmet();
+    /// <summary>What is missing; empty if it holds.</summary>
+    public abstract IEnumerable<Unmet> FindUnmet();
 }
 
 /// <summary>Parts that must all hold at the same time.</summary>
@@ -43,8 +43,8 @@ internal sealed class AllOf(WaitNode[] parts) : WaitNode(parts)
         return areAllMet;
     }
 
-    public override IEnumerable<string> DescribeUnmet() =>
-        Parts.SelectMany(part => part.DescribeUnmet());
+    public override IEnumerable<Unmet> FindUnmet() =>
+        Parts.SelectMany(part => part.FindUnmet());
 }
 
 /// <summary>Parts of which at least one must hold.</summary>
@@ -63,10 +63,10 @@ internal sealed class AnyOf(WaitNode[] parts) : WaitNode(parts)
         return isAnyMet;
     }
 
-    public override IEnumerable<string> DescribeUnmet()
+    public override IEnumerable<Unmet> FindUnmet()
     {
-        var areAllUnmet = Parts.All(part => part.DescribeUnmet().Any());
-        return areAllUnmet ? Parts.SelectMany(part => part.DescribeUnmet()) : [];
+        var areAllUnmet = Parts.All(part => part.FindUnmet().Any());
+        return areAllUnmet ? Parts.SelectMany(part => part.FindUnmet()) : [];
     }
 }
 
@@ -81,16 +81,20 @@ internal sealed class NotOf(WaitNode part, string text) : WaitNode(part)
         return !_holds;
     }
 
-    public override IEnumerable<string> DescribeUnmet() => _holds switch
+    public override IEnumerable<Unmet> FindUnmet() => _holds switch
     {
-        true => [$"{text}: it does"],
-        null => Parts[0].DescribeUnmet(),
+        true => [new Unmet($"{text}: it does")],
+        null => Parts[0].FindUnmet(),
         _ => [],
     };
 }
 
 /// <summary>A number of targets: <c>count(task(state=RUNNING)) == 6</c>.</summary>
-internal sealed class CountCondition(Selector selector, Comparison comparison) : WaitNode
+/// <param name="selector">The targets.</param>
+/// <param name="comparison">What their number is compared with.</param>
+/// <param name="expression">The whole expression, as the user wrote it.</param>
+internal sealed class CountCondition(Selector selector, Comparison comparison, string expression)
+    : WaitNode
 {
     private int _last;
 
@@ -100,9 +104,20 @@ internal sealed class CountCondition(Selector selector, Comparison comparison) :
         return comparison.Holds(_last);
     }
 
-    public override IEnumerable<string> DescribeUnmet() => comparison.Holds(_last)
-        ? []
-        : [$"count({selector}) is {_last}, not {comparison}"];
+    public override IEnumerable<Unmet> FindUnmet()
+    {
+        if (comparison.Holds(_last))
+        {
+            return [];
+        }
+
+        var withColon = $"count({selector})";
+        var asWritten = expression.Contains(withColon, StringComparison.Ordinal)
+            ? withColon
+            : $"count({selector.ToStringWithParentheses()})";
+        var found = $"is {_last}, not {comparison}";
+        return [new Unmet($"{withColon} {found}") { Seen = $"{asWritten} {found}" }];
+    }
 }
 
 /// <summary>An operator and a number that a count is compared with.</summary>

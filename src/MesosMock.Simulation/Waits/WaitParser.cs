@@ -230,7 +230,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
 
         return comparison is null
             ? Fail(NoComparison)
-            : new CountCondition(selector, comparison.Value);
+            : new CountCondition(selector, comparison.Value, text);
     }
 
     private WaitNode? ParseEntry(JournalKind kind, string arguments, Comparison comparison)

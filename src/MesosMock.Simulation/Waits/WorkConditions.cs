@@ -29,9 +29,10 @@ internal interface IScenarioFacts
 internal abstract class StateCondition : WaitNode
 {
     /// <summary>What was missing at the last evaluation; null if nothing was.</summary>
-    protected string? Unmet { get; set; }
+    protected string? WhyNot { get; set; }
 
-    public sealed override IEnumerable<string> DescribeUnmet() => Unmet is null ? [] : [Unmet];
+    public sealed override IEnumerable<Unmet> FindUnmet() =>
+        WhyNot is null ? [] : [new Unmet(WhyNot)];
 }
 
 /// <summary><c>copies(task(web-*)) == 1</c> or <c>missing(task(web-*)) == 0</c>.</summary>
@@ -47,14 +48,14 @@ internal sealed class WorkCondition(string word, Selector selector, Comparison c
     {
         if (facts.Simulator is not { } simulator)
         {
-            Unmet = $"{word}({selector}) is not known without a cluster";
+            WhyNot = $"{word}({selector}) is not known without a cluster";
             return null;
         }
 
         var census = new WorkCensus(simulator, selector.Matches, facts.Scenario?.KnownWork);
         var names = word == Copies ? census.FindCopies() : census.FindMissing();
-        Unmet = comparison.Holds(names.Count) ? null : Describe(names, census.Naming);
-        return Unmet is null;
+        WhyNot = comparison.Holds(names.Count) ? null : Describe(names, census.Naming);
+        return WhyNot is null;
     }
 
     private string Describe(IReadOnlyList<string> names, string? naming)
@@ -89,13 +90,13 @@ internal sealed class SteadyCondition : StateCondition
         if (facts.Scenario is { } scenario)
         {
             var isSteady = scenario.IsSteady(out var whyNot);
-            Unmet = isSteady == true ? null : $"not steady: {whyNot}";
+            WhyNot = isSteady == true ? null : $"not steady: {whyNot}";
             return isSteady;
         }
 
         if (facts.Simulator is not { } simulator)
         {
-            Unmet = "steady is not known without a cluster";
+            WhyNot = "steady is not known without a cluster";
             return null;
         }
 
@@ -105,13 +106,13 @@ internal sealed class SteadyCondition : StateCondition
         if (judgement.Problem is { } problem)
         {
             var excuse = _doubt is null ? "" : $"; unclear: {_doubt.Text}";
-            Unmet = $"not steady: {problem.Text}{excuse}";
+            WhyNot = $"not steady: {problem.Text}{excuse}";
             return false;
         }
 
         // The client may just have done something to the framework that has not shown yet.
         var isEarly = simulator.Observers.RealTime.Now - _began < Steadiness.CalmTime;
-        Unmet = isEarly ? $"steady needs a wait of {SpanText.Rough(Steadiness.CalmTime)}" : null;
+        WhyNot = isEarly ? $"steady needs a wait of {SpanText.Rough(Steadiness.CalmTime)}" : null;
         return isEarly ? null : true;
     }
 }
@@ -127,8 +128,8 @@ internal sealed class ProcessCondition(bool isExit, int? code, Comparison compar
         // Only the expression of a scenario has this word.
         var scenario = facts.Scenario!;
         var count = HasHappened(scenario) ? 1 : 0;
-        Unmet = comparison.Holds(count) ? null : DescribeProcess(scenario);
-        return Unmet is null;
+        WhyNot = comparison.Holds(count) ? null : DescribeProcess(scenario);
+        return WhyNot is null;
     }
 
     private bool HasHappened(IScenarioFacts scenario)

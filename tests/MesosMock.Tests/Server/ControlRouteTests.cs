@@ -20,6 +20,17 @@ public sealed class ControlRouteTests
     }
 
     [Fact]
+    public async Task A_check_gives_the_status_of_each_refusal()
+    {
+        const string Lines = """{"lines":["time pause","agents kill agent(S99)","time resume"]}""";
+        using var endpoints = new EndpointHarness(new TestCluster());
+
+        var (_, body) = await endpoints.AskAsAsync("al", ControlEndpoint.Path + "/check", Lines);
+
+        Assert.Contains("\"statuses\":[null,404,409]", body);
+    }
+
+    [Fact]
     public async Task Each_question_of_ctl_has_the_options_of_its_route()
     {
         var operations = await DescribeAsync();

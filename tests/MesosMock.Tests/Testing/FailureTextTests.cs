@@ -14,10 +14,11 @@ public sealed class FailureTextTests
     [Fact]
     public void A_failure_shows_what_was_expected_and_what_came_instead()
     {
+        const string Seen = "call(ACKNOWLEDGE, task=web-1) came 0 times, not >= 1";
         var failed = new FailedExpectation(
             "within 2 s",
             "call(ACKNOWLEDGE, task=web-1) >= 1",
-            ["call(ACKNOWLEDGE, task=web-1) came 0 times, not >= 1; nearest: ACKNOWLEDGE web-2"],
+            [new Unmet(Seen) { Nearest = "ACKNOWLEDGE web-2" }],
             17)
         {
             Repeat = ["dotnet test -e MESOSMOCK_SEED=7"],
@@ -121,8 +122,9 @@ public sealed class FailureTextTests
     [InlineData("count(task:web-*,agent=S1)")]
     public void What_was_seen_is_spelled_as_what_was_expected(string count)
     {
-        var failed = new FailedExpectation(
-            "within 1 s", $"{count} >= 4", ["count(task:web-*,agent=S1) is 3, not >= 4"], 0);
+        Assert.True(WaitExpression.TryParse($"{count} >= 4", out var wait, out _));
+        Assert.False(wait!.IsMet(_ => 3));
+        var failed = new FailedExpectation("within 1 s", $"{count} >= 4", wait.FindUnmet(), 0);
 
         var text = FailureReport.Of(failed, new("http://mock"), AtOne, [], "none");
 

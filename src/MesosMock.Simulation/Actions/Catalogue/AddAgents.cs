@@ -23,14 +23,14 @@ internal sealed class AddAgents : ClusterAction
         Key = '+',
     };
 
-    public override string? WhyNot(ActionContext context) =>
-        context.Simulator.AgentAddresses.RefuseMore(context.Arguments.Integer(Number));
+    public override ActionRefusal? WhyNot(ActionContext context) => ActionRefusal.FromReason(
+        context.Simulator.AgentAddresses.RefuseMore(context.Arguments.Integer(Number)));
 
     public override ActionOutcome Run(ActionContext context)
     {
-        if (WhyNot(context) is { } reason)
+        if (WhyNot(context) is { } refusal)
         {
-            return ActionRefusal.Impossible(reason);
+            return refusal;
         }
 
         var added = new List<Agent>();

@@ -99,7 +99,7 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
         };
     }
 
-    public override string? WhyNot(ActionContext context) => Find(context, out _)?.Message;
+    public override ActionRefusal? WhyNot(ActionContext context) => Find(context, out _);
 
     private ActionRefusal? Find(ActionContext context, out FaultRule? rule)
     {
@@ -245,8 +245,8 @@ internal sealed class FaultShortcut(
         };
     }
 
-    public override string? WhyNot(ActionContext context) =>
-        (RefuseLaunched(context, out _) ?? RefuseUnknown(context))?.Message;
+    public override ActionRefusal? WhyNot(ActionContext context) =>
+        RefuseLaunched(context, out _) ?? RefuseUnknown(context);
 
     public static IEnumerable<FaultShortcut> All() =>
     [

@@ -30,21 +30,22 @@ internal sealed class UndoAction : ClusterAction
         Key = 'u',
     };
 
-    public override string? WhyNot(ActionContext context)
+    public override ActionRefusal? WhyNot(ActionContext context)
     {
         if (context.Arguments.Text(Number) is { } text)
         {
-            return Find(NumberIn(text), context, out var found)?.Message
-                ?? Refuse(found!, context); // not refused
+            return Find(NumberIn(text), context, out var found)
+                ?? ActionRefusal.FromReason(Refuse(found!, context)); // not refused
         }
 
         if (context.Arguments.Flag(IfLast))
         {
-            return NumberMissing;
+            return ActionRefusal.Bad(NumberMissing);
         }
 
         var candidates = context.Simulator.Actions.History.Undoable;
-        return candidates.Any(past => Refuse(past, context) is null) ? null : Nothing;
+        var canUndoAny = candidates.Any(past => Refuse(past, context) is null);
+        return canUndoAny ? null : ActionRefusal.Impossible(Nothing);
     }
 
     public override ActionOutcome Run(ActionContext context)
@@ -154,7 +155,7 @@ internal sealed class UndoAction : ClusterAction
             return $"{line} is over already";
         }
 
-        var reason = context.Simulator.Actions.Check(undoLine)[0];
+        var reason = context.Simulator.Actions.Check(undoLine)[0]?.Message;
         return reason is null ? null : $"{line} cannot be undone now: {reason}";
     }
 

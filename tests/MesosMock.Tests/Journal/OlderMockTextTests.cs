@@ -1,0 +1,58 @@
+namespace MesosMock.Tests.Journal;
+
+/// <summary>Texts without their typed values are read as those values.</summary>
+public sealed class OlderMockTextTests
+{
+    private readonly WorkWorld _world = new();
+
+    [Theory]
+    [InlineData("agents kill agent(S1)")]
+    [InlineData("agents kill agent(S99)")]
+    [InlineData("fault add update.lost")]
+    [InlineData("tasks duplicate all")]
+    [InlineData("time step 90s")]
+    [InlineData("undo")]
+    public void The_note_of_an_action_has_the_facts_that_the_export_needs(string line)
+    {
+        _world.Act("agents partition agent(S0)");
+        _world.Cluster.Apply(new Command.Act(line));
+        var note = _world.Journal.Entries.Last(entry => entry.Content is ActionSummary);
+        var typed = Assert.IsType<ActionSummary>(note.Content);
+
+        var read = OlderMockText.ReadActionSummary(typed.Line, note.Text);
+
+        var exported = typed.Facts with { TasksHit = null, WaitsForLaunch = false };
+        Assert.Equal(typed with { Facts = exported }, read);
+    }
+
+    [Fact]
+    public void The_note_about_an_agent_has_its_change()
+    {
+        _world.Act("agents partition agent(S0) --detect 1s");
+        _world.Act("undo");
+
+        var notes = _world.Journal.Entries.FindAll(entry => entry.Content is AgentChange);
+
+        Assert.NotEmpty(notes);
+        Assert.Equal(
+            notes.Select(note => AgentChange.TextOf(note)),
+            notes.Select(note => OlderMockText.ReadAgentChange(note.Detail)));
+    }
+
+    [Theory]
+    [InlineData("count(task(web-*,agent=S1)) > 3")]
+    [InlineData("count(task:web-*,agent=S1) > 3")]
+    [InlineData("call(KILL, task=web-1)")]
+    [InlineData("not call(KILL)")]
+    public void The_sentence_of_a_wait_has_the_parts_that_a_report_needs(string expression)
+    {
+        Assert.True(WaitExpression.TryParse(expression, out var wait, out _));
+        wait!.Observe(new JournalEntry { Kind = JournalKind.Call, Type = "KILL", Task = "web-2" });
+        Assert.False(wait.IsMet(_ => 3));
+        var typed = Assert.Single(wait.FindUnmet());
+
+        var read = OlderMockText.ReadUnmet(expression, typed.Text);
+
+        Assert.Equal(typed with { EntryCount = null }, read);
+    }
+}
