@@ -189,7 +189,7 @@ internal static class ScenarioWriter
                 waited = TimeSpan.Zero;
             }
 
-            if (StartsDuel(step.Action.Parsed))
+            if (step.Action.Parsed.AddsFault(Duel))
             {
                 healthy = $"fault({Duel})";
                 yield return Comment("The framework may leave now, but must not fight for its id.");
@@ -220,13 +220,6 @@ internal static class ScenarioWriter
 
             yield return Table(("after", pause), ("expect", healthy), ("within", Within));
         }
-    }
-
-    private static bool StartsDuel(ParsedAction action)
-    {
-        // The fault's id is the first argument.
-        var hasOptions = action.Arguments.Given.Count > 1 || action.Pairs.Count > 0;
-        return action.AddsFault(Duel) && hasOptions;
     }
 
     /// <summary>The actions that let a framework recover. A fault may have another number next

@@ -190,6 +190,15 @@ public sealed class ExportTests
     }
 
     [Fact]
+    public void A_duel_without_options_lets_the_framework_leave()
+    {
+        _world.Launch("web-1.1", "web-1");
+        _world.Act("fault add framework.duel");
+
+        Assert.Equal("fault(framework.duel)", Export().Steps[^1].Expression);
+    }
+
+    [Fact]
     public void Without_actions_there_is_no_file_and_forgotten_entries_are_told()
     {
         _world.Subscribe();
