@@ -164,7 +164,8 @@ internal sealed class StepList
     {
         if (action.Name == "master failover")
         {
-            _lastRule++;
+            // The note of an older mock does not name the rule of a failover.
+            _lastRule = action.Facts.RuleAdded ?? (_lastRule + 1);
             return _lastRule;
         }
 

@@ -199,6 +199,18 @@ public sealed class ExportTests
     }
 
     [Fact]
+    public void The_rule_of_a_failover_is_known_when_earlier_rules_are_forgotten()
+    {
+        _world.Act("fault add update.lost");
+        var forgotten = _world.Journal.Entries.Count;
+        _world.Act("master failover --gap 60s");
+        _world.Act("fault heal 2");
+        _world.Journal.Entries.RemoveRange(0, forgotten);
+
+        Assert.Equal("fault heal 1", LinesOf(Export()).ElementAtOrDefault(1));
+    }
+
+    [Fact]
     public void Without_actions_there_is_no_file_and_forgotten_entries_are_told()
     {
         _world.Subscribe();
