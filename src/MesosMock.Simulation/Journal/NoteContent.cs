@@ -101,10 +101,7 @@ internal sealed record AgentChange(string Text, string Summary, string PluralSum
 
     private AgentChange WithReason(string reason) => this with { Text = $"{Text}: {reason}" };
 
-    /// <summary>Adds the object of the verb. A summary has it only up to its first colon.</summary>
-    private AgentChange WithObject(string name)
-    {
-        var shortName = name.Split(':')[0];
-        return new($"{Text} {name}", $"{Summary} {shortName}", $"{PluralSummary} {shortName}");
-    }
+    /// <summary>Adds the object of the verb.</summary>
+    private AgentChange WithObject(string name) =>
+        new($"{Text} {name}", $"{Summary} {name}", $"{PluralSummary} {name}");
 }

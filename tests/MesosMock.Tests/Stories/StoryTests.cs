@@ -20,6 +20,13 @@ public sealed class StoryTests
         Golden.Verify("Stories/partition.txt", Describe(story));
     }
 
+    [Fact]
+    public void What_an_agent_has_lost_is_named_in_full()
+    {
+        Assert.Equal("lost cpus:1; mem:64", AgentChange.LostResources("cpus:1; mem:64").Summary);
+        Assert.EndsWith("of task web:1", AgentChange.LostEndOfTask("web:1").Summary);
+    }
+
     [Theory]
     [InlineData("failover", "master failover", 40)]
     [InlineData("silence", "frameworks silence all", 100)]
