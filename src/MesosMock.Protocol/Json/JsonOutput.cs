@@ -101,9 +101,10 @@ internal ref struct JsonOutput
     public void Key(string beginning, string end)
     {
         Item();
-        Ensure(((beginning.Length + end.Length) * BytesPerCharMax) + NameOverhead);
+        Ensure((beginning.Length * BytesPerCharMax) + QuotesSize);
         span[used++] = (byte)'"';
         Text(beginning);
+        Ensure(end.Length * BytesPerCharMax);
         Text(end);
         Ensure(2);
         span[used++] = (byte)'"';

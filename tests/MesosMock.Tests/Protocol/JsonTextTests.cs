@@ -35,4 +35,21 @@ public sealed class JsonTextTests
             }
         }
     }
+
+    [Fact]
+    public void A_key_keeps_its_end_after_control_characters()
+    {
+        const string End = "/messages_received";
+        for (var count = 0; count < 200; count++)
+        {
+            var output = new ArrayBufferWriter<byte>();
+            var json = new JsonOutput(output);
+
+            json.Key(new string('\u0001', count), End);
+
+            json.Flush();
+            var escapes = string.Concat(Enumerable.Repeat("\\u0001", count));
+            Assert.Equal($"\"{escapes}{End}\":", Encoding.UTF8.GetString(output.WrittenSpan));
+        }
+    }
 }
