@@ -37,6 +37,10 @@ internal static class MastersReader
             ports = server.Port == 0
                 ? [.. Enumerable.Repeat(0, ports.Count)]
                 : [server.Port, .. ports.Skip(1)];
+            if (FindProblem(ports, count) is { } clash)
+            {
+                section.Problem(PortsKey, $"{clash}, since --port replaces the first");
+            }
         }
 
         return server with

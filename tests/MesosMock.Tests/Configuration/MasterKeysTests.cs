@@ -24,6 +24,14 @@ public sealed class MasterKeysTests : IDisposable
         Assert.Equal(expected, string.Join(' ', server.Cluster.FollowerPorts.Prepend(server.Port)));
     }
 
+    [Fact]
+    public void The_flag_must_not_name_the_port_of_another_master()
+    {
+        var loaded = Load("ports = [5050, 5060]", [new("port", "--port", "5060", true)]);
+
+        Assert.Contains("has 5060 twice", Assert.Single(loaded.Problems));
+    }
+
     [Theory]
     [Trait("Fact", "P-015")]
     [InlineData("count = 2\nports = [1, 2, 3]", "has 3 ports, and count is 2")]
