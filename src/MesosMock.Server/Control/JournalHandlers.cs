@@ -88,9 +88,10 @@ internal sealed class JournalHandlers(EndpointServices services)
     private async Task<bool> WaitForEntryAsync(long after, CancellationToken stop)
     {
         using var both = CancellationTokenSource.CreateLinkedTokenSource(stop, services.Stopping);
-        var timeout = Task.Delay(KeepAlive, services.Streams.Time, both.Token);
         var next = services.Journal.WaitAsync(after);
-        return await Task.WhenAny(next, timeout) == next;
+        await next.WaitAsync(KeepAlive, services.Streams.Time, both.Token)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return next.IsCompleted;
     }
 
     private static async Task<bool> WriteAsync(

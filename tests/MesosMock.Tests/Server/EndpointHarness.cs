@@ -12,13 +12,12 @@ internal sealed class EndpointHarness : IDisposable
     private readonly ClusterLoop _loop;
     private readonly EndpointMap _endpoints;
     private readonly EndpointMap _agentEndpoints;
-    private readonly JournalStore _journal;
 
-    public EndpointHarness(TestCluster cluster, string? logFile = null)
+    public EndpointHarness(TestCluster cluster, string? logFile = null, TimeProvider? time = null)
     {
         _cluster = cluster;
-        var time = new FakeTimeProvider();
-        _journal = new JournalStore(1000, null, time);
+        time ??= new FakeTimeProvider();
+        Journal = new JournalStore(1000, null, time);
         var fault = new TaskCompletionSource<Exception>();
         var hub = new StreamHub(NullLogger.Instance);
         var clock = new SimulationClock(time, cluster.Now, 1);
@@ -33,8 +32,8 @@ internal sealed class EndpointHarness : IDisposable
             },
             Hosts = new("localhost"),
             Bodies = new RequestBodyReader(1 << 20, NullLogger.Instance),
-            Journal = _journal,
-            Waits = new PendingWaits(_journal),
+            Journal = Journal,
+            Waits = new PendingWaits(Journal),
             Stopping = CancellationToken.None,
             Options = new() { Cluster = cluster.Simulator.Options, LogFile = logFile },
             Logger = NullLogger.Instance,
@@ -46,16 +45,22 @@ internal sealed class EndpointHarness : IDisposable
     /// <summary>The messages that are kept once somebody looks.</summary>
     public TrafficLog Traffic { get; } = new(new FakeTimeProvider());
 
+    public JournalStore Journal { get; }
+
     public void Dispose()
     {
         _loop.Dispose();
-        _journal.Dispose();
+        Journal.Dispose();
     }
 
     /// <summary>Makes a request; the answer's body calls the master <c>M</c>.</summary>
     public Task<(int Status, string Body)> AskAsync(
         string target, string method = "GET", string body = "") =>
         AskAsync(_endpoints, new DefaultHttpContext(), target, method, body);
+
+    /// <summary>Reads a stream until the client leaves.</summary>
+    public Task StreamAsync(string target, CancellationToken leave) =>
+        AskAsync(_endpoints, new DefaultHttpContext { RequestAborted = leave }, target, "GET", "");
 
     /// <summary>Makes a request as somebody who is authenticated; a call if there is JSON.
     /// </summary>
