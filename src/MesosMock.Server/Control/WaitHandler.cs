@@ -53,8 +53,8 @@ internal sealed class WaitHandler(EndpointServices services)
     {
         try
         {
-            // The tick makes the loop check the expression for the first time.
-            services.Loop.Tick();
+            // Each turn ends with a look at the expression. The timeout starts after the first.
+            await services.Loop.ReadAsync(static _ => true);
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(
                 context.RequestAborted, services.Stopping);
             var met = await wait.Met.WaitAsync(timeout, services.Streams.Time, stop.Token);
