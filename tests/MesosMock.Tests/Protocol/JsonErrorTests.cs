@@ -139,10 +139,11 @@ public sealed class JsonErrorTests
             ErrorOf(body));
     }
 
+    /// <summary>The public part of the error.</summary>
     private static WireError ErrorOf(string body)
     {
         Assert.False(TryRead(body, out var error));
-        return error;
+        return new WireError(error.Kind, error.Detail);
     }
 
     private static bool TryRead(string body, out WireError error) =>
