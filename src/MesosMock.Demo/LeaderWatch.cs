@@ -15,8 +15,7 @@ internal sealed class LeaderWatch(MasterClient client, EventLoop loop, double pa
     // In real time: a fast clock does not make the network faster.
     private static readonly TimeSpan QuietTimeMin = TimeSpan.FromSeconds(0.5);
 
-    private readonly TimeSpan _quietTimeout =
-        QuietTime > QuietTimeMin * pace ? QuietTime : QuietTimeMin * pace;
+    private readonly TimeSpan _quietTimeout = Max(QuietTime, QuietTimeMin * pace);
 
     private TimeSpan _quietSince;
     private Uri? _rival;
@@ -31,7 +30,7 @@ internal sealed class LeaderWatch(MasterClient client, EventLoop loop, double pa
 
     /// <summary>Asks the other masters when ours has been quiet for a while.</summary>
     /// <returns>The master that leads instead of ours; null if ours seems to lead.</returns>
-    public Uri? FindSuccessor(Outbox outbox)
+    public Uri? PollForSuccessor(Outbox outbox)
     {
         var wasHeardRecently = loop.Now < _quietSince + _quietTimeout;
         if (client.Masters.Known.Count == 1 || _isAsking || wasHeardRecently)
@@ -41,11 +40,14 @@ internal sealed class LeaderWatch(MasterClient client, EventLoop loop, double pa
 
         if (_rival is null)
         {
+            // A later call returns the answer.
             _ = AskAsync(outbox);
         }
 
         return _rival;
     }
+
+    private static TimeSpan Max(TimeSpan first, TimeSpan second) => first > second ? first : second;
 
     private async Task AskAsync(Outbox outbox)
     {
@@ -65,6 +67,7 @@ internal sealed class LeaderWatch(MasterClient client, EventLoop loop, double pa
             _rival = rival;
             if (rival is not null)
             {
+                // If our master still works, its answer makes OnEvent forget the rival.
                 outbox.Send(Calls.Reconcile([]));
             }
         });

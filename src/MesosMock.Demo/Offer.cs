@@ -34,10 +34,12 @@ internal sealed class Offer
     public List<Job> Jobs { get; } = [];
 
     /// <summary>Reads an offer; null if its ID or agent ID is missing.</summary>
-    public static Offer? Read(JsonElement offer, TimeSpan now) =>
-        offer.Text("id", "value") is { } id && offer.Text("agent_id", "value") is { } agentId
-            ? new(id, agentId, offer, now)
-            : null;
+    public static Offer? Read(JsonElement offer, TimeSpan now)
+    {
+        var id = offer.Text("id", "value");
+        var agentId = offer.Text("agent_id", "value");
+        return id is null || agentId is null ? null : new Offer(id, agentId, offer, now);
+    }
 
     public bool TryAdd(Job job)
     {
@@ -55,9 +57,10 @@ internal sealed class Offer
     // Reserved and revocable resources need framework settings that this one does not use.
     private void Add(JsonElement resource)
     {
-        if (resource.Items("reservations").Any()
-            || resource.At("revocable").ValueKind == JsonValueKind.Object
-            || resource.Text("role") is not (null or "*"))
+        var role = resource.Text("role") ?? "*";
+        var isReserved = role != "*" || resource.Items("reservations").Any();
+        var isRevocable = resource.At("revocable").ValueKind == JsonValueKind.Object;
+        if (isReserved || isRevocable)
         {
             return;
         }

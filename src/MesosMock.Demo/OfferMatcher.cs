@@ -110,7 +110,7 @@ internal sealed class OfferMatcher(Workload workload, TaskTracker tasks, DemoOpt
             launched.Add(tasks.Launch(job, offer.AgentId, now));
         }
 
-        // Before the call: after a crash, a launch that is not saved would be made twice.
+        // Save first: after a crash, a launch that is not saved would be made twice.
         tasks.Save();
         var call = Calls.Accept(
             offer.Id, launched.Select(task => Calls.TaskInfo(task.Job, task.Id, offer.AgentId)));

@@ -78,7 +78,8 @@ internal sealed class Subscription : IDisposable
             }
         }
 
-        if (Outbox is { } outbox && _leader.FindSuccessor(outbox) is { } successor)
+        var successor = Outbox is null ? null : _leader.PollForSuccessor(Outbox);
+        if (successor is not null)
         {
             _master.Masters.Prefer(successor);
             Disconnect($"{_master.Masters.Leader.Authority} sends only heartbeats, and the other "
@@ -164,11 +165,11 @@ internal sealed class Subscription : IDisposable
             : HeartbeatIntervalDefault;
         _subscribedAt = _loop.Now;
         Outbox?.Dispose();
-        Outbox = new(
+        Outbox = new Outbox(
             (call, stop) => _master.CallAsync(call, frameworkId, connection.StreamId, stop),
-            _loop.Post,
-            () => _loop.Now,
-            (result, type) => OnCallFailed(result, type, connection));
+            post: _loop.Post,
+            clock: () => _loop.Now,
+            failed: (result, type) => OnCallFailed(result, type, connection));
         var where = _options.OtherMasters.Count > 0
             ? $" at {_master.Masters.Leader.Authority}"
             : "";
@@ -239,9 +240,12 @@ internal sealed class Subscription : IDisposable
     private async Task AskForOthersAsync()
     {
         _isAsking = true;
-        var isConnected = FrameworkId is { } id
-            ? await _master.IsConnectedAsync(id).ConfigureAwait(false)
-            : false;
+        bool? isConnected = false;
+        if (FrameworkId is { } id)
+        {
+            isConnected = await _master.IsConnectedAsync(id).ConfigureAwait(false);
+        }
+
         _loop.Post(() =>
         {
             _isAsking = false;

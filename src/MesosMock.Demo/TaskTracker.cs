@@ -122,20 +122,25 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
         }
 
         var agentId = status.Text("agent_id", "value") ?? _tasks.GetValueOrDefault(taskId)?.AgentId;
-        var uuid = agentId is null ? null : status.Text("uuid");
-        if (uuid is null || _updates.Add(taskId, uuid))
+        var uuid = status.Text("uuid");
+        if (uuid is null || agentId is null)
+        {
+            // Such an update, for example an answer to RECONCILE, cannot be acknowledged.
+            OnState(taskId, agentId, status, now);
+            Save();
+            return;
+        }
+
+        if (_updates.Add(taskId, uuid))
         {
             OnState(taskId, agentId, status, now);
 
-            // Before the acknowledgement: after it, the update never comes again.
+            // Save first: after the acknowledgement, the update never comes again.
             Save();
         }
 
-        if (uuid is not null && agentId is not null)
-        {
-            // Acknowledge duplicates and unknown tasks, too: the agent retries until then.
-            outbox.Send(Calls.Acknowledge(taskId, agentId, uuid), repeats: true);
-        }
+        // Acknowledge duplicates and unknown tasks, too: the agent retries until then.
+        outbox.Send(Calls.Acknowledge(taskId, agentId, uuid), repeats: true);
     }
 
     /// <summary>An agent or an executor was lost, so its tasks are reconciled.</summary>
@@ -194,7 +199,8 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
             _reconciles.Add(taskId, agentId, now + ReconcileDelay);
         }
 
-        if (_reconciles.TakeDue(now) is { Count: > 0 } uncertain)
+        var uncertain = _reconciles.TakeDue(now);
+        if (uncertain.Count > 0)
         {
             outbox.Send(Calls.Reconcile(uncertain));
         }
@@ -316,11 +322,12 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
             return;
         }
 
+        var wasStable = task.Phase == TaskPhase.Running && now - task.Since >= StableTime;
         if (!TaskStates.IsCrash(state, reason))
         {
             task.Job.ForgetCrashes();
         }
-        else if (task.Phase != TaskPhase.Running || now - task.Since < StableTime)
+        else if (!wasStable)
         {
             Crashes.Add(task.AgentId, now);
             task.Job.OnCrash(now);

@@ -79,8 +79,8 @@ internal sealed class MasterClient(HttpClient http, DemoOptions options)
                 .ConfigureAwait(false);
             using var document = JsonDocument.Parse(body);
             return document.RootElement.Items("get_frameworks", "frameworks")
-                .Any(framework => framework.At("connected").ValueKind == JsonValueKind.True
-                    && framework.Text("framework_info", "id", "value") == frameworkId);
+                .Where(framework => framework.At("connected").ValueKind == JsonValueKind.True)
+                .Any(framework => framework.Text("framework_info", "id", "value") == frameworkId);
         }
         catch (Exception error) when (error is HttpRequestException or IOException or JsonException
             or OperationCanceledException)
@@ -91,7 +91,7 @@ internal sealed class MasterClient(HttpClient http, DemoOptions options)
     }
 
     /// <summary>Asks all masters who leads.</summary>
-    /// <returns>The leader that most others name, if ours names another one; else null.</returns>
+    /// <returns>The leader that most other masters name; null if ours agrees with them.</returns>
     public async Task<Uri?> FindRivalAsync()
     {
         var leader = Masters.Leader;

@@ -120,8 +120,8 @@ internal sealed class Outbox : IDisposable
         if (result.Outcome != CallOutcome.Accepted)
         {
             _failed(result, $"{item.Call["type"]}");
-            if (item.Pauses is { } pauses
-                && result.Outcome is CallOutcome.Busy or CallOutcome.Unknown)
+            var mayRetryHelp = result.Outcome is CallOutcome.Busy or CallOutcome.Unknown;
+            if (mayRetryHelp && item.RetryPauses is { } pauses)
             {
                 var pause = pauses.Next();
                 if (result.RetryAfter is { } requested && requested > pause)
@@ -137,7 +137,8 @@ internal sealed class Outbox : IDisposable
         SendWaiting();
     }
 
-    private sealed record Item(JsonObject Call, Action<CallResult>? Answered, Backoff? Pauses)
+    /// <summary>A queued call. Without retry pauses, it is sent only once.</summary>
+    private sealed record Item(JsonObject Call, Action<CallResult>? Answered, Backoff? RetryPauses)
     {
         public TimeSpan Due { get; set; }
     }

@@ -20,6 +20,8 @@ internal sealed class RecordReader(Stream stream, Action onRead)
     private int _next;
     private int _end;
 
+    private bool IsBufferEmpty => _next == _end;
+
     /// <summary>Reads the next record.</summary>
     /// <returns>The record; null at the end of the stream.</returns>
     /// <exception cref="InvalidDataException">The stream is not valid RecordIO.</exception>
@@ -29,7 +31,7 @@ internal sealed class RecordReader(Stream stream, Action onRead)
         var digits = new StringBuilder();
         while (true)
         {
-            if (_next == _end && !await FillAsync(cancellationToken).ConfigureAwait(false))
+            if (IsBufferEmpty && !await TryFillAsync(cancellationToken).ConfigureAwait(false))
             {
                 if (digits.Length > 0)
                 {
@@ -75,7 +77,7 @@ internal sealed class RecordReader(Stream stream, Action onRead)
         using var body = new MemoryStream();
         while (body.Length < length)
         {
-            if (_next == _end && !await FillAsync(cancellationToken).ConfigureAwait(false))
+            if (IsBufferEmpty && !await TryFillAsync(cancellationToken).ConfigureAwait(false))
             {
                 throw new InvalidDataException("the stream ends within a record");
             }
@@ -88,7 +90,7 @@ internal sealed class RecordReader(Stream stream, Action onRead)
         return body.ToArray();
     }
 
-    private async Task<bool> FillAsync(CancellationToken cancellationToken)
+    private async Task<bool> TryFillAsync(CancellationToken cancellationToken)
     {
         _next = 0;
         _end = await stream.ReadAsync(_buffer, cancellationToken).ConfigureAwait(false);
