@@ -6,6 +6,12 @@ namespace MesosMock.Protocol.Generator;
 /// <summary>How wire names become C# names.</summary>
 internal static class Naming
 {
+    // Matches three or more capitals before another word: HTTP in HTTPCheckInfo.
+    private const string AcronymBeforeWord = "[A-Z]{3,}(?=[A-Z][^A-Z])";
+
+    // Matches two or more capitals at the end: ID in FrameworkID.
+    private const string AcronymAtEnd = "[A-Z]{2,}$";
+
     private static readonly string[] SuffixOwners = ["Call", "Event", "Response"];
 
     /// <summary>Names of variables that the generated methods use themselves.</summary>
@@ -116,6 +122,6 @@ internal static class Naming
     /// </summary>
     private static string Word(string name) => Regex.Replace(
         name,
-        "[A-Z]{3,}(?=[A-Z][^A-Z])|[A-Z]{2,}$",
+        $"{AcronymBeforeWord}|{AcronymAtEnd}",
         acronym => acronym.Value[0] + acronym.Value.Substring(1).ToLowerInvariant());
 }

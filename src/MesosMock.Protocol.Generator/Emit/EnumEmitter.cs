@@ -15,9 +15,9 @@ internal static class EnumEmitter
             code.Line($"{member.MemberName} = {member.Number},").Line();
         }
 
-        code.Close()
-            .Line()
-            .Line($"/// <summary>The wire names of <see cref=\"{type}\"/>.</summary>")
+        code.Close().Line();
+
+        code.Line($"/// <summary>The wire names of <see cref=\"{type}\"/>.</summary>")
             .Open($"internal static class {wireEnum.CodecName}")
             .Line($"public static readonly EnumCodec<{type}> Table = new(")
             .Line($"    \"{wireEnum.Package.Name}.{wireEnum.Name}\",")

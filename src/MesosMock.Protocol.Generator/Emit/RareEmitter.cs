@@ -12,6 +12,8 @@ internal static class RareEmitter
         var isSet = field.IsRepeated ? "!value.IsEmpty" : "value is not null";
         var getter = field.IsRepeated ? $"rare?.{name} ?? default" : $"rare?.{name}";
         Docs.Element(code, "summary", Docs.Field(field));
+
+        // The setter copies the second object, and drops it if none of its fields is left set.
         code.Open($"public {CSharpTypes.Property(message, field)} {name}")
             .Line($"get => {getter};")
             .Open("init")
@@ -32,12 +34,12 @@ internal static class RareEmitter
             return;
         }
 
-        code.Line("private readonly Rare? rare;")
-            .Line()
-            .Open("private sealed record Rare")
+        var properties = fields.Select(field =>
+            $"public {CSharpTypes.Property(message, field)} {field.PropertyName} {{ get; init; }}");
+        code.Line("private readonly Rare? rare;").Line();
+        code.Open("private sealed record Rare")
             .Line("public static readonly Rare None = new();")
-            .Lines(fields.Select(field => $"public {CSharpTypes.Property(message, field)} "
-                + $"{field.PropertyName} {{ get; init; }}"))
+            .Lines(properties)
             .Line()
             .Line("// Messages are equal however their fields came to be unset.")
             .Line("public Rare? OrNull() => this == None ? null : this;")

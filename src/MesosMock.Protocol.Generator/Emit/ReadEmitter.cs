@@ -8,13 +8,15 @@ internal static class ReadEmitter
 {
     private const int Varint = 0;
     private const int Fixed64 = 1;
-    private const int Length = 2;
+    private const int LengthDelimited = 2;
     private const int WireTypeBits = 3;
 
     public static void EmitJson(CodeWriter code, WireMessage message)
     {
         EmitStart(code, message, "TryReadJson", "Utf8JsonReader reader");
         RefuseUnlessObject(code);
+
+        // The switch compares the length of a name first, and only then its bytes.
         var arms = message.Fields.Select(field => new SwitchArm(
             $"{field.Name.Length} when property.SequenceEqual(\"{field.Name}\"u8) =>",
             JsonReadCall(message, field, field.Local)));
@@ -46,22 +48,20 @@ internal static class ReadEmitter
     /// <summary>Writes the method that reads a map from a JSON object.</summary>
     public static void EmitJsonMap(CodeWriter code, WireMessage entry)
     {
-        var value = entry.Fields[1];
         code.Line("public static bool TryReadJsonMap(")
             .Open($"    ref Utf8JsonReader reader, out MapBuilder<{entry.TypeName}> entries)")
             .Line("entries = default;");
         RefuseUnlessObject(code);
+
+        var readValue = JsonReadCall(entry, entry.MapValue, target: "found");
         code.Open("while (JsonInput.NextProperty(ref reader, out var property))")
-            .Line($"{CSharpTypes.Element(entry, value)}? found = null;")
-            .Line("if (property.IsEmpty")
-            .Line($"    || !{JsonReadCall(entry, value, "found")}")
-            .Block("    || found is not { } value)", "return false;")
+            .Line($"{CSharpTypes.Element(entry, entry.MapValue)}? found = null;")
+            .RefuseIf($"property.IsEmpty || !{readValue} || found is not {{ }} value")
             .Line("entries.Set(new(Encoding.UTF8.GetString(property), value));")
             .Close()
-            .Line()
-            .Line("return true;")
-            .Close()
             .Line();
+
+        code.Line("return true;").Close().Line();
     }
 
     private static void EmitStart(
@@ -123,14 +123,13 @@ internal static class ReadEmitter
     private static IEnumerable<SwitchArm> ProtobufArms(
         WireMessage owner, WireField field)
     {
-        var wireType = field.IsRepeated && !IsNumberList(field) ? Length : WireTypeOf(field.Kind);
-        var tag = TagOf(field, wireType);
+        var tag = TagOf(field, WireTypeOf(field.Kind));
         yield return new SwitchArm(
             $"{tag} => // {field.Name} = {field.Number}", ProtobufReadCall(owner, field));
         if (IsNumberList(field))
         {
             yield return new SwitchArm(
-                $"{TagOf(field, Length)} => // {field.Name}, packed",
+                $"{TagOf(field, LengthDelimited)} => // {field.Name}, packed",
                 $"input.TryAddPacked(ref {field.Local}, {NumberReader(owner, field)})");
         }
     }
@@ -170,7 +169,7 @@ internal static class ReadEmitter
 
     private static int WireTypeOf(FieldKind kind) => kind switch
     {
-        FieldKind.String or FieldKind.Bytes or FieldKind.Message => Length,
+        FieldKind.String or FieldKind.Bytes or FieldKind.Message => LengthDelimited,
         FieldKind.Double => Fixed64,
         _ => Varint,
     };
@@ -181,13 +180,13 @@ internal static class ReadEmitter
     /// </summary>
     private static void EmitEnd(CodeWriter code, WireMessage message)
     {
-        var missing = message.Fields
+        var missingChecks = message.Fields
             .Where(field => field.Label == FieldLabel.Required && !CanBeAbsent(message, field))
             .Select(field => field.Local + " is null")
             .ToList();
-        if (missing.Count > 0)
+        if (missingChecks.Count > 0)
         {
-            code.RefuseIf(string.Join(" || ", missing));
+            code.RefuseIf(string.Join(" || ", missingChecks));
         }
 
         if (message.IsValue)

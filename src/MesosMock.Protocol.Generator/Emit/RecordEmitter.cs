@@ -22,9 +22,9 @@ internal static class RecordEmitter
         }
 
         EmitInterface(code, message);
-        code.Close()
-            .Line()
-            .Line($"/// <summary>Encodes and decodes <see cref=\"{message.TypeName}\"/>.</summary>")
+        code.Close().Line();
+
+        code.Line($"/// <summary>Encodes and decodes <see cref=\"{message.TypeName}\"/>.</summary>")
             .Open($"internal static class {message.CodecName}");
         EmitDescriptor(code, message);
         if (message.IsMapEntry)
@@ -110,13 +110,16 @@ internal static class RecordEmitter
             code.Line($"static void IWireMessage<{type}>.Write{format}(")
                 .Line($"    {type} message, ref {writer} output) =>")
                 .Line($"    {message.CodecName}.Write{format}(message, ref output);")
-                .Line()
-                .Line($"static bool IWireMessage<{type}>.TryRead{format}(")
-                .Block(
-                    $"    ref {reader} input, [MaybeNullWhen(false)] out {type} message)",
-                    $"var isRead = {message.CodecName}.TryRead{format}(ref input, out var found);",
-                    "message = found ?? default!;",
-                    "return isRead && found is not null;");
+                .Line();
+
+            var read = $"{message.CodecName}.TryRead{format}";
+            code.Line($"static bool IWireMessage<{type}>.TryRead{format}(")
+                .Open($"    ref {reader} input, [MaybeNullWhen(false)] out {type} message)")
+                .Line($"var isRead = {read}(ref input, out var found);")
+                .Line("message = found ?? default!;")
+                .Line("return isRead && found is not null;")
+                .Close()
+                .Line();
         }
     }
 
@@ -144,7 +147,7 @@ internal static class RecordEmitter
             flags = ", true";
         }
 
-        var type = field.Kind switch
+        var initializer = field.Kind switch
         {
             FieldKind.Enum => $" {{ Enum = static () => {CSharpTypes.Codec(owner, field)} }}",
             FieldKind.Message =>
@@ -152,6 +155,6 @@ internal static class RecordEmitter
             _ => "",
         };
         return $"new(\"{field.Name}\", {field.Number}, FieldLabel.{field.Label}, "
-            + $"FieldKind.{field.Kind}{flags}){type}";
+            + $"FieldKind.{field.Kind}{flags}){initializer}";
     }
 }

@@ -11,7 +11,7 @@ internal static class WriteEmitter
             .Line("output.StartObject();");
         foreach (var field in message.Fields)
         {
-            EmitJson(code, message, field);
+            EmitJsonField(code, message, field);
         }
 
         code.Line("output.EndObject();").Close().Line();
@@ -24,20 +24,21 @@ internal static class WriteEmitter
             .Open($"    {message.TypeName} message, ref ProtobufOutput output)");
         foreach (var field in message.FieldsByNumber)
         {
-            EmitProtobuf(code, message, field);
+            EmitProtobufField(code, message, field);
         }
 
-        code.Close()
-            .Line()
-            .Line("public static void WriteProtobuf(")
-            .Block(
-                $"    int field, {message.TypeName} message, ref ProtobufOutput output)",
-                "var start = output.Start(field);",
-                "WriteProtobuf(message, ref output);",
-                "output.End(start);");
+        code.Close().Line();
+
+        code.Line("public static void WriteProtobuf(")
+            .Open($"    int field, {message.TypeName} message, ref ProtobufOutput output)")
+            .Line("var start = output.Start(field);")
+            .Line("WriteProtobuf(message, ref output);")
+            .Line("output.End(start);")
+            .Close()
+            .Line();
     }
 
-    private static void EmitJson(CodeWriter code, WireMessage owner, WireField field)
+    private static void EmitJsonField(CodeWriter code, WireMessage owner, WireField field)
     {
         var writeName = $"output.Name(\"{field.Name}\"u8);";
         var property = "message." + field.GivenName;
@@ -66,7 +67,7 @@ internal static class WriteEmitter
         }
         else
         {
-            EmitSet(code, field, value => [writeName, JsonCall(owner, field, value)]);
+            EmitIfSet(code, field, value => [writeName, JsonCall(owner, field, value)]);
         }
     }
 
@@ -77,7 +78,7 @@ internal static class WriteEmitter
         if (field.Label == FieldLabel.Map)
         {
             var entry = (WireMessage)field.Type!;
-            var writeValue = JsonCall(entry, entry.Fields[1], "item.Value");
+            var writeValue = JsonCall(entry, entry.MapValue, "item.Value");
             code.Line("output.StartObject();")
                 .Block(loop, "output.Key(item.Key);", writeValue)
                 .Line("output.EndObject();");
@@ -90,7 +91,7 @@ internal static class WriteEmitter
         }
     }
 
-    private static void EmitProtobuf(CodeWriter code, WireMessage owner, WireField field)
+    private static void EmitProtobufField(CodeWriter code, WireMessage owner, WireField field)
     {
         var property = "message." + field.GivenName;
         if (field.IsRepeated)
@@ -105,12 +106,12 @@ internal static class WriteEmitter
         }
         else
         {
-            EmitSet(code, field, value => [ProtobufCall(owner, field, value)]);
+            EmitIfSet(code, field, value => [ProtobufCall(owner, field, value)]);
         }
     }
 
     /// <summary>Writes a required field always, and an optional one if it is set.</summary>
-    private static void EmitSet(CodeWriter code, WireField field, Func<string, string[]> write)
+    private static void EmitIfSet(CodeWriter code, WireField field, Func<string, string[]> write)
     {
         var property = "message." + field.GivenName;
         if (field.Label == FieldLabel.Required)

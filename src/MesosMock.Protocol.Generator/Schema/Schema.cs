@@ -42,6 +42,9 @@ internal sealed class WireMessage : WireType
     /// <summary>The fields, in the order in which JSON writes them.</summary>
     public List<WireField> Fields { get; } = new();
 
+    /// <summary>The value field of a map entry, which follows the key.</summary>
+    public WireField MapValue => Fields[1];
+
     /// <summary>The fields in the order in which protobuf writes them.</summary>
     public IEnumerable<WireField> FieldsByNumber => Fields.OrderBy(item => item.Number);
 }

@@ -22,7 +22,7 @@ internal sealed class SchemaResolver
         {
             foreach (var field in message.Fields)
             {
-                resolver.Resolve(message, field);
+                resolver.ResolveField(message, field);
             }
         }
     }
@@ -37,7 +37,8 @@ internal sealed class SchemaResolver
         // Messages first, since the name of a nested enum begins with that of its owner.
         foreach (var type in package.Types.OrderBy(type => type is WireEnum))
         {
-            if (type.TypeName.Length == 0)
+            var hasAlias = type.TypeName.Length > 0;
+            if (!hasAlias)
             {
                 type.TypeName = type is WireEnum
                     ? Naming.Enum(type.Name, name => AliasOf(package, name))
@@ -55,19 +56,24 @@ internal sealed class SchemaResolver
         }
     }
 
-    private string? AliasOf(WirePackage package, string name) =>
-        types.TryGetValue(package.Name + "." + name, out var owner) && owner.TypeName.Length > 0
-            ? owner.TypeName
-            : null;
-
-    private void Resolve(WireMessage owner, WireField field)
+    private string? AliasOf(WirePackage package, string name)
     {
+        var typeName = FindType(package.Name, name)?.TypeName;
+        return string.IsNullOrEmpty(typeName) ? null : typeName;
+    }
+
+    private WireType? FindType(string package, string name) =>
+        types.TryGetValue(package + "." + name, out var type) ? type : null;
+
+    private void ResolveField(WireMessage owner, WireField field)
+    {
+        var type = FindType(owner.Package.Name, field.TypeName)
+            ?? FindType(RootPackage, field.TypeName);
         if (Enum.TryParse(field.TypeName, ignoreCase: true, out FieldKind scalar))
         {
             field.Kind = scalar;
         }
-        else if (types.TryGetValue(owner.Package.Name + "." + field.TypeName, out var type)
-            || types.TryGetValue(RootPackage + "." + field.TypeName, out type))
+        else if (type is not null)
         {
             field.Type = type;
             field.Kind = type is WireEnum ? FieldKind.Enum : FieldKind.Message;

@@ -24,7 +24,7 @@ internal abstract class EnumDescriptor(string name, (string Name, int Number)[] 
 internal sealed class EnumCodec<T> : EnumDescriptor
     where T : struct, Enum
 {
-    // By number; null where there is no value.
+    // The index is the number of a value. Unused numbers hold null.
     private readonly byte[]?[] names;
 
     public EnumCodec(string name, (string Name, int Number)[] members)
@@ -55,7 +55,12 @@ internal sealed class EnumCodec<T> : EnumDescriptor
             return reader.TokenType == JsonTokenType.Null;
         }
 
-        var text = reader.ValueIsEscaped ? default : reader.ValueSpan;
+        if (reader.ValueIsEscaped)
+        {
+            return false;
+        }
+
+        var text = reader.ValueSpan;
         for (var number = 0u; number < names.Length; number++)
         {
             if (names[number] is { } name && text.SequenceEqual(name))
@@ -74,9 +79,17 @@ internal sealed class EnumCodec<T> : EnumDescriptor
     /// <summary>Reads a value; an unknown one changes nothing.</summary>
     public bool TryReadProtobuf(ref ProtobufInput input, ref T? value)
     {
-        var isRead = input.TryRead(out uint? number);
-        value = Find(number.GetValueOrDefault()) ?? value;
-        return isRead;
+        if (!input.TryRead(out uint? number))
+        {
+            return false;
+        }
+
+        if (Find(number.GetValueOrDefault()) is { } known)
+        {
+            value = known;
+        }
+
+        return true;
     }
 
     private bool TryReadItem(ref Utf8JsonReader reader, out T item)

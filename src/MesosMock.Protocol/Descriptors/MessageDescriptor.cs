@@ -16,6 +16,12 @@ internal sealed class MessageDescriptor(string name, FieldDescriptor[] fields)
     public IReadOnlyList<FieldDescriptor> FieldsByNumber { get; } =
         [.. fields.OrderBy(item => item.Number)];
 
+    /// <summary>The key field, if the message is an entry of a map.</summary>
+    public FieldDescriptor MapKey => Fields[0];
+
+    /// <summary>The value field, if the message is an entry of a map.</summary>
+    public FieldDescriptor MapValue => Fields[1];
+
     /// <summary>Finds a field by its exact wire name.</summary>
     public FieldDescriptor? Find(string name) => byName.GetValueOrDefault(name);
 }

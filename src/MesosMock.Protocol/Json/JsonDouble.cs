@@ -80,8 +80,10 @@ internal static class JsonDouble
     private static int FormatDigits(double value, Span<byte> output)
     {
         Span<byte> digits = stackalloc byte[DigitsMax];
-        var (count, point) = Digits(value, digits);
+        var (count, point) = WriteDigits(value, digits);
         digits = digits[..count];
+
+        // The four layouts look like 1200.0, 1.2, 0.0012 and 1.2e30.
         return point switch
         {
             _ when point >= count && point <= PlainDigitsMax => Integer(digits, point, output),
@@ -91,24 +93,32 @@ internal static class JsonDouble
         };
     }
 
-    /// <summary>The digits without trailing zeros, and the position of the decimal point.</summary>
-    private static (int Count, int Point) Digits(double value, Span<byte> digits)
+    /// <summary>Writes the significant digits, and finds the position of the point.</summary>
+    private static (int Count, int Point) WriteDigits(double value, Span<byte> digits)
     {
         Span<byte> text = stackalloc byte[40];
         value.TryFormat(text, out var length, "R");
-        var count = 0;
+        var mantissa = text[..length];
         var point = 0;
-        var isFraction = false;
-        var i = 0;
-        for (; i < length && text[i] != 'E'; i++)
+        var exponentMark = mantissa.IndexOf((byte)'E');
+        if (exponentMark >= 0)
         {
-            if (text[i] == '.')
+            mantissa = text[..exponentMark];
+            point = ParseExponent(text[(exponentMark + 1)..length]);
+        }
+
+        var count = 0;
+        var isFraction = false;
+        foreach (var character in mantissa)
+        {
+            var isLeadingZero = count == 0 && character == '0';
+            if (character == '.')
             {
                 isFraction = true;
             }
-            else if (count > 0 || text[i] != '0')
+            else if (!isLeadingZero)
             {
-                digits[count++] = text[i];
+                digits[count++] = character;
                 if (!isFraction)
                 {
                     point++;
@@ -121,12 +131,6 @@ internal static class JsonDouble
             }
         }
 
-        if (i < length)
-        {
-            _ = Utf8Parser.TryParse(SkipPlus(text[(i + 1)..length]), out int exponent, out _);
-            point += exponent;
-        }
-
         while (count > 1 && digits[count - 1] == '0')
         {
             count--;
@@ -135,8 +139,11 @@ internal static class JsonDouble
         return (count, point);
     }
 
-    private static ReadOnlySpan<byte> SkipPlus(ReadOnlySpan<byte> text) =>
-        text[0] == '+' ? text[1..] : text;
+    private static int ParseExponent(ReadOnlySpan<byte> text)
+    {
+        var withoutPlus = text[0] == '+' ? text[1..] : text;
+        return Utf8Parser.TryParse(withoutPlus, out int exponent, out _) ? exponent : 0;
+    }
 
     private static int Integer(ReadOnlySpan<byte> digits, int point, Span<byte> output)
     {

@@ -35,7 +35,7 @@ internal static class JsonInput
     public static bool TryRead(ref Utf8JsonReader reader, out string? value)
     {
         value = null;
-        if (reader.TokenType == JsonTokenType.String && IsSimple(in reader))
+        if (reader.TokenType == JsonTokenType.String && IsPlainString(in reader))
         {
             value = reader.ValueIsEscaped
                 ? reader.GetString()
@@ -87,8 +87,8 @@ internal static class JsonInput
     }
 
     /// <summary>
-    /// Reads an integer of any type. Mesos reads numbers above the signed range as doubles: not
-    /// plain.
+    /// Reads an integer of any type. Mesos reads numbers above the signed range as doubles, so
+    /// they are left to the lenient reader.
     /// </summary>
     public static bool TryRead<T>(ref Utf8JsonReader reader, out T? value)
         where T : struct, IBinaryInteger<T>
@@ -99,8 +99,13 @@ internal static class JsonInput
             return reader.TokenType == JsonTokenType.Null;
         }
 
-        value = T.CreateSaturating(number);
-        var isInRange = long.CreateSaturating(value.Value) == number;
+        var clamped = T.CreateSaturating(number);
+        var isInRange = long.CreateSaturating(clamped) == number;
+        if (isInRange)
+        {
+            value = clamped;
+        }
+
         return isInRange;
     }
 
@@ -162,6 +167,7 @@ internal static class JsonInput
     {
         if (name.IsEmpty)
         {
+            // NextProperty gives an escaped name as empty, and it may be that of a known field.
             return false;
         }
 
@@ -187,12 +193,12 @@ internal static class JsonInput
     {
         JsonTokenType.Number =>
             reader.ValueSpan.Length < NumberLengthMax && !reader.ValueSpan.ContainsAny("eE"u8),
-        JsonTokenType.String or JsonTokenType.PropertyName => IsSimple(in reader),
+        JsonTokenType.String or JsonTokenType.PropertyName => IsPlainString(in reader),
         _ => true,
     };
 
     /// <summary>A <c>\u</c> escape may be half a surrogate pair, so it is not plain.</summary>
-    private static bool IsSimple(in Utf8JsonReader reader) =>
+    private static bool IsPlainString(in Utf8JsonReader reader) =>
         !reader.ValueIsEscaped || reader.ValueSpan.IndexOf("\\u"u8) < 0;
 
     // Utf8JsonReader.TryGetDouble misses the nearest double by one for some long numbers, such as

@@ -113,12 +113,13 @@ public static class JsonProof
         switch (field.Kind)
         {
             case FieldKind.Message:
-                return ReadObject(ref reader, field.Message!(), field.Name); // set for this kind
+                var message = field.Message!(); // every message field has a descriptor
+                return ReadObject(ref reader, message, field.Name);
             case FieldKind.Enum:
-                var members = field.Enum!(); // as above
-                return isText && members.TryFind(reader.GetString()!, out _) // not null: isText
-                    ? null
-                    : DescribeInvalidEnum(ref reader, field, members);
+                var members = field.Enum!(); // every enum field has a descriptor
+                var given = isText ? reader.GetString() : null;
+                var isMember = given is not null && members.TryFind(given, out _);
+                return isMember ? null : DescribeInvalidEnum(ref reader, field, members);
             case FieldKind.String or FieldKind.Bytes:
                 return isText ? null : Problem($"{field.Name} must be a text in quotes");
             case FieldKind.Bool:

@@ -23,9 +23,13 @@ internal ref struct LenientParser(ReadOnlySpan<byte> input)
         var parser = new LenientParser(text);
         if (!parser.TryParseValue(DepthMax, out root))
         {
-            return parser.isOutOfRange
-                ? "Value out of range"
-                : $"syntax error at line {parser.cursor.Line} near: {parser.cursor.RestOfLine()}";
+            if (parser.isOutOfRange)
+            {
+                return "Value out of range";
+            }
+
+            var line = parser.cursor.Line;
+            return $"syntax error at line {line} near: {parser.cursor.ReadRestOfLine()}";
         }
 
         var textEnd = text.LastIndexOfAnyExcept(" \t\n\r"u8) + 1;
@@ -42,7 +46,7 @@ internal ref struct LenientParser(ReadOnlySpan<byte> input)
             + Encoding.UTF8.GetString(rest);
     }
 
-    private bool TryParseValue(int depth, out JsonNode node)
+    private bool TryParseValue(int depthLeft, out JsonNode node)
     {
         node = JsonNode.Null;
         cursor.SkipBlanks();
@@ -50,19 +54,19 @@ internal ref struct LenientParser(ReadOnlySpan<byte> input)
         switch (first)
         {
             case 'n':
-                return cursor.Match("ull"u8);
+                return cursor.TryReadWord("ull"u8);
             case 'f':
                 node = new JsonNode { Kind = JsonNodeKind.Boolean, Integer = 0 };
-                return cursor.Match("alse"u8);
+                return cursor.TryReadWord("alse"u8);
             case 't':
                 node = new JsonNode { Kind = JsonNodeKind.Boolean, Integer = 1 };
-                return cursor.Match("rue"u8);
+                return cursor.TryReadWord("rue"u8);
             case '"':
                 return TryParseString(out node);
             case '[':
-                return depth > 0 && TryParseArray(depth - 1, out node);
+                return depthLeft > 0 && TryParseArray(depthLeft - 1, out node);
             case '{':
-                return depth > 0 && TryParseObject(depth - 1, out node);
+                return depthLeft > 0 && TryParseObject(depthLeft - 1, out node);
             case (>= '0' and <= '9') or '-':
                 cursor.PushBack();
                 return TryParseNumber(out node);
@@ -80,35 +84,35 @@ internal ref struct LenientParser(ReadOnlySpan<byte> input)
         return isParsed;
     }
 
-    private bool TryParseArray(int depth, out JsonNode node)
+    private bool TryParseArray(int depthLeft, out JsonNode node)
     {
         node = new JsonNode { Kind = JsonNodeKind.Array };
-        if (cursor.Expect(']'))
+        if (cursor.TryReadToken(']'))
         {
             return true;
         }
 
         do
         {
-            if (!TryParseValue(depth, out var item))
+            if (!TryParseValue(depthLeft, out var item))
             {
                 return false;
             }
 
             node.Items.Add(item);
         }
-        while (cursor.Expect(','));
-        return cursor.Expect(']');
+        while (cursor.TryReadToken(','));
+        return cursor.TryReadToken(']');
     }
 
-    private bool TryParseObject(int depth, out JsonNode node)
+    private bool TryParseObject(int depthLeft, out JsonNode node)
     {
         node = new JsonNode
         {
             Kind = JsonNodeKind.Object,
             Members = new SortedDictionary<string, JsonNode>(StringComparer.Ordinal),
         };
-        if (cursor.Expect('}'))
+        if (cursor.TryReadToken('}'))
         {
             return true;
         }
@@ -116,18 +120,18 @@ internal ref struct LenientParser(ReadOnlySpan<byte> input)
         do
         {
             var name = new List<byte>();
-            if (!cursor.Expect('"')
+            if (!cursor.TryReadToken('"')
                 || !LenientString.TryParse(ref cursor, name)
-                || !cursor.Expect(':')
-                || !TryParseValue(depth, out var value))
+                || !cursor.TryReadToken(':')
+                || !TryParseValue(depthLeft, out var value))
             {
                 return false;
             }
 
             node.Members[Encoding.UTF8.GetString([.. name])] = value;
         }
-        while (cursor.Expect(','));
-        return cursor.Expect('}');
+        while (cursor.TryReadToken(','));
+        return cursor.TryReadToken('}');
     }
 
     /// <summary>
@@ -171,7 +175,8 @@ internal static class LenientString
         while (true)
         {
             var character = cursor.Next();
-            if (character < ' ')
+            var isEndOrControl = character < ' ';
+            if (isEndOrControl)
             {
                 cursor.PushBack();
                 return false;
@@ -201,7 +206,7 @@ internal static class LenientString
             return TryParseCodePoint(ref cursor, bytes);
         }
 
-        var character = escape switch
+        int? character = escape switch
         {
             '"' or '\\' or '/' => escape,
             'b' => '\b',
@@ -209,14 +214,14 @@ internal static class LenientString
             'n' => '\n',
             'r' => '\r',
             't' => '\t',
-            _ => TextCursor.End,
+            _ => null,
         };
-        if (character == TextCursor.End)
+        if (character is null)
         {
             return false;
         }
 
-        bytes.Add((byte)character);
+        bytes.Add((byte)character.Value);
         return true;
     }
 
@@ -330,6 +335,7 @@ internal ref struct TextCursor(ReadOnlySpan<byte> text)
         return last;
     }
 
+    /// <summary>Makes <see cref="Next"/> repeat the last character, unless at the end.</summary>
     public void PushBack() => isPushedBack = last != End;
 
     public void SkipBlanks()
@@ -344,7 +350,7 @@ internal ref struct TextCursor(ReadOnlySpan<byte> text)
     }
 
     /// <summary>Skips blanks, and then the character if it is the next one.</summary>
-    public bool Expect(char expected)
+    public bool TryReadToken(char expected)
     {
         SkipBlanks();
         if (Next() == expected)
@@ -357,7 +363,7 @@ internal ref struct TextCursor(ReadOnlySpan<byte> text)
     }
 
     /// <summary>Reads the word, up to the first character that differs.</summary>
-    public bool Match(ReadOnlySpan<byte> word)
+    public bool TryReadWord(ReadOnlySpan<byte> word)
     {
         foreach (var character in word)
         {
@@ -372,7 +378,7 @@ internal ref struct TextCursor(ReadOnlySpan<byte> text)
     }
 
     /// <summary>The rest of the current line, without control characters.</summary>
-    public string RestOfLine()
+    public string ReadRestOfLine()
     {
         var rest = new List<byte>();
         for (var character = Next(); character is not (End or '\n'); character = Next())

@@ -97,8 +97,12 @@ internal sealed class LenientConverter
     {
         foreach (var (name, value) in node.Members)
         {
-            if (descriptor.Find(name) is { } field
-                && WriteField(field, value, ref output) is { } error)
+            if (descriptor.Find(name) is not { } field)
+            {
+                continue;
+            }
+
+            if (WriteField(field, value, ref output) is { } error)
             {
                 InvalidField ??= field;
                 return error;
@@ -144,8 +148,8 @@ internal sealed class LenientConverter
         foreach (var (key, value) in node.Members)
         {
             var start = output.Start(number);
-            output.String(entry.Fields[0].Number, key);
-            if (WriteField(entry.Fields[1], value, ref output) is { } error)
+            output.String(entry.MapKey.Number, key);
+            if (WriteField(entry.MapValue, value, ref output) is { } error)
             {
                 return error;
             }
@@ -316,7 +320,8 @@ internal static class LenientBase64
     private static ReadOnlySpan<byte> Blanks => " \t\n\v\f\r"u8;
 
     /// <summary>Decodes the text or reports the first invalid character.</summary>
-    public static bool TryDecode(ReadOnlySpan<byte> text, out Bytes bytes, out string problem)
+    public static bool TryDecode(
+        ReadOnlySpan<byte> text, out Bytes bytes, [NotNullWhen(false)] out string? problem)
     {
         var digits = text.ToArray().TakeWhile(character => character != '=')
             .Where(character => !Blanks.Contains(character))
@@ -329,12 +334,15 @@ internal static class LenientBase64
             return false;
         }
 
-        // A last digit that stands alone has too few bits for a byte.
-        var length = digits.Length % 4 == 1 ? digits.Length - 1 : digits.Length;
-        var paddedLength = (length + 3) / 4 * 4;
+        // Digits come in groups. A last digit that stands alone has too few bits for a byte.
+        const int GroupSize = 4;
+        var endsWithLoneDigit = digits.Length % GroupSize == 1;
+        var length = endsWithLoneDigit ? digits.Length - 1 : digits.Length;
+        var groups = (length + GroupSize - 1) / GroupSize;
+        var paddedLength = groups * GroupSize;
         var padded = Encoding.ASCII.GetString(digits, 0, length).PadRight(paddedLength, '=');
         bytes = Bytes.FromBase64(padded);
-        problem = "";
+        problem = null;
         return true;
     }
 }

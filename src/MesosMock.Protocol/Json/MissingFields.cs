@@ -81,7 +81,7 @@ internal sealed class MissingFields
 
     private void CollectEntry(MessageDescriptor entry, JsonNode value, string prefix)
     {
-        var field = entry.Fields[1];
+        var field = entry.MapValue;
         if (field.Message is { } message)
         {
             Collect(message(), value, prefix + field.Name + ".");

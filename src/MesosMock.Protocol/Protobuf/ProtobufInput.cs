@@ -177,26 +177,35 @@ internal ref struct ProtobufInput
 
     /// <summary>Reads an item that is sent as a number.</summary>
     /// <param name="items">Where it goes.</param>
-    /// <param name="find">Its value; null to leave it out.</param>
+    /// <param name="find">Maps the number to the item, or to null to leave it out.</param>
     public bool TryAdd<T>(ref RepeatedBuilder<T> items, Func<uint, T?> find)
         where T : struct
     {
-        var isRead = TryRead(out uint? number);
-        if (isRead && find(number.GetValueOrDefault()) is { } item)
+        if (!TryRead(out uint? number))
+        {
+            return false;
+        }
+
+        if (find(number.GetValueOrDefault()) is { } item)
         {
             items.Add(item);
         }
 
-        return isRead;
+        return true;
     }
 
     /// <summary>Reads a packed run of such items.</summary>
     public bool TryAddPacked<T>(ref RepeatedBuilder<T> items, Func<uint, T?> find)
         where T : struct
     {
+        if (!TryReadLength(out var length))
+        {
+            return false;
+        }
+
         var outerEnd = end;
-        var isRead = TryReadLength(out var length);
         end = position + length;
+        var isRead = true;
         while (isRead && position < end)
         {
             isRead = TryAdd(ref items, find);
@@ -225,7 +234,8 @@ internal ref struct ProtobufInput
         }
 
         depthLeft--;
-        var endTag = startTag - (uint)WireType.StartGroup + (uint)WireType.EndGroup;
+        var fieldNumberBits = startTag & ~(uint)WireTypeMask;
+        var endTag = fieldNumberBits | (uint)WireType.EndGroup;
         while (TryReadTag(out var tag))
         {
             if (tag == endTag)
@@ -266,6 +276,7 @@ internal ref struct ProtobufInput
         return true;
     }
 
+    // Each byte holds seven bits, the lowest first. Its high bit says that another byte follows.
     private bool TryReadVarint(int sizeMax, out ulong value)
     {
         value = 0;

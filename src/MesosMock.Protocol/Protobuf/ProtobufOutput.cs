@@ -29,15 +29,15 @@ internal ref struct ProtobufOutput
         span = output.GetSpan(FirstSize);
     }
 
-    public void Bool(int field, bool value) => Varint(field, value ? 1UL : 0UL);
+    public void Bool(int field, bool value) => VarintField(field, value ? 1UL : 0UL);
 
-    public void Int32(int field, int value) => Varint(field, (ulong)(long)value);
+    public void Int32(int field, int value) => VarintField(field, (ulong)(long)value);
 
-    public void Int64(int field, long value) => Varint(field, (ulong)value);
+    public void Int64(int field, long value) => VarintField(field, (ulong)value);
 
-    public void UInt32(int field, uint value) => Varint(field, value);
+    public void UInt32(int field, uint value) => VarintField(field, value);
 
-    public void UInt64(int field, ulong value) => Varint(field, value);
+    public void UInt64(int field, ulong value) => VarintField(field, value);
 
     public void Double(int field, double value)
     {
@@ -99,7 +99,9 @@ internal ref struct ProtobufOutput
     }
 
     /// <summary>Returns the rented array without handing over any bytes.</summary>
-    public readonly void Abandon()
+    public readonly void Abandon() => ReturnRented();
+
+    private readonly void ReturnRented()
     {
         if (rented is not null)
         {
@@ -118,14 +120,14 @@ internal ref struct ProtobufOutput
             return;
         }
 
-        var extra = VarintSize((uint)length) - 1;
-        span[start..used].CopyTo(span[(start + extra)..]);
+        var movedStart = lengthPosition + VarintSize((uint)length);
+        span[start..used].CopyTo(span[movedStart..]);
         used = lengthPosition;
         Varint((ulong)length);
         used += length;
     }
 
-    private void Varint(int field, ulong value)
+    private void VarintField(int field, ulong value)
     {
         Ensure(TagSizeMax + VarintSizeMax);
         Tag(field, WireType.Varint);
@@ -147,6 +149,7 @@ internal ref struct ProtobufOutput
         span[used++] = (byte)value;
     }
 
+    // Each byte of a varint holds seven bits of the value.
     private static int VarintSize(uint value) =>
         ((int)uint.Log2(value) / 7) + 1;
 
@@ -162,7 +165,7 @@ internal ref struct ProtobufOutput
     {
         var larger = ArrayPool<byte>.Shared.Rent(Math.Max(used + size, span.Length * 2));
         span[..used].CopyTo(larger);
-        Abandon();
+        ReturnRented();
         rented = larger;
         span = larger;
     }

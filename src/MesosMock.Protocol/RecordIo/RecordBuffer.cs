@@ -45,7 +45,7 @@ internal sealed class RecordBuffer : IBufferWriter<byte>, IDisposable
     public ReadOnlyMemory<byte> Frame()
     {
         Span<byte> prefix = stackalloc byte[PrefixMax];
-        Utf8Formatter.TryFormat(end - PrefixMax, prefix, out var length);
+        Utf8Formatter.TryFormat(Body.Length, prefix, out var length);
         prefix[length++] = (byte)'\n';
         var start = PrefixMax - length;
         prefix[..length].CopyTo(array.AsSpan(start));
