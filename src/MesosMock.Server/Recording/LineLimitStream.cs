@@ -11,9 +11,10 @@ internal sealed class LineLimitStream(Stream inner, int lineBytesMax)
     public override int Read(Span<byte> buffer)
     {
         var count = inner.Read(buffer);
-        var lastLineStart = buffer[..count].LastIndexOf((byte)'\n') + 1;
-        if (lastLineStart > 0)
+        var lastLineFeed = buffer[..count].LastIndexOf((byte)'\n');
+        if (lastLineFeed >= 0)
         {
+            var lastLineStart = lastLineFeed + 1;
             _lineBytes = count - lastLineStart;
         }
         else

@@ -12,7 +12,7 @@ namespace MesosMock.Server.Recording;
 internal sealed class RecordReader(Stream file) : IDisposable
 {
     /// <summary>The longest line, in bytes. JSON makes a large call a few times larger.</summary>
-    public const int LineMax = 256 << 20;
+    public const int LineMax = 256 * 1024 * 1024;
 
     private const BindingFlags AnyAccess = BindingFlags.Public | BindingFlags.NonPublic;
 
@@ -24,8 +24,7 @@ internal sealed class RecordReader(Stream file) : IDisposable
     private Instant _last;
 
     /// <summary>
-    /// Whether a version of this program wrote the record that did other things with the same
-    /// commands.
+    /// Whether the record comes from a version of this program that behaves differently.
     /// </summary>
     public bool IsOfOtherVersion { get; private set; }
 
@@ -38,7 +37,7 @@ internal sealed class RecordReader(Stream file) : IDisposable
             throw new RecordException(1, "the file is empty");
         }
 
-        return Guarded<(ClusterOptions, Instant)>(() =>
+        return TranslateErrors<(ClusterOptions, Instant)>(() =>
         {
             using var document = JsonDocument.Parse(text);
             var header = document.RootElement;
@@ -51,8 +50,9 @@ internal sealed class RecordReader(Stream file) : IDisposable
             }
 
             // The first released version wrote no such number.
-            IsOfOtherVersion = !header.TryGetProperty(RecordJson.Behaviour, out var behaviour)
-                || behaviour.GetInt32() != RecordJson.BehaviourVersion;
+            var isOfThisVersion = header.TryGetProperty(RecordJson.Behaviour, out var behaviour)
+                && behaviour.GetInt32() == RecordJson.BehaviourVersion;
+            IsOfOtherVersion = !isOfThisVersion;
             _last = new Instant(header.GetProperty(RecordJson.Start).GetInt64());
             var options = RecordedParts.Read<ClusterOptions>(
                 header.GetProperty(RecordJson.Cluster), typeof(ClusterOptions));
@@ -72,7 +72,7 @@ internal sealed class RecordReader(Stream file) : IDisposable
         try
         {
             using var document = JsonDocument.Parse(text);
-            return Guarded(() => Read(document.RootElement));
+            return TranslateErrors(() => Read(document.RootElement));
         }
         catch (JsonException)
         {
@@ -96,7 +96,7 @@ internal sealed class RecordReader(Stream file) : IDisposable
         {
             return _lines.ReadLine();
         }
-        catch (DecoderFallbackException error) when (IsAtEnd(error.BytesUnknown))
+        catch (DecoderFallbackException error) when (FileEndsWith(error.BytesUnknown))
         {
             // The writing process was killed in the middle of a character.
             return null;
@@ -111,7 +111,7 @@ internal sealed class RecordReader(Stream file) : IDisposable
         }
     }
 
-    private bool IsAtEnd(byte[]? bytes)
+    private bool FileEndsWith(byte[]? bytes)
     {
         if (bytes is null || !file.CanSeek || file.Position < file.Length)
         {
@@ -196,7 +196,7 @@ internal sealed class RecordReader(Stream file) : IDisposable
     private static string Text(JsonElement line, string name) =>
         line.GetProperty(name).GetString() ?? throw new FormatException($"{name} is null");
 
-    private T Guarded<T>(Func<T> read)
+    private T TranslateErrors<T>(Func<T> read)
     {
         try
         {
@@ -245,7 +245,7 @@ internal static class RecordedParts
         }
 
         var parts = JsonObject.Create(json)!; // an object, as checked above
-        Complete(parts, TypeOf(type), type.Name);
+        AddDefaults(parts, TypeOf(type), type.Name);
         try
         {
             return (T)parts.Deserialize(TypeOf(type))!; // an object is never read as null
@@ -260,22 +260,22 @@ internal static class RecordedParts
     private static JsonTypeInfo TypeOf(Type type) => RecordContext.Default.GetTypeInfo(type)
         ?? throw new InvalidOperationException($"{type} is missing in {nameof(RecordContext)}");
 
-    private static void Complete(JsonNode? json, JsonTypeInfo type, string place)
+    private static void AddDefaults(JsonNode? json, JsonTypeInfo type, string place)
     {
         if (json is JsonArray list && type.ElementType is { } element)
         {
             foreach (var (index, item) in list.Index())
             {
-                Complete(item, TypeOf(element), $"{place}[{index}]");
+                AddDefaults(item, TypeOf(element), $"{place}[{index}]");
             }
         }
         else if (json is JsonObject parts && type.Kind == JsonTypeInfoKind.Object)
         {
-            CompleteObject(parts, type, place);
+            AddDefaultsToObject(parts, type, place);
         }
     }
 
-    private static void CompleteObject(JsonObject parts, JsonTypeInfo type, string place)
+    private static void AddDefaultsToObject(JsonObject parts, JsonTypeInfo type, string place)
     {
         var known = type.Properties.Select(property => property.Name);
         var unknown = parts.Select(part => part.Key).Except(known).FirstOrDefault();
@@ -288,12 +288,13 @@ internal static class RecordedParts
         {
             if (parts.TryGetPropertyValue(property.Name, out var value))
             {
-                Complete(value, TypeOf(property.PropertyType), $"{place}.{property.Name}");
+                AddDefaults(value, TypeOf(property.PropertyType), $"{place}.{property.Name}");
             }
             else if (!property.IsRequired && Defaults.TryGetValue(type.Type, out var options))
             {
-                parts[property.Name] = JsonSerializer.SerializeToNode(
-                    property.Get!(options), TypeOf(property.PropertyType)); // options can be read
+                var defaultValue = property.Get!(options); // every option has a getter
+                parts[property.Name] =
+                    JsonSerializer.SerializeToNode(defaultValue, TypeOf(property.PropertyType));
             }
             else if (property.AssociatedParameter is { HasDefaultValue: false })
             {

@@ -10,6 +10,8 @@ namespace MesosMock.Server.Recording;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class Replay
 {
+    private const int HeaderLine = 1;
+
     /// <summary>
     /// Replays a record until its end or the first difference. One of another version is always
     /// replayed until its end, because differences are expected there.
@@ -22,10 +24,12 @@ public static class Replay
         using var reader = new RecordReader(record);
         using var digest = new RunDigest();
         var (options, start) = reader.ReadHeader();
-        var journal = new LastEntries();
+        var journal = new RecentEntries();
         var cluster = Create(options, start, journal);
         var commands = 0L;
         RecordedLine? last = null;
+
+        // A replay writes no files. Each write succeeds or fails as it did in the record.
         cluster.Simulator.WriteFile = _ => last?.FileFailure;
         ReplayDifference? difference = null;
         while (reader.ReadLine() is { } line)
@@ -37,10 +41,10 @@ public static class Replay
             {
                 var cause = last?.Command is { } previous ? Describe(previous) : "the start";
                 difference = new ReplayDifference(
-                    last?.Number ?? 1,
-                    cause,
-                    line.Effects - effectsBefore,
-                    digest.Effects - effectsBefore)
+                    Line: last?.Number ?? HeaderLine,
+                    Command: cause,
+                    EffectsRecorded: line.Effects - effectsBefore,
+                    EffectsReplayed: digest.Effects - effectsBefore)
                 {
                     Now = [.. journal.Entries.Select(entry => entry.Text)],
                 };
@@ -57,14 +61,16 @@ public static class Replay
             if (line.Command is { } command)
             {
                 journal.Entries.Clear();
-                digest.Add(cluster.Apply(command));
+                var reply = cluster.Apply(command);
+                digest.Add(reply);
                 commands++;
             }
         }
 
+        var hasEndLine = last is { Command: null };
         return new(commands, digest.Effects, digest.Current)
         {
-            IsCutShort = last is null || last.Command is not null,
+            IsCutShort = !hasEndLine,
             IsOfOtherVersion = reader.IsOfOtherVersion,
             Difference = difference,
         };
@@ -82,7 +88,7 @@ public static class Replay
         catch (ArgumentException error)
         {
             // The ACLs or the roles of the header were changed by hand.
-            throw new RecordException(1, error.Message.ReplaceLineEndings(" "));
+            throw new RecordException(HeaderLine, error.Message.ReplaceLineEndings(" "));
         }
     }
 
@@ -108,7 +114,7 @@ public static class Replay
     /// The first entries since the last command. Replies to actions contain the numbers of entries,
     /// so there has to be a journal anyway.
     /// </summary>
-    private sealed class LastEntries : IJournal
+    private sealed class RecentEntries : IJournal
     {
         private const int CountMax = 8;
 
@@ -151,8 +157,8 @@ public sealed record ReplayResult(long Commands, long Effects, string Digest)
     public bool IsCutShort { get; init; }
 
     /// <summary>
-    /// Whether another version of this program wrote the record. What the older one does wrongly
-    /// the newer one does not, so a difference is no fault.
+    /// Whether another version of this program wrote the record. Newer versions correct mistakes of
+    /// older ones, so differences are expected.
     /// </summary>
     public bool IsOfOtherVersion { get; init; }
 

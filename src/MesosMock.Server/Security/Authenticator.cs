@@ -58,7 +58,7 @@ internal sealed class Authenticator(AuthenticationOptions options, TimeProvider 
             var attempt = scheme == AuthenticationScheme.Basic
                 ? CheckBasic(header, expired)
                 : CheckJwt(header, expired);
-            if (attempt.Why is not null)
+            if (attempt.HasFailed)
             {
                 attempts.Add(attempt);
                 continue;
@@ -123,15 +123,16 @@ internal sealed class Authenticator(AuthenticationOptions options, TimeProvider 
             };
         }
 
-        // The name is not repeated: a client that mixes up the two has sent its secret.
+        // The log omits the principal, since a client may have sent its secret in that place.
         if (!_secrets.TryGetValue(given.Principal, out var secret))
         {
             return attempt with { Why = "the principal is not in [master] credentials" };
         }
 
+        // An expired secret may have a replacement. Without one, no secret is valid.
         var expiry = ExpiredCredential.Find(expired, given.Principal);
-        var valid = expiry is null ? secret : expiry.NewSecret;
-        if (valid is not null && given.HasSecret(valid))
+        var currentSecret = expiry is null ? secret : expiry.NewSecret;
+        if (currentSecret is not null && given.HasSecret(currentSecret))
         {
             return attempt with { Principal = given.Principal };
         }
@@ -173,6 +174,8 @@ internal sealed class Authenticator(AuthenticationOptions options, TimeProvider 
 
         /// <summary>The cause for the log; null after a success.</summary>
         public string? Why { get; init; }
+
+        public bool HasFailed => Why is not null;
 
         /// <summary>The cause as the client gets it; null if the client gets none.</summary>
         public string? Description { get; init; }

@@ -91,7 +91,8 @@ internal static class JsonWebToken
 
     private static string? CheckHeader(JsonElement header)
     {
-        if (header.TryGetProperty("typ", out _) && TextOf(header, "typ") is null)
+        var hasType = header.TryGetProperty("typ", out _);
+        if (hasType && TextOf(header, "typ") is null)
         {
             return "Token 'typ' is not a string";
         }

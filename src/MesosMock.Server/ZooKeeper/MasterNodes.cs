@@ -85,7 +85,8 @@ internal sealed partial class MasterNodes(
         var own = _nodes.Where(node => node.Value is not null).ToArray();
 
         // Nodes below the leader's are deleted, as are duplicates and those of former masters.
-        var kept = own.SkipWhile(node => masters.Count == 0 || node.Value != masters[0])
+        var leader = masters.Count > 0 ? masters[0] : null;
+        var kept = own.SkipWhile(node => node.Value != leader)
             .Where(node => masters.Contains(node.Value))
             .DistinctBy(node => node.Value);
         foreach (var (name, _) in own.Except(kept).Reverse())
@@ -117,7 +118,7 @@ internal sealed partial class MasterNodes(
         json.WriteEndObject();
     }
 
-    // Masters before Mesos 0.24 wrote "info_".
+    // Matches names such as json.info_0000000042. Masters before Mesos 0.24 wrote "info_".
     [GeneratedRegex(@"\A(json\.)?info_[0-9]{10}\z")]
     private static partial Regex MemberName();
 

@@ -60,8 +60,12 @@ internal sealed class PacketReader(ReadOnlyMemory<byte> packet)
 
     public long Long() => BinaryPrimitives.ReadInt64BigEndian(Read(sizeof(long)));
 
-    // A count of -1 stands for null.
-    public ReadOnlySpan<byte> Bytes() => Read(Math.Max(Int(), 0));
+    public ReadOnlySpan<byte> Bytes()
+    {
+        // A count of -1 stands for null, which is read as empty.
+        var count = Int();
+        return Read(Math.Max(count, 0));
+    }
 
     public string Text() => Encoding.UTF8.GetString(Bytes());
 

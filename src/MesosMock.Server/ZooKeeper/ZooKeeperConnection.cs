@@ -71,7 +71,8 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
         var answer = await ExchangeAsync(host, request, cancellation).ConfigureAwait(false);
         answer.Skip(sizeof(int)); // The version of the protocol.
         var timeout = TimeSpan.FromMilliseconds(answer.Int());
-        if (timeout <= TimeSpan.Zero)
+        var hasExpired = timeout <= TimeSpan.Zero;
+        if (hasExpired)
         {
             // A new session cannot have expired.
             if (wanted.Id == 0)
@@ -92,8 +93,12 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
     /// <summary>From now on others can only read the nodes that are created here.</summary>
     public async Task AuthenticateAsync(string credentials, CancellationToken cancellation)
     {
-        var request = new PacketWriter().Int(AuthenticationXid).Int((int)Request.Authenticate)
-            .Int(0).Text("digest").Text(credentials);
+        var request = new PacketWriter()
+            .Int(AuthenticationXid)
+            .Int((int)Request.Authenticate)
+            .Int(0) // The type, which is always 0.
+            .Text("digest")
+            .Text(credentials);
         var (outcome, _) =
             await CallAsync(AuthenticationXid, request, cancellation).ConfigureAwait(false);
         ThrowIfFailed(outcome, "authenticate");
@@ -142,7 +147,8 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
         ThrowIfFailed(outcome, $"read {path}");
         var data = answer.Text();
         answer.Skip(BytesBeforeOwner);
-        return answer.Long() == sessionId ? data : null;
+        var owner = answer.Long();
+        return owner == sessionId ? data : null;
     }
 
     /// <summary>Creates an empty node that stays, and its parents, unless they exist.</summary>
@@ -216,7 +222,7 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
 
     private PacketWriter Begin(Request type)
     {
-        // Negative numbers have meanings of their own.
+        // The request number wraps around to 1, since negative numbers are reserved.
         _xid = (_xid % int.MaxValue) + 1;
         return new PacketWriter().Int(_xid).Int((int)type);
     }
@@ -238,15 +244,18 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
             request.Int(AllPermissions).Text("world").Text("anyone");
         }
 
-        return CallAsync(_xid, request.Int(mode), cancellation);
+        request.Int(mode);
+        return CallAsync(_xid, request, cancellation);
     }
 
     // No watch is ever set, so the next packet is the answer.
     private async Task<(Outcome, PacketReader)> CallAsync(
         int xid, PacketWriter request, CancellationToken cancellation)
     {
-        var answer = await ExchangeAsync(host: null, request, cancellation).ConfigureAwait(false);
-        if (answer.Int() != xid)
+        var answer =
+            await ExchangeAsync(connectTo: null, request, cancellation).ConfigureAwait(false);
+        var answeredXid = answer.Int();
+        if (answeredXid != xid)
         {
             throw PacketReader.Malformed();
         }
@@ -257,16 +266,16 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
 
     /// <summary>Sends a packet and receives one; connects first if a host is given.</summary>
     private async Task<PacketReader> ExchangeAsync(
-        IPEndPoint? host, PacketWriter request, CancellationToken cancellation)
+        IPEndPoint? connectTo, PacketWriter request, CancellationToken cancellation)
     {
         using var deadline = new CancellationTokenSource(_timeout, time);
         using var either =
             CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellation);
         try
         {
-            if (host is not null)
+            if (connectTo is not null)
             {
-                await _socket.ConnectAsync(host, either.Token).ConfigureAwait(false);
+                await _socket.ConnectAsync(connectTo, either.Token).ConfigureAwait(false);
             }
 
             await _socket.SendAsync(request.Finish(), either.Token).ConfigureAwait(false);
@@ -310,7 +319,8 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
 /// <param name="Timeout">The silence after which it expires.</param>
 internal sealed record ZooKeeperSession(long Id, byte[] Password, TimeSpan Timeout)
 {
-    public static ZooKeeperSession New(TimeSpan timeout) => new(0, new byte[16], timeout);
+    public static ZooKeeperSession New(TimeSpan timeout) =>
+        new(Id: 0, Password: new byte[16], timeout);
 }
 
 /// <summary>ZooKeeper is there, but answers a call with an error.</summary>

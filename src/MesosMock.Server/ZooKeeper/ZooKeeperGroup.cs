@@ -42,7 +42,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
     private ZooKeeperSession _session;
     private HashSet<string> _foreign = [];
     private LoggedState _logged;
-    private int _failures;
+    private int _triesLeft;
 
     /// <summary>Begins to connect, and returns at once.</summary>
     /// <exception cref="ArgumentException">The options have no valid URL.</exception>
@@ -54,6 +54,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         }
 
         _url = url;
+        _triesLeft = url.Hosts.Count;
         _sessionTimeout = options.ZooKeeperSessionTimeout;
         _time = time;
         _logger = logger;
@@ -114,7 +115,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         {
             try
             {
-                await ServeAsync(hosts[index]).ConfigureAwait(false);
+                await ServeHostAsync(hosts[index]).ConfigureAwait(false);
             }
             catch (OperationCanceledException)
             {
@@ -126,10 +127,10 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
             {
                 // An address such as 0.0.0.0 causes ArgumentException. A failure is logged only
                 // when all servers have failed.
-                _failures++;
-                if (_failures >= hosts.Count)
+                _triesLeft--;
+                if (_triesLeft <= 0)
                 {
-                    _failures = 0;
+                    _triesLeft = hosts.Count;
                     LogFailure(error);
                     await WaitAsync(RetryInterval).ConfigureAwait(false);
                 }
@@ -139,7 +140,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
 
     /// <summary>Tries each address of a name, since a server without a quorum accepts a connection
     /// and closes it.</summary>
-    private async Task ServeAsync(DnsEndPoint host)
+    private async Task ServeHostAsync(DnsEndPoint host)
     {
         var addresses = await Dns.GetHostAddressesAsync(host.Host, _stopping.Token)
             .ConfigureAwait(false);
@@ -147,7 +148,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         {
             try
             {
-                await ServeAsync(new IPEndPoint(address, host.Port)).ConfigureAwait(false);
+                await ServeAddressAsync(new IPEndPoint(address, host.Port)).ConfigureAwait(false);
                 return;
             }
             catch (Exception error) when (error is SocketException
@@ -158,24 +159,26 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         }
 
         var last = addresses.LastOrDefault() ?? throw new IOException("its name has no address");
-        await ServeAsync(new IPEndPoint(last, host.Port)).ConfigureAwait(false);
+        await ServeAddressAsync(new IPEndPoint(last, host.Port)).ConfigureAwait(false);
     }
 
     /// <summary>Works with one server until the mock stops or the session has expired.</summary>
-    private async Task ServeAsync(IPEndPoint host)
+    private async Task ServeAddressAsync(IPEndPoint host)
     {
+        // Each server gets a share of the session timeout, so that all can be tried within it.
         var share = _sessionTimeout / _url.Hosts.Count;
         var ticks = Math.Clamp(share.Ticks, TimeSpan.TicksPerSecond, ConnectTimeMax.Ticks);
         using var connection = new ZooKeeperConnection(_time, TimeSpan.FromTicks(ticks));
         var granted = await connection.OpenAsync(host, _session, _stopping.Token)
             .ConfigureAwait(false);
-        _session = granted ?? ZooKeeperSession.New(_sessionTimeout);
         if (granted is null)
         {
+            _session = ZooKeeperSession.New(_sessionTimeout);
             _logger.ZooKeeperExpired(_url);
             return;
         }
 
+        _session = granted;
         var cancellation = _givingUp.Token;
         if (_url.Credentials is { } credentials)
         {
@@ -190,7 +193,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
             await nodes.ReadAsync(cancellation).ConfigureAwait(false);
             await nodes.WriteAsync([.. _masters.Select(MasterNodes.DataOf)], cancellation)
                 .ConfigureAwait(false);
-            Report(nodes);
+            OnRegistered(nodes);
             await WaitAsync(_session.Timeout / 3).ConfigureAwait(false);
         }
 
@@ -206,10 +209,10 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         _wakeUps.Reader.TryRead(out _);
     }
 
-    private void Report(MasterNodes nodes)
+    private void OnRegistered(MasterNodes nodes)
     {
         // The server that has just worked gets a second try before a failure is logged.
-        _failures = -1;
+        _triesLeft = _url.Hosts.Count + 1;
         if (_logged == LoggedState.Starting)
         {
             _logger.ZooKeeperRegistered(_url);
@@ -221,7 +224,8 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
 
         _logged = LoggedState.Registered;
         string[] foreign = [.. nodes.Foreign];
-        if (!_foreign.IsSupersetOf(foreign))
+        var hasNewForeignNodes = !_foreign.IsSupersetOf(foreign);
+        if (hasNewForeignNodes)
         {
             var names = string.Join(", ", foreign.Take(NamesShownMax));
             _logger.ZooKeeperShared(_url, foreign.Length > NamesShownMax ? $"{names}, ..." : names);

@@ -117,7 +117,10 @@ public sealed class ZooKeeperUrl
         var host = server.Trim();
         var port = PortDefault;
         var colon = host.LastIndexOf(':');
-        if (colon > host.LastIndexOf(']'))
+
+        // A colon within brackets is part of an IPv6 address, as in [::1].
+        var hasPort = colon > host.LastIndexOf(']');
+        if (hasPort)
         {
             var digits = host.AsSpan(colon + 1);
             if (!int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out port))

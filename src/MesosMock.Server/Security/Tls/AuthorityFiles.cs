@@ -52,12 +52,11 @@ internal static class AuthorityFiles
     {
         try
         {
-            // ReadOwn throws for a foreign file. It comes first, so that
-            // a refused start leaves nothing behind.
-            ReadOwn(path);
+            // The checks come first, so that a refused start leaves nothing behind.
+            ThrowIfForeign(path);
             if (clientNames is not null)
             {
-                ReadOwn(ClientFileOf(path));
+                ThrowIfForeign(ClientFileOf(path));
             }
 
             using var keyFile = Lock(KeyFileOf(path));
@@ -86,8 +85,8 @@ internal static class AuthorityFiles
     {
         try
         {
-            ReadOwn(path);
-            ReadOwn(KeyFileOf(path));
+            ThrowIfForeign(path);
+            ThrowIfForeign(KeyFileOf(path));
             return null;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
@@ -95,6 +94,8 @@ internal static class AuthorityFiles
             return $"the TLS authority cannot be kept in {path}: {error.Message}";
         }
     }
+
+    private static void ThrowIfForeign(string path) => ReadOwn(path);
 
     /// <summary>The text of a file that a mock wrote; empty if there is none.</summary>
     /// <exception cref="IOException">Somebody else wrote it.</exception>
@@ -112,10 +113,10 @@ internal static class AuthorityFiles
         }
 
         using var file = File.OpenRead(path);
-        return ReadOwn(file);
+        return ReadOwnContent(file);
     }
 
-    private static string ReadOwn(FileStream file)
+    private static string ReadOwnContent(FileStream file)
     {
         using var reader = new StreamReader(file, leaveOpen: true);
         var name = Path.GetFileName(file.Name);
@@ -165,7 +166,7 @@ internal static class AuthorityFiles
         {
             try
             {
-                // Files that are complete may lie in a folder that is only for reading.
+                // A complete file needs no write access, so its folder may be read-only.
                 return HasContent(path)
                     ? new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.None)
                     : Open(path, FileMode.OpenOrCreate, isSecret: true);
@@ -230,7 +231,7 @@ internal static class AuthorityFiles
 
     private static CertificateAuthority LoadAuthority(string path, FileStream keyFile)
     {
-        var text = ReadOwn(keyFile);
+        var text = ReadOwnContent(keyFile);
         var authority = text.Length == 0 ? CreateAuthority(keyFile) : ParseAuthority(path, text);
         var pem = CertificateAuthority.Export(authority.Certificate).Chain;
         var written = ReadOwn(path);
@@ -282,7 +283,8 @@ internal static class AuthorityFiles
     private static X509Certificate2 LoadClient(
         string path, CertificateAuthority authority, X509Extension names)
     {
-        if (ReadWithKey(ReadOwn(path)) is { } kept
+        var kept = ReadWithKey(ReadOwn(path));
+        if (kept is not null
             && kept.Issuer == authority.Certificate.Subject
             && kept.NotAfter > DateTime.Now.AddDays(DaysLeftMin)
             && kept.Extensions.Any(other => other.RawData.SequenceEqual(names.RawData)))

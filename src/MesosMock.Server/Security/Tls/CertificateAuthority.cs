@@ -56,7 +56,7 @@ internal sealed class CertificateAuthority(X509Certificate2 certificate)
             }
             else if (Uri.CheckHostName(host) == UriHostNameType.Dns)
             {
-                TryAdd(names, host.TrimEnd('.'));
+                AddIfValid(names, host.TrimEnd('.'));
             }
         }
 
@@ -96,10 +96,10 @@ internal sealed class CertificateAuthority(X509Certificate2 certificate)
             certificate, includeKeyIdentifier: true, includeIssuerAndSerial: false));
         extensions.Add(names);
 
-        using var own = certificate.GetECDsaPrivateKey()!; // See Create.
+        using var signingKey = certificate.GetECDsaPrivateKey()!; // Authorities use ECDSA.
         using var issued = request.Create(
             certificate.SubjectName,
-            X509SignatureGenerator.CreateForECDsa(own),
+            X509SignatureGenerator.CreateForECDsa(signingKey),
             validity.From,
             validity.Until,
             RandomNumberGenerator.GetBytes(SerialBytes));
@@ -123,7 +123,7 @@ internal sealed class CertificateAuthority(X509Certificate2 certificate)
             certificate.ExportCertificatePem() + "\n", key.ExportPkcs8PrivateKeyPem() + "\n");
     }
 
-    private static void TryAdd(SubjectAlternativeNameBuilder names, string host)
+    private static void AddIfValid(SubjectAlternativeNameBuilder names, string host)
     {
         try
         {
@@ -145,11 +145,13 @@ internal sealed record Validity(DateTimeOffset From, DateTimeOffset Until)
     /// <summary>A year. A sound one began yesterday, for clients whose clock is behind.</summary>
     public static Validity Of(CertificateFlaw flaw)
     {
+        const int Yesterday = -1;
+        const int Tomorrow = 1;
         var daysUntilStart = flaw switch
         {
-            CertificateFlaw.Expired => -1 - Days,
-            CertificateFlaw.NotYetValid => 1,
-            _ => -1,
+            CertificateFlaw.Expired => Yesterday - Days,
+            CertificateFlaw.NotYetValid => Tomorrow,
+            _ => Yesterday,
         };
         var from = DateTimeOffset.UtcNow.AddDays(daysUntilStart);
         return new(from, from.AddDays(Days));

@@ -22,9 +22,9 @@ internal sealed class ServerCertificates
     private readonly string[] _hosts;
     private readonly Lazy<HashSet<string>> _agentNames;
     private readonly Lazy<AsymmetricAlgorithm> _key;
-    private readonly Lazy<CertificateAuthority> _unknown = new(CertificateAuthority.Create);
+    private readonly Lazy<CertificateAuthority> _untrusted = new(CertificateAuthority.Create);
     private readonly CertificateAuthority? _authority;
-    private readonly SslStreamCertificateContext? _own;
+    private readonly SslStreamCertificateContext? _userCertificate;
     private volatile CertificateFlaw _flaw;
 
     /// <param name="options">The server's options.</param>
@@ -39,7 +39,7 @@ internal sealed class ServerCertificates
         {
             X509Certificate2Collection chain = [];
             chain.ImportFromPem(own.Chain);
-            _own = Prepare(X509Certificate2.CreateFromPem(own.Chain, own.Key), chain);
+            _userCertificate = Prepare(X509Certificate2.CreateFromPem(own.Chain, own.Key), chain);
         }
     }
 
@@ -75,9 +75,9 @@ internal sealed class ServerCertificates
     public SslStreamCertificateContext For(string name, IPAddress local)
     {
         var flaw = _flaw;
-        if (_own is not null && flaw == CertificateFlaw.None)
+        if (_userCertificate is not null && flaw == CertificateFlaw.None)
         {
-            return _own;
+            return _userCertificate;
         }
 
         var agentName = _agentNames.Value.TryGetValue(name, out var known) ? known : null;
@@ -112,9 +112,13 @@ internal sealed class ServerCertificates
         var patterns = groups.SelectMany(group => AgentTexts.Split(group.Hostname)).Distinct();
         foreach (var pattern in patterns)
         {
-            var isNumbered = pattern.Contains(AgentTexts.Number, StringComparison.Ordinal);
-            var last = isNumbered ? ClusterOptions.ListeningAgentsMax : 0;
-            for (var i = 0; i <= last; i++)
+            if (!pattern.Contains(AgentTexts.Number, StringComparison.Ordinal))
+            {
+                names.Add(pattern);
+                continue;
+            }
+
+            for (var i = 0; i <= ClusterOptions.ListeningAgentsMax; i++)
             {
                 names.Add(pattern.Replace(AgentTexts.Number, $"{i}", StringComparison.Ordinal));
             }
@@ -138,10 +142,10 @@ internal sealed class ServerCertificates
 
     private SslStreamCertificateContext Issue(CacheKey wanted)
     {
-        // Nothing can be signed in the name of the user's authority, so there a flawed certificate
-        // is of an unknown authority, too.
+        // The mock cannot sign for the user's authority. So if the user has a certificate, the
+        // untrusted authority issues all flawed ones.
         var authority = _authority is null || wanted.Flaw == CertificateFlaw.UnknownAuthority
-            ? _unknown.Value
+            ? _untrusted.Value
             : _authority;
         var certificate = authority.Issue(
             _key.Value, CertificateAuthority.ForServers, NamesOf(wanted), Validity.Of(wanted.Flaw));
@@ -155,9 +159,21 @@ internal sealed class ServerCertificates
             return CertificateAuthority.Name([WrongName]);
         }
 
-        var own = _own?.TargetCertificate.Extensions.OfType<X509SubjectAlternativeNameExtension>();
-        return own?.FirstOrDefault()
-            ?? CertificateAuthority.Name([.. _hosts, wanted.Address, wanted.Agent ?? _hosts[0]]);
+        var userNames = _userCertificate?.TargetCertificate.Extensions
+            .OfType<X509SubjectAlternativeNameExtension>()
+            .FirstOrDefault();
+        if (userNames is not null)
+        {
+            return userNames;
+        }
+
+        List<string> hosts = [.. _hosts, wanted.Address];
+        if (wanted.Agent is not null)
+        {
+            hosts.Add(wanted.Agent);
+        }
+
+        return CertificateAuthority.Name(hosts);
     }
 
     private sealed record CacheKey(CertificateFlaw Flaw, string Address, string? Agent);

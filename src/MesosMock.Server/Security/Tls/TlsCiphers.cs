@@ -41,9 +41,11 @@ public static class TlsCiphers
         [TLS_RSA_WITH_AES_128_CBC_SHA, TLS_RSA_WITH_AES_256_CBC_SHA];
 
     /// <summary>Whether a cipher is for an RSA key, not for an elliptic one.</summary>
-    public static bool IsForRsa(TlsCipherSuite suite) =>
-        !All.Any(cipher => cipher.Suite == suite
-            && cipher.Name.Contains("ECDSA", StringComparison.Ordinal));
+    public static bool IsForRsa(TlsCipherSuite suite)
+    {
+        var elliptic = All.Where(cipher => cipher.Name.Contains("ECDSA", StringComparison.Ordinal));
+        return !elliptic.Any(cipher => cipher.Suite == suite);
+    }
 
     /// <summary>Whether the mock's certificate gets an RSA key.</summary>
     internal static bool NeedRsa(IReadOnlyList<TlsCipherSuite> suites) => suites.Any(IsForRsa);

@@ -17,12 +17,12 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
     // The most that one record of TLS holds.
     private const int RecordBytesMax = 16 * 1024;
 
-    private static readonly PipeOptions Received = new(
+    private static readonly PipeOptions InlineScheduling = new(
         readerScheduler: PipeScheduler.Inline,
         writerScheduler: PipeScheduler.Inline,
         useSynchronizationContext: false);
 
-    private readonly Pipe _received = new(Received);
+    private readonly Pipe _received = new(InlineScheduling);
     private readonly CancellationTokenSource _disposed = new();
     private readonly IDuplexPipe _socket;
 
@@ -130,6 +130,7 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
             // A reset, or bytes that are not TLS: either way this connection is over.
             if (error is OperationCanceledException)
             {
+                // The server has ended the connection, so the client did not leave it.
                 isUnused = false;
             }
         }
@@ -152,7 +153,7 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
             }
             catch (Exception error) when (IsBroken(error))
             {
-                // Only a failed read breaks it, and the reader ends the connection.
+                // A write fails only after a read has failed, and ReceiveAsync ends the connection.
             }
         }
     }
@@ -259,7 +260,7 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
         }
 
         // After the handshake only the web server flushes: a pipe lets just one caller wait.
-        // Only then are writes synchronous, so Flush has nothing to do.
+        // The handshake writes asynchronously, so the synchronous Flush has nothing to do.
         public override Task FlushAsync(CancellationToken cancellationToken) => connection._isOpen
             ? Task.CompletedTask
             : connection.FlushAsync(cancellationToken).AsTask();

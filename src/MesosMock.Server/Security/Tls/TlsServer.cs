@@ -16,7 +16,7 @@ namespace MesosMock.Server.Security;
 /// </summary>
 internal sealed class TlsServer
 {
-    // The first byte of TLS, and of no request of HTTP.
+    // TLS begins with this byte, and no HTTP request does.
     private const byte HandshakeRecord = 0x16;
 
     // A connection that is closed unused after a longer time was a spare one.
@@ -36,7 +36,7 @@ internal sealed class TlsServer
         _time = time;
         _ciphers = TlsCiphers.PolicyOf(_options.Ciphers);
 
-        // Debian's name for ::1.
+        // Debian calls ::1 "ip6-localhost".
         var clientNames =
             CertificateAuthority.Name([.. ServerCertificates.HostsOf(options), "ip6-localhost"]);
         var (authority, client) = LoadAuthority(clientNames);
@@ -71,19 +71,23 @@ internal sealed class TlsServer
     {
         var stopping = connection.Features
             .GetRequiredFeature<IConnectionLifetimeNotificationFeature>().ConnectionClosedRequested;
-        switch (await PeekAsync(connection, stopping).ConfigureAwait(false))
+        var firstByte = await PeekAsync(connection, stopping).ConfigureAwait(false);
+        if (firstByte is null)
         {
-            case null:
-                break;
-            case HandshakeRecord:
-                await ServeTlsAsync(connection, http, stopping).ConfigureAwait(false);
-                break;
-            case not null when _options.SupportsDowngrade:
-                await http(connection).ConfigureAwait(false);
-                break;
-            default:
-                _log.Write(AddressOf(connection.RemoteEndPoint), HandshakeLog.PlainHttp);
-                break;
+            return;
+        }
+
+        if (firstByte == HandshakeRecord)
+        {
+            await ServeTlsAsync(connection, http, stopping).ConfigureAwait(false);
+        }
+        else if (_options.SupportsDowngrade)
+        {
+            await http(connection).ConfigureAwait(false);
+        }
+        else
+        {
+            _log.Write(AddressOf(connection.RemoteEndPoint), HandshakeLog.PlainHttp);
         }
     }
 
@@ -114,13 +118,13 @@ internal sealed class TlsServer
     private (CertificateAuthority Authority, X509Certificate2? Client) LoadAuthority(
         X509Extension clientNames)
     {
-        var isNeeded = _options.Certificate is null || _options.IssuesClientCertificate;
-        if (!isNeeded || _options.AuthorityFile is not { } path)
+        var mustOutliveRun = _options.Certificate is null || _options.IssuesClientCertificate;
+        if (mustOutliveRun && _options.AuthorityFile is { } path)
         {
-            return (CertificateAuthority.Create(), null);
+            return AuthorityFiles.Load(path, _options.IssuesClientCertificate ? clientNames : null);
         }
 
-        return AuthorityFiles.Load(path, _options.IssuesClientCertificate ? clientNames : null);
+        return (CertificateAuthority.Create(), Client: null);
     }
 
     private async Task ServeTlsAsync(
@@ -203,7 +207,7 @@ internal sealed class TlsServer
         }
         catch (Exception error) when (error is not OperationCanceledException)
         {
-            // Of any type: for a malformed hello .NET throws even IndexOutOfRangeException.
+            // Any type is caught, since a malformed hello even causes IndexOutOfRangeException.
             return refusal ?? _log.Explain(error);
         }
     }
