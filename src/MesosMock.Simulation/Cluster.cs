@@ -126,7 +126,9 @@ public sealed class Cluster
 
     /// <summary>What an agent knows itself; null for an unknown agent.</summary>
     internal AgentProcessView? ViewAgent(Protocol.V1.AgentId id) =>
-        _simulator.AgentTable.TryFind(id, out var agent) ? new(agent, _simulator) : null;
+        _simulator.AgentTable.TryFind(id, out var agent)
+            ? new AgentProcessView(agent, _simulator)
+            : null;
 
     /// <summary>For each action line, why it would be refused now; null if it would run.</summary>
     internal IReadOnlyList<string?> Check(IReadOnlyList<string> lines) =>
@@ -155,7 +157,7 @@ public sealed class Cluster
             case Command.Knock { Call: var knock }:
                 return FaultInjector.Subscribe(_simulator.Faults.Subscribes, knock);
             case Command.Ask { Endpoint: var endpoint }:
-                return FaultInjector.Read(_simulator.Faults.Reads, endpoint, null);
+                return FaultInjector.Read(_simulator.Faults.Reads, endpoint, agent: null);
             case Command.Inherit { State: var state }:
                 _simulator.Inheritance.Take(state);
                 break;
@@ -188,7 +190,7 @@ public sealed class Cluster
             case Command.View:
                 return Ok(new ReplyContent.View(View));
             case Command.PrepareView prepare:
-                prepare.Progress ??= new(_simulator);
+                prepare.Progress ??= new ViewPreparation(_simulator);
                 var isComplete = prepare.Progress.Step();
                 return isComplete ? CallReply.Done : CallReply.Accepted;
             case Command.ViewAgent { AgentId: var id }:
@@ -234,6 +236,8 @@ public sealed class Cluster
     private CallReply HandleSchedulerCall(Command.Scheduler command)
     {
         var (streamId, call) = command;
+
+        // A fault that hits this call leaves its interference here, and the command takes it along.
         _simulator.Faults.Interference = null;
         var reply = SchedulerCalls.Handle(call, streamId, _simulator, command.Principal);
         command.Interference = _simulator.Faults.Interference;

@@ -269,7 +269,8 @@ internal sealed class Simulator
     public ActionRefusal? RecordJournal(string? file)
     {
         var refusal = Write(new Effect.RecordJournal(file));
-        if (refusal is null || file is null)
+        var isStopping = file is null;
+        if (refusal is null || isStopping)
         {
             JournalRecord = file;
         }
@@ -305,7 +306,8 @@ internal sealed class Simulator
 
     public void EndStream(string streamId)
     {
-        if (!InternalStreams.Forget(streamId))
+        var wasInternal = InternalStreams.Forget(streamId);
+        if (!wasInternal)
         {
             Emit(new Effect.EndStream(streamId));
         }
@@ -334,7 +336,7 @@ internal sealed class Simulator
     /// <summary>Logs what Mesos drops silently.</summary>
     public void Warn(string text) => Emit(new Effect.Note(NoteLevel.Warning, text));
 
-    /// <summary>Logs that something is of no use where every offer has a whole agent.</summary>
+    /// <summary>Warns that a feature has no effect if the capacity is infinite.</summary>
     /// <param name="what">What it is, such as <c>Quota</c>.</param>
     public void WarnOfInfiniteCapacity(string what)
     {

@@ -40,12 +40,12 @@ public sealed class Selector
     /// Whether the selector has full names only; then it also finds targets that are gone.
     /// </summary>
     internal bool IsExact =>
-        Names.Length + Fields.Length > 0
+        HasConditions
         && !Names.Any(name => name.IsOpen)
         && Fields.All(IsExactName);
 
     /// <summary>
-    /// Whether the selector is for existing tasks, by id or state, and hardly any later ones.
+    /// Whether the selector picks tasks by id or state, and so is meant for those that exist now.
     /// </summary>
     internal bool SelectsExistingTasks => Kind == TargetKind.Task
         && (IsExact
@@ -54,6 +54,8 @@ public sealed class Selector
     internal ImmutableArray<Glob> Names { get; }
 
     internal ImmutableArray<FieldCondition> Fields { get; }
+
+    private bool HasConditions => !Names.IsEmpty || !Fields.IsEmpty;
 
     /// <summary>Parses a selector.</summary>
     /// <param name="text">For example <c>agent(S2)</c>, <c>agent:S2</c> or <c>all</c>.</param>
@@ -106,7 +108,8 @@ public sealed class Selector
     /// <summary>Parses a selector that was checked before.</summary>
     internal static Selector Of(string text)
     {
-        Invariant.Holds(TryParse(text, out var selector, out _));
+        var isValid = TryParse(text, out var selector, out _);
+        Invariant.Holds(isValid);
         return selector!; // parsed above
     }
 

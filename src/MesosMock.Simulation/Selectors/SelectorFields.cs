@@ -23,7 +23,7 @@ internal enum TargetField
 /// <summary>The fields of each kind of target, and their names.</summary>
 internal static class TargetFields
 {
-    // A key follows those that end in a dot.
+    // A name that ends in a dot takes a key, as in label.tier.
     private static readonly (string Name, TargetField Field)[] Named =
     [
         ("id", TargetField.Id),

@@ -16,12 +16,12 @@ internal static class SelectorMatcher
 
     /// <summary>All words for the state of an agent, the most specific first.</summary>
     public static IEnumerable<string> StatesOf(Agent agent) =>
-        StatesOf(agent.Status, agent.IsPartitioned, agent.Drain, agent.IsDeactivated);
+        StateWords(agent.Status, agent.IsPartitioned, agent.Drain, agent.IsDeactivated);
 
     private static IEnumerable<string> StatesOf(AgentView agent) =>
-        StatesOf(agent.Status, agent.IsPartitioned, agent.Drain, agent.IsDeactivated);
+        StateWords(agent.Status, agent.IsPartitioned, agent.Drain, agent.IsDeactivated);
 
-    private static IEnumerable<string> StatesOf(
+    private static IEnumerable<string> StateWords(
         AgentStatus status, bool isPartitioned, Drain? drain, bool isDeactivated)
     {
         if (isPartitioned && status == AgentStatus.Registered)
@@ -44,30 +44,32 @@ internal static class SelectorMatcher
 
     public static bool Matches(Agent agent, FieldCondition condition) =>
         condition.Field == TargetField.Framework
-            ? agent.Tasks.Any(task => MatchesFramework(task.Framework, condition))
-            : MatchesAgent(condition, agent.Id, agent.Info, StatesOf(agent));
+            ? agent.Tasks.Any(task => IsFrameworkNamed(task.Framework, condition))
+            : MatchesAgentField(condition, agent.Id, agent.Info, StatesOf(agent));
 
     public static bool Matches(AgentView agent, FieldCondition condition, ClusterView view) =>
         condition.Field == TargetField.Framework
-            ? agent.Tasks.Any(task => MatchesFramework(task, condition, view))
-            : MatchesAgent(condition, agent.Id, agent.Info, StatesOf(agent));
+            ? agent.Tasks.Any(task => IsFrameworkNamed(task, condition, view))
+            : MatchesAgentField(condition, agent.Id, agent.Info, StatesOf(agent));
 
     public static bool Matches(ClusterTask task, FieldCondition condition) =>
         condition.Field switch
         {
-            TargetField.Framework => MatchesFramework(task.Framework, condition),
-            TargetField.Agent => MatchesAgent(task.Agent, condition),
-            _ => MatchesTask(condition, task.Info, task.Role, task.State)
-                ?? Matches(task.Agent, condition),
+            TargetField.Framework => IsFrameworkNamed(task.Framework, condition),
+            TargetField.Agent => IsAgentNamed(task.Agent, condition),
+            TargetField.Host or TargetField.Rack or TargetField.Attribute =>
+                Matches(task.Agent, condition),
+            _ => MatchesTaskField(condition, task.Info, task.Role, task.State),
         };
 
     public static bool Matches(TaskView task, FieldCondition condition, ClusterView view) =>
         condition.Field switch
         {
-            TargetField.Framework => MatchesFramework(task, condition, view),
-            TargetField.Agent => MatchesAgent(task, condition, view),
-            _ => MatchesTask(condition, task.Info, task.Role, task.State)
-                ?? (view.FindAgent(task.AgentId) is { } agent && Matches(agent, condition, view)),
+            TargetField.Framework => IsFrameworkNamed(task, condition, view),
+            TargetField.Agent => IsAgentNamed(task, condition, view),
+            TargetField.Host or TargetField.Rack or TargetField.Attribute =>
+                view.FindAgent(task.AgentId) is { } agent && Matches(agent, condition, view),
+            _ => MatchesTaskField(condition, task.Info, task.Role, task.State),
         };
 
     public static bool Matches(Offer offer, FieldCondition condition) =>
@@ -75,8 +77,8 @@ internal static class SelectorMatcher
         {
             TargetField.Id => Accepts(condition, offer.Id.Value, ShortIdOf(offer)),
             TargetField.Role => Accepts(condition, offer.Role),
-            TargetField.Framework => MatchesFramework(offer.Framework, condition),
-            TargetField.Agent => MatchesAgent(offer.Agent, condition),
+            TargetField.Framework => IsFrameworkNamed(offer.Framework, condition),
+            TargetField.Agent => IsAgentNamed(offer.Agent, condition),
             _ => Matches(offer.Agent, condition),
         };
 
@@ -86,8 +88,8 @@ internal static class SelectorMatcher
             TargetField.Role =>
                 framework.Roles.Any(subscription => Accepts(condition, subscription.Role)),
             TargetField.Agent =>
-                framework.Tasks.Any(task => MatchesAgent(task.Agent, condition)),
-            _ => MatchesFramework(condition, framework.Id, framework.Info, framework.StreamId),
+                framework.Tasks.Any(task => IsAgentNamed(task.Agent, condition)),
+            _ => MatchesFrameworkField(condition, framework.Id, framework.Info, framework.StreamId),
         };
 
     public static bool Matches(
@@ -96,12 +98,12 @@ internal static class SelectorMatcher
         {
             TargetField.Role => framework.Roles
                 .Any(subscription => Accepts(condition, subscription.Role)),
-            TargetField.Agent => framework.Tasks.Any(task => MatchesAgent(task, condition, view)),
-            _ => MatchesFramework(condition, framework.Id, framework.Info, framework.StreamId),
+            TargetField.Agent => framework.Tasks.Any(task => IsAgentNamed(task, condition, view)),
+            _ => MatchesFrameworkField(condition, framework.Id, framework.Info, framework.StreamId),
         };
 
-    // Shared by the matches of records and of their snapshots.
-    private static bool MatchesAgent(
+    // The next three methods serve both the live objects and their snapshots.
+    private static bool MatchesAgentField(
         FieldCondition condition, AgentId id, AgentInfo info, IEnumerable<string> states) =>
         condition.Field switch
         {
@@ -114,8 +116,7 @@ internal static class SelectorMatcher
             _ => false,
         };
 
-    /// <returns>Whether a task matches; null if the field belongs to its agent.</returns>
-    private static bool? MatchesTask(
+    private static bool MatchesTaskField(
         FieldCondition condition, TaskInfo info, string role, TaskState state) =>
         condition.Field switch
         {
@@ -128,10 +129,10 @@ internal static class SelectorMatcher
                 EnumNames<TaskState>.Name(state),
                 EnumNames<TaskState>.ShortName(state),
                 ignoreCase: true),
-            _ => null,
+            _ => false,
         };
 
-    private static bool MatchesFramework(
+    private static bool MatchesFrameworkField(
         FieldCondition condition, FrameworkId id, FrameworkInfo info, string? streamId) =>
         condition.Field switch
         {
@@ -144,17 +145,17 @@ internal static class SelectorMatcher
             _ => false,
         };
 
-    private static bool MatchesFramework(Framework framework, FieldCondition condition) =>
+    private static bool IsFrameworkNamed(Framework framework, FieldCondition condition) =>
         IsFramework(condition, framework.Info.Name, framework.Id);
 
-    private static bool MatchesFramework(
+    private static bool IsFrameworkNamed(
         TaskView task, FieldCondition condition, ClusterView view) => IsFramework(
             condition, view.FindFramework(task.FrameworkId)?.Info.Name, task.FrameworkId);
 
-    private static bool MatchesAgent(Agent agent, FieldCondition condition) =>
+    private static bool IsAgentNamed(Agent agent, FieldCondition condition) =>
         IsAgent(condition, agent.Id, agent.Hostname);
 
-    private static bool MatchesAgent(
+    private static bool IsAgentNamed(
         TaskView task, FieldCondition condition, ClusterView? view) =>
         IsAgent(condition, task.AgentId, view?.FindAgent(task.AgentId)?.Hostname);
 

@@ -119,9 +119,9 @@ internal static class SelectorParser
                 return unknown;
             }
 
-            if (field == TargetField.State && TargetStates.Check(kind, value) is { } noState)
+            if (field == TargetField.State && TargetStates.Check(kind, value) is { } invalidState)
             {
-                return noState;
+                return invalidState;
             }
 
             fields.Add((field, key, new Glob(value)));
@@ -200,11 +200,18 @@ internal static class SelectorParser
             }
             else if (part.Length > 0)
             {
+                // This space counts only if more text follows it.
                 part.Append(character);
             }
         }
 
-        matches.Add((name, isQuoted ? "" : part.ToString(0, trimmedLength)));
+        if (isQuoted)
+        {
+            // The quote is still open. The caller reports the empty match as an error.
+            Clear();
+        }
+
+        matches.Add((name, part.ToString(0, trimmedLength)));
         return matches;
 
         void Clear()

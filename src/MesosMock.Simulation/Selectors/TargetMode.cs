@@ -23,9 +23,10 @@ public readonly record struct TargetMode(int? Count, int? Percent)
     /// <returns>Whether the text is valid.</returns>
     public static bool TryParse(string text, out TargetMode mode)
     {
-        mode = text == "one" ? One : All;
+        mode = default;
         if (text is "one" or "all")
         {
+            mode = text == "one" ? One : All;
             return true;
         }
 

@@ -67,7 +67,14 @@ public static class SnapshotHeaders
 public static class ProgramVersion
 {
     /// <summary>Numbers with dots, without the commit it was built from.</summary>
-    public static string Text { get; } = typeof(ProgramVersion).Assembly
-        .GetCustomAttribute<AssemblyInformationalVersionAttribute>()
-        ?.InformationalVersion.Split('+')[0] ?? "unknown";
+    public static string Text { get; } = Read();
+
+    private static string Read()
+    {
+        var attribute = typeof(ProgramVersion).Assembly
+            .GetCustomAttribute<AssemblyInformationalVersionAttribute>();
+
+        // The commit follows a plus sign, as in 1.2.0+1aa55d8.
+        return attribute is null ? "unknown" : attribute.InformationalVersion.Split('+')[0];
+    }
 }

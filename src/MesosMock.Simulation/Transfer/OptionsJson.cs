@@ -29,35 +29,41 @@ internal sealed partial class OptionsJson : JsonSerializerContext
 
     private static T Copy<T>(ViewCodec codec, T? source, T released, JsonTypeInfo<T> type)
     {
-        var isWriting = source is not null;
-        var json = source is null ? null : JsonSerializer.Serialize(source, type);
-        var text = codec.TextOrNull(json, "source.NewerOptions");
-        if (isWriting || text is null)
+        const string Property = "source.NewerOptions";
+        if (source is not null)
+        {
+            // With a source, the codec writes.
+            codec.TextOrNull(JsonSerializer.Serialize(source, type), Property);
+            return released;
+        }
+
+        var text = codec.TextOrNull(value: null, Property);
+        if (text is null)
         {
             return released;
         }
 
         // The mock may be older than the console, and lack some options.
         var sent = JsonNode.Parse(text);
-        Complete(sent, JsonSerializer.SerializeToNode(released, type));
+        AddDefaults(sent, JsonSerializer.SerializeToNode(released, type));
         return sent.Deserialize(type)!; // an object is never read as null
     }
 
-    private static void Complete(JsonNode? sent, JsonNode? defaults)
+    private static void AddDefaults(JsonNode? sent, JsonNode? defaults)
     {
         if (sent is JsonObject options && defaults is JsonObject known)
         {
             foreach (var (name, value) in known)
             {
                 options.TryAdd(name, value?.DeepClone());
-                Complete(options[name], value);
+                AddDefaults(options[name], value);
             }
         }
         else if (sent is JsonArray items && defaults is JsonArray others)
         {
             foreach (var (item, other) in items.Zip(others))
             {
-                Complete(item, other);
+                AddDefaults(item, other);
             }
         }
     }

@@ -11,10 +11,10 @@ internal static class RecordCopies
         codec.Number(source?.StartedAt),
         codec.Number(source?.ElectedAt))
     {
-        All = codec.List(source?.All, Of),
+        All = codec.List(source?.All, CopyMasterStatus),
     };
 
-    public static MasterStatus Of(ViewCodec codec, MasterStatus? source) => new(
+    private static MasterStatus CopyMasterStatus(ViewCodec codec, MasterStatus? source) => new(
         codec.Number(source?.Number),
         codec.Message(source?.Info),
         codec.Number(source?.State),
@@ -67,11 +67,11 @@ internal static class RecordCopies
         codec.Number(source?.Since))
     {
         Count = codec.Number(source?.Count),
-        AgentId = codec.NameOrNull(source?.AgentId?.Value) is { } agent ? new(agent) : null,
-        TaskId = codec.TextOrNull(source?.TaskId?.Value) is { } task ? new(task) : null,
+        AgentId = ToAgentId(codec.NameOrNull(source?.AgentId?.Value)),
+        TaskId = ToTaskId(codec.TextOrNull(source?.TaskId?.Value)),
         State = codec.NumberOrNull(source?.State),
         Reason = codec.NumberOrNull(source?.Reason),
-        OperationId = codec.TextOrNull(source?.OperationId?.Value) is { } id ? new(id) : null,
+        OperationId = ToOperationId(codec.TextOrNull(source?.OperationId?.Value)),
         TimesSentAgain = codec.Number(source?.TimesSentAgain),
         HeldBack = codec.Number(source?.HeldBack),
         WrongAcknowledgements = codec.Number(source?.WrongAcknowledgements),
@@ -100,14 +100,14 @@ internal static class RecordCopies
     public static KeyValuePair<string, RatioValue> Of(
         ViewCodec codec, KeyValuePair<string, RatioValue> source) => new(
             codec.Name(source.Key),
-            Of(codec, source.Value));
+            CopyRatio(codec, source.Value));
 
     public static TemporaryRatio Of(ViewCodec codec, TemporaryRatio source) => new(
         codec.Name(source.Name),
-        Of(codec, source.Lasting),
+        CopyRatio(codec, source.Lasting),
         codec.Number<Instant>(source.Until));
 
-    public static RatioValue Of(ViewCodec codec, RatioValue? source)
+    private static RatioValue CopyRatio(ViewCodec codec, RatioValue? source)
     {
         const int Share = 0;
         const int Delay = 1;
@@ -118,6 +118,8 @@ internal static class RecordCopies
             RatioValue.Switch => Switch,
             _ => Share,
         });
+
+        // A reader has no source, so only the copied kind says what follows.
         return kind switch
         {
             Share => new RatioValue.Share(codec.Real((source as RatioValue.Share)?.Value)),
@@ -165,12 +167,19 @@ internal static class RecordCopies
 
     /// <summary>Tasks by framework and name.</summary>
     public static ImmutableHashSet<(FrameworkId Framework, string Name)> Of(
-        ViewCodec codec, ImmutableHashSet<(FrameworkId Framework, string Name)>? source) =>
-    [
-        .. codec.List<(FrameworkId Framework, string Name)>(source?.ToArray(), (_, task) => (
-            new(codec.Name(task.Framework.Value)),
-            codec.Text(task.Name))),
-    ];
+        ViewCodec codec, ImmutableHashSet<(FrameworkId Framework, string Name)>? source)
+    {
+        var tasks = codec.List<(FrameworkId, string)>(source?.ToArray(), CopyTaskName);
+        return [.. tasks];
+    }
+
+    private static (FrameworkId, string) CopyTaskName(
+        ViewCodec codec, (FrameworkId Framework, string Name) task)
+    {
+        var framework = new FrameworkId(codec.Name(task.Framework.Value));
+        var name = codec.Text(task.Name);
+        return (framework, name);
+    }
 
     public static JournalEntry Of(ViewCodec codec, JournalEntry source) => new()
     {
@@ -188,24 +197,25 @@ internal static class RecordCopies
         Count = codec.Number<int>(source.Count),
         Value = codec.Real(source.Value),
         StreamChange = codec.Number<StreamChange>(source.StreamChange),
-        Content = Of(codec, source.Content),
+        Content = CopyNoteContent(codec, source.Content),
     };
 
     /// <summary>Each type of content has its own place, and at most one place is filled.</summary>
-    private static NoteContent? Of(ViewCodec codec, NoteContent? source)
+    private static NoteContent? CopyNoteContent(ViewCodec codec, NoteContent? source)
     {
-        NoteContent? action = codec.PartOrNull(source as ActionSummary, Of, "action");
-        NoteContent? agent = codec.PartOrNull(source as AgentChange, Of, "agent");
+        NoteContent? action =
+            codec.PartOrNull(source as ActionSummary, CopyActionSummary, "action");
+        NoteContent? agent = codec.PartOrNull(source as AgentChange, CopyAgentChange, "agent");
         return action ?? agent;
     }
 
-    private static ActionSummary Of(ViewCodec codec, ActionSummary? source) => new(
+    private static ActionSummary CopyActionSummary(ViewCodec codec, ActionSummary? source) => new(
         codec.Text(source?.Line),
         codec.Text(source?.Text),
         codec.Flag(source?.IsRefusal),
-        codec.Part(source?.Facts, Of));
+        codec.Part(source?.Facts, CopyActionFacts));
 
-    private static ActionFacts Of(ViewCodec codec, ActionFacts? source) => new()
+    private static ActionFacts CopyActionFacts(ViewCodec codec, ActionFacts? source) => new()
     {
         TasksHit = codec.NumberOrNull(source?.TasksHit),
         WaitsForLaunch = codec.Flag(source?.WaitsForLaunch),
@@ -215,8 +225,14 @@ internal static class RecordCopies
         Agent = codec.TextOrNull(source?.Agent),
     };
 
-    private static AgentChange Of(ViewCodec codec, AgentChange? source) => new(
+    private static AgentChange CopyAgentChange(ViewCodec codec, AgentChange? source) => new(
         codec.Text(source?.Text),
         codec.Text(source?.Summary),
         codec.Text(source?.PluralSummary));
+
+    private static AgentId? ToAgentId(string? id) => id is null ? null : new(id);
+
+    private static TaskId? ToTaskId(string? id) => id is null ? null : new(id);
+
+    private static OperationId? ToOperationId(string? id) => id is null ? null : new(id);
 }

@@ -30,14 +30,14 @@ internal static class ReleasedOptions
         OfferTimeout = codec.NumberOrNull(source?.OfferTimeout),
         FilterGpuResources = codec.Flag(source?.FilterGpuResources),
         Capacity = codec.Number(source?.Capacity),
-        Agents = codec.List(source?.Agents, Of),
+        Agents = codec.List(source?.Agents, CopyAgentGroup),
         RequireAcknowledgement = codec.Flag(source?.RequireAcknowledgement),
         TaskState = codec.Shared(Shapes.TaskState, source?.TaskState),
         Agent = codec.Shared(Shapes.AgentEmulation, source?.Agent),
-        Resources = codec.Part(source?.Resources, Of),
-        Faults = codec.List(source?.Faults, Of),
-        TaskRules = codec.List(source?.TaskRules, Of),
-        ExecutorRules = codec.List(source?.ExecutorRules, Of),
+        Resources = codec.Part(source?.Resources, CopyResourceEmulation),
+        Faults = codec.List(source?.Faults, CopyFault),
+        TaskRules = codec.List(source?.TaskRules, CopyTaskRule),
+        ExecutorRules = codec.List(source?.ExecutorRules, CopyExecutorRule),
         AllowTaskDirectives = codec.Flag(source?.AllowTaskDirectives),
         OperatorStreamsMax = codec.Number(source?.OperatorStreamsMax),
         CompletedFrameworksMax = codec.Number(source?.CompletedFrameworksMax),
@@ -87,24 +87,25 @@ internal static class ReleasedOptions
         DelayAgentRegistration = codec.Distribution(source?.DelayAgentRegistration),
     };
 
-    private static AgentGroupOptions Of(ViewCodec codec, AgentGroupOptions? source) => new()
-    {
-        Count = codec.Number(source?.Count),
-        Hostname = codec.Text(source?.Hostname),
-        Ip = codec.TextOrNull(source?.Ip),
-        Port = codec.NumberOrNull(source?.Port),
-        AdvertiseIp = codec.TextOrNull(source?.AdvertiseIp),
-        AdvertisePort = codec.NumberOrNull(source?.AdvertisePort),
-        Ids = codec.Text(source?.Ids),
-        Attributes = codec.Text(source?.Attributes),
-        Resources = codec.Text(source?.Resources),
-        DefaultRole = codec.Text(source?.DefaultRole),
-        Revocable = codec.Text(source?.Revocable),
-        Region = codec.TextOrNull(source?.Region),
-        Zone = codec.TextOrNull(source?.Zone),
-    };
+    private static AgentGroupOptions CopyAgentGroup(ViewCodec codec, AgentGroupOptions? source) =>
+        new()
+        {
+            Count = codec.Number(source?.Count),
+            Hostname = codec.Text(source?.Hostname),
+            Ip = codec.TextOrNull(source?.Ip),
+            Port = codec.NumberOrNull(source?.Port),
+            AdvertiseIp = codec.TextOrNull(source?.AdvertiseIp),
+            AdvertisePort = codec.NumberOrNull(source?.AdvertisePort),
+            Ids = codec.Text(source?.Ids),
+            Attributes = codec.Text(source?.Attributes),
+            Resources = codec.Text(source?.Resources),
+            DefaultRole = codec.Text(source?.DefaultRole),
+            Revocable = codec.Text(source?.Revocable),
+            Region = codec.TextOrNull(source?.Region),
+            Zone = codec.TextOrNull(source?.Zone),
+        };
 
-    private static ResourceEmulationOptions Of(
+    private static ResourceEmulationOptions CopyResourceEmulation(
         ViewCodec codec, ResourceEmulationOptions? source) => new()
         {
             RatioLost = codec.Real(source?.RatioLost),
@@ -115,7 +116,7 @@ internal static class ReleasedOptions
             CompetitorMem = codec.Real(source?.CompetitorMem),
         };
 
-    private static FaultOptions Of(ViewCodec codec, FaultOptions? source) => new()
+    private static FaultOptions CopyFault(ViewCodec codec, FaultOptions? source) => new()
     {
         Fault = codec.Text(source?.Fault),
         Target = codec.TextOrNull(source?.Target),
@@ -132,7 +133,7 @@ internal static class ReleasedOptions
         Parameters = codec.List(source?.Parameters, RecordCopies.Of),
     };
 
-    private static TaskRuleOptions Of(ViewCodec codec, TaskRuleOptions? source) => new()
+    private static TaskRuleOptions CopyTaskRule(ViewCodec codec, TaskRuleOptions? source) => new()
     {
         Match = codec.Text(source?.Match),
         RunFor = codec.DistributionOrNull(source?.RunFor),
@@ -140,13 +141,14 @@ internal static class ReleasedOptions
         Reason = codec.List(source?.Reason, RecordCopies.Of),
     };
 
-    private static ExecutorRuleOptions Of(ViewCodec codec, ExecutorRuleOptions? source) => new()
-    {
-        Match = codec.Text(source?.Match),
-        IdleTimeout = codec.NumberOrNull(source?.IdleTimeout),
-        RegisterAfter = codec.DistributionOrNull(source?.RegisterAfter),
-        RunFor = codec.DistributionOrNull(source?.RunFor),
-        CrashAfter = codec.DistributionOrNull(source?.CrashAfter),
-        Echo = codec.Flag(source?.Echo),
-    };
+    private static ExecutorRuleOptions CopyExecutorRule(
+        ViewCodec codec, ExecutorRuleOptions? source) => new()
+        {
+            Match = codec.Text(source?.Match),
+            IdleTimeout = codec.NumberOrNull(source?.IdleTimeout),
+            RegisterAfter = codec.DistributionOrNull(source?.RegisterAfter),
+            RunFor = codec.DistributionOrNull(source?.RunFor),
+            CrashAfter = codec.DistributionOrNull(source?.CrashAfter),
+            Echo = codec.Flag(source?.Echo),
+        };
 }

@@ -139,6 +139,7 @@ internal static partial class PropertyNames
         return JsonNamingPolicy.SnakeCaseLower.ConvertName(property).Replace('_', ' ');
     }
 
+    // Matches the first word after "source": Id in "source?.Id.Value".
     [GeneratedRegex("(?<=source[^A-Za-z]*)[A-Za-z]+")]
     private static partial Regex AfterSource();
 }

@@ -113,6 +113,6 @@ public sealed class SnapshotWriter
             content.Add((long)number);
         }
 
-        TransferRecord.Write(TransferRecord.Forgotten, 0, content.Span, _output);
+        TransferRecord.Write(TransferRecord.Forgotten, number: 0, content.Span, _output);
     }
 }

@@ -9,23 +9,23 @@ internal static class StoryCopies
         codec.Text(source?.Line),
         codec.Text(source?.Effect))
     {
-        Steps = codec.List(source?.Steps, Of),
+        Steps = codec.List(source?.Steps, CopyStoryStep),
         Outcome = codec.Number(source?.Outcome),
         End = codec.Text(source?.End),
         RecoveredAfter = codec.NumberOrNull(source?.RecoveredAfter),
         Overlaps = codec.List(source?.Overlaps, (part, item) => part.Number<long>(item, "action")),
-        Suggestion = codec.PartOrNull(source?.Suggestion, Of),
-        Unmended = codec.PartOrNull(source?.Unmended, Of),
-        Lapse = codec.PartOrNull(source?.Lapse, Of),
-        Judgement = codec.PartOrNull(source?.Judgement, Of),
+        Suggestion = codec.PartOrNull(source?.Suggestion, CopySuggestion),
+        Unmended = codec.PartOrNull(source?.Unmended, CopyUnmended),
+        Lapse = codec.PartOrNull(source?.Lapse, CopyLapse),
+        Judgement = codec.PartOrNull(source?.Judgement, CopyJudgement),
     };
 
-    private static Judgement Of(ViewCodec codec, Judgement? source) => new(
+    private static Judgement CopyJudgement(ViewCodec codec, Judgement? source) => new(
         codec.Number(source?.Verdict),
-        codec.PartOrNull(source?.Problem, Of),
-        codec.PartOrNull(source?.Doubt, Of));
+        codec.PartOrNull(source?.Problem, CopyProblem),
+        codec.PartOrNull(source?.Doubt, CopyDoubt));
 
-    private static Problem Of(ViewCodec codec, Problem? source) => new(
+    private static Problem CopyProblem(ViewCodec codec, Problem? source) => new(
         codec.Number(source?.Kind),
         codec.Text(source?.Framework))
     {
@@ -36,17 +36,17 @@ internal static class StoryCopies
         IsFinal = codec.Flag(source?.IsFinal),
     };
 
-    private static Doubt Of(ViewCodec codec, Doubt? source) => new(
+    private static Doubt CopyDoubt(ViewCodec codec, Doubt? source) => new(
         codec.Number(source?.Kind),
         codec.Text(source?.Subject),
         codec.TextOrNull(source?.EndLine));
 
-    private static Lapse Of(ViewCodec codec, Lapse? source) => new(
+    private static Lapse CopyLapse(ViewCodec codec, Lapse? source) => new(
         codec.Number(source?.After),
         codec.Text(source?.Text),
         codec.Text(source?.Never));
 
-    private static StoryStep Of(ViewCodec codec, StoryStep? source) => new(
+    private static StoryStep CopyStoryStep(ViewCodec codec, StoryStep? source) => new(
         codec.Number(source?.After),
         codec.Number(source?.Kind),
         codec.Text(source?.Text),
@@ -55,12 +55,12 @@ internal static class StoryCopies
         IsMinor = codec.Flag(source?.IsMinor),
     };
 
-    private static Suggestion Of(ViewCodec codec, Suggestion? source) => new(
+    private static Suggestion CopySuggestion(ViewCodec codec, Suggestion? source) => new(
         codec.Text(source?.Reason),
         codec.Text(source?.Text),
         codec.Text(source?.Line));
 
-    private static LastingProblem Of(ViewCodec codec, LastingProblem? source) => new(
+    private static LastingProblem CopyUnmended(ViewCodec codec, LastingProblem? source) => new(
         codec.Number(source?.From),
         codec.Number(source?.Length),
         codec.Text(source?.Text));

@@ -28,8 +28,8 @@ internal static class TrafficCopies
         Latency = codec.Number(source?.Latency),
         Headers = codec.List(source?.Headers, RecordCopies.Of),
         Body = codec.Memory(source?.Body ?? default),
-        Message = Of(codec, source?.Message),
-        Interference = codec.PartOrNull(source?.Interference, Of),
+        Message = CopyTrafficMessage(codec, source?.Message),
+        Interference = codec.PartOrNull(source?.Interference, CopyInterference),
     };
 
     public static HeldMessageView Of(ViewCodec codec, HeldMessageView? source) => new(
@@ -38,17 +38,18 @@ internal static class TrafficCopies
         codec.Name(source?.FrameworkName),
         codec.Number(source?.Rule),
         codec.Number(source?.Since),
-        Of(codec, source?.Message) ?? throw new FormatException("a held message is missing"));
+        CopyTrafficMessage(codec, source?.Message)
+            ?? throw new FormatException("a held message is missing"));
 
-    private static Interference Of(ViewCodec codec, Interference? source) => new(
+    private static Interference CopyInterference(ViewCodec codec, Interference? source) => new(
         codec.Number(source?.Kind),
-        codec.PartOrNull(source?.Rule, Of));
+        codec.PartOrNull(source?.Rule, CopyFaultName));
 
-    private static FaultName Of(ViewCodec codec, FaultName? source) => new(
+    private static FaultName CopyFaultName(ViewCodec codec, FaultName? source) => new(
         codec.Number(source?.Number),
         codec.Text(source?.FaultId));
 
-    private static TrafficMessage? Of(ViewCodec codec, TrafficMessage? source)
+    private static TrafficMessage? CopyTrafficMessage(ViewCodec codec, TrafficMessage? source)
     {
         const int None = 0;
         const int OfScheduler = 1;
@@ -65,6 +66,8 @@ internal static class TrafficCopies
             TrafficMessage.ToOperator => ToOperator,
             _ => Snapshot,
         });
+
+        // A reader has no source, so only the copied kind says what follows.
         return kind switch
         {
             OfScheduler => new TrafficMessage.OfScheduler(

@@ -33,7 +33,7 @@ internal abstract class ViewCodec
     public bool Flag(bool? value, [CallerArgumentExpression(nameof(value))] string name = "")
     {
         Begin(name);
-        return Flag(value ?? false);
+        return CopyFlag(value ?? false);
     }
 
     /// <summary>A whole number, a word of an enum, a moment or a span; 0 without one.</summary>
@@ -41,7 +41,7 @@ internal abstract class ViewCodec
         where T : struct
     {
         Begin(name);
-        return Whole(value ?? default);
+        return CopyNumber(value ?? default);
     }
 
     /// <summary>The same; null without one.</summary>
@@ -50,7 +50,8 @@ internal abstract class ViewCodec
         where T : struct
     {
         Begin(name);
-        return Flag(value is not null) ? Whole(value ?? default) : null;
+        var isPresent = CopyFlag(value is not null);
+        return isPresent ? CopyNumber(value ?? default) : null;
     }
 
     public double Real(double? value, [CallerArgumentExpression(nameof(value))] string name = "")
@@ -69,7 +70,8 @@ internal abstract class ViewCodec
         string? value, [CallerArgumentExpression(nameof(value))] string name = "")
     {
         Begin(name);
-        return Flag(value is not null) ? Letters(value ?? "") : null;
+        var isPresent = CopyFlag(value is not null);
+        return isPresent ? Letters(value ?? "") : null;
     }
 
     /// <summary>A text that occurs often, such as the id of an agent: it is sent once.</summary>
@@ -106,12 +108,14 @@ internal abstract class ViewCodec
         double[]? value, [CallerArgumentExpression(nameof(value))] string name = "")
     {
         Begin(name);
-        if (!Flag(value is not null))
+        var isPresent = CopyFlag(value is not null);
+        if (!isPresent)
         {
             return null;
         }
 
-        var items = new double[Size(value?.Length ?? 0)];
+        var count = Size(value?.Length ?? 0);
+        var items = new double[count];
         for (var i = 0; i < items.Length; i++)
         {
             items[i] = Fraction(value?[i] ?? 0);
@@ -124,7 +128,8 @@ internal abstract class ViewCodec
         Bytes? value, [CallerArgumentExpression(nameof(value))] string name = "")
     {
         Begin(name);
-        return Flag(value is not null) ? new(Block((value ?? default).Span)) : null;
+        var isPresent = CopyFlag(value is not null);
+        return isPresent ? new Bytes(Block(value.GetValueOrDefault().Span)) : null;
     }
 
     public ReadOnlyMemory<byte> Memory(
@@ -147,7 +152,8 @@ internal abstract class ViewCodec
         where T : class, IWireMessage<T>
     {
         Begin(name);
-        return Flag(value is not null) ? CopyMessage(value) : null;
+        var isPresent = CopyFlag(value is not null);
+        return isPresent ? CopyMessage(value) : null;
     }
 
     public Repeated<T> Messages<T>(
@@ -206,7 +212,8 @@ internal abstract class ViewCodec
     {
         Begin(name);
         var source = value?.Pages ?? [];
-        var pages = new T[Size(source.Length)][];
+        var count = Size(source.Length);
+        var pages = new T[count][];
         for (var i = 0; i < pages.Length; i++)
         {
             var page = IsReading ? null : source[i];
@@ -240,7 +247,7 @@ internal abstract class ViewCodec
         T? value, Copy<T> copy, [CallerArgumentExpression(nameof(value))] string name = "")
     {
         Begin(name);
-        return Within(value, copy);
+        return CopyPart(value, copy);
     }
 
     /// <summary>A value with properties of its own; null without one.</summary>
@@ -249,7 +256,8 @@ internal abstract class ViewCodec
         where T : class
     {
         Begin(name);
-        return Flag(value is not null) ? Within(value, copy) : null;
+        var isPresent = CopyFlag(value is not null);
+        return isPresent ? CopyPart(value, copy) : null;
     }
 
     /// <summary>A short list; its items are sent whenever the list is.</summary>
@@ -264,7 +272,7 @@ internal abstract class ViewCodec
         for (var i = 0; i < count; i++)
         {
             var item = IsReading ? default : value![i]; // counted above
-            items.Add(Within(item, copy));
+            items.Add(CopyPart(item, copy));
         }
 
         return items.ToImmutable();
@@ -286,6 +294,8 @@ internal abstract class ViewCodec
     {
     }
 
+    // In the next methods, a writer stores the value and returns it. A reader ignores the value
+    // and returns the stored one.
     protected virtual long Bits(long value) => value;
 
     /// <summary>The number of items that follow; each takes at least one byte.</summary>
@@ -303,7 +313,7 @@ internal abstract class ViewCodec
     protected virtual object Default(Shape shape) =>
         throw new FormatException($"object {shape.Number} is missing");
 
-    private T Within<T>(T? value, Copy<T> copy)
+    private T CopyPart<T>(T? value, Copy<T> copy)
     {
         Enter();
         var part = copy(this, value);
@@ -311,10 +321,10 @@ internal abstract class ViewCodec
         return part;
     }
 
-    private bool Flag(bool value) => Bits(value ? 1 : 0) != 0;
+    private bool CopyFlag(bool value) => Bits(value ? 1 : 0) != 0;
 
     /// <summary>Copies a value of four or eight bytes as the integer with the same bits.</summary>
-    private T Whole<T>(T value)
+    private T CopyNumber<T>(T value)
         where T : struct
     {
         if (Unsafe.SizeOf<T>() == sizeof(long))
@@ -332,7 +342,8 @@ internal abstract class ViewCodec
     {
         if (IsReading)
         {
-            if (!WireCodec.TryRead<T>(Block([]), WireFormat.Protobuf, out var read, out _))
+            var bytes = Block([]);
+            if (!WireCodec.TryRead<T>(bytes, WireFormat.Protobuf, out var read, out _))
             {
                 throw new FormatException($"this is no {typeof(T).Name}");
             }
@@ -357,10 +368,12 @@ internal abstract class ViewCodec
 /// </summary>
 internal sealed class SharedObjects
 {
+    /// <summary>The number that stands for no object. Those of objects begin with 1.</summary>
+    public const int NoObject = 0;
+
     private readonly Dictionary<object, (int Number, int References)> _objects =
         new(ReferenceEqualityComparer.Instance);
 
-    // Numbers begin with 1, since 0 stands for null.
     private readonly Stack<int> _free = [];
     private int _last;
 
@@ -370,13 +383,13 @@ internal sealed class SharedObjects
     public bool Has(object value) => _objects.ContainsKey(value);
 
     /// <summary>Adds a reference to an object.</summary>
-    /// <returns>Its number; 0 if the reader does not have it.</returns>
-    public int Refer(object value)
+    /// <returns>Its number; <see cref="NoObject"/> if the reader does not have it.</returns>
+    public int AddReference(object value)
     {
         ref var found = ref CollectionsMarshal.GetValueRefOrNullRef(_objects, value);
         if (Unsafe.IsNullRef(ref found))
         {
-            return 0;
+            return NoObject;
         }
 
         found.References++;
@@ -393,20 +406,20 @@ internal sealed class SharedObjects
             number = _last;
         }
 
-        _objects.Add(value, (number, 0));
+        _objects.Add(value, (number, References: 0));
         return number;
     }
 
     /// <summary>Removes a reference to an object.</summary>
-    /// <returns>Its number if there is none left; 0 otherwise.</returns>
-    public int Release(object value)
+    /// <returns>Its number, which is free now, if no reference is left; null otherwise.</returns>
+    public int? Release(object value)
     {
         ref var found = ref CollectionsMarshal.GetValueRefOrNullRef(_objects, value);
         Invariant.Holds(!Unsafe.IsNullRef(ref found));
         found.References--;
         if (found.References > 0)
         {
-            return 0;
+            return null;
         }
 
         var number = found.Number;
@@ -430,10 +443,12 @@ internal sealed class ViewReleaser(SharedObjects objects) : ViewCodec
             return null;
         }
 
-        var number = objects.Release(value);
-        if (number > 0)
+        var freedNumber = objects.Release(value);
+        if (freedNumber is not null)
         {
-            Forgotten.Add(number);
+            Forgotten.Add(freedNumber.Value);
+
+            // Walking the object releases those that it refers to.
             shape.Walk(this, value);
         }
 

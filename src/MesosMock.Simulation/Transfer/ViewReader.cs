@@ -6,6 +6,7 @@ namespace MesosMock.Simulation.Transfer;
 /// <summary>Creates objects from records. Missing properties get their defaults.</summary>
 internal sealed class ViewReader : ViewCodec
 {
+    // The index is the number of an object, and 0 stands for null.
     private readonly List<object?> _objects = [null];
     private readonly string[]?[] _names = new string[]?[byte.MaxValue + 1];
     private readonly Stack<(int End, int Properties)> _levels = [];
@@ -44,14 +45,15 @@ internal sealed class ViewReader : ViewCodec
                 Forget();
                 return null;
             default:
-                return Read(record);
+                return ReadObject(record);
         }
     }
 
     protected override void Begin(string expression)
     {
         _properties++;
-        if (_position == _end && _levels.Count == 0)
+        var isPastEndOfRecord = _position == _end && _levels.Count == 0;
+        if (isPastEndOfRecord)
         {
             Untold.Add(PropertyNames.Of(expression));
         }
@@ -85,7 +87,7 @@ internal sealed class ViewReader : ViewCodec
     protected override object? Refer(Shape shape, object? value)
     {
         var number = ReadVarint();
-        if (number == 0)
+        if (number == SharedObjects.NoObject)
         {
             return null;
         }
@@ -101,8 +103,10 @@ internal sealed class ViewReader : ViewCodec
             return base.Default(shape);
         }
 
+        // Nothing is left to read, so each property gets its default. The extra level keeps Begin
+        // from reporting each of them as missing.
         _levels.Push((_end, _properties));
-        var made = shape.Walk(this, null);
+        var made = shape.Walk(this, source: null);
         (_end, _properties) = _levels.Pop();
         return made;
     }
@@ -148,11 +152,11 @@ internal sealed class ViewReader : ViewCodec
 
     private bool IsObjectNumber(long number) => number > 0 && number < _objects.Count;
 
-    private ClusterSnapshot? Read(TransferRecord record)
+    private ClusterSnapshot? ReadObject(TransferRecord record)
     {
-        // Only properties that are unknown here refer to an unknown shape of a newer writer.
+        // A newer writer may send unknown shapes. They are skipped: no known property uses them.
         var shape = Shapes.ByNumber[record.Kind];
-        var made = shape?.Walk(this, null);
+        var made = shape?.Walk(this, source: null);
         if (shape is not null && _position < _end)
         {
             var sentNames = _names[record.Kind] ?? [];

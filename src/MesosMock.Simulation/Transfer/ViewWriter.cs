@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Transfer;
 /// <param name="output">Where the records go.</param>
 internal sealed class ViewWriter(SharedObjects objects, ByteBuffer output) : ViewCodec
 {
-    private readonly bool[] _isNamed = new bool[byte.MaxValue + 1];
+    private readonly bool[] _hasSentNames = new bool[byte.MaxValue + 1];
 
     // An object within another one is written before the outer one is complete.
     private readonly List<Level> _levels = [new()];
@@ -26,7 +26,7 @@ internal sealed class ViewWriter(SharedObjects objects, ByteBuffer output) : Vie
 
     /// <summary>Writes an object that no other refers to.</summary>
     public void Write(Shape shape, object value) =>
-        TransferRecord.Write(shape.Number, 0, ContentOf(shape, value), output);
+        TransferRecord.Write(shape.Number, SharedObjects.NoObject, Encode(shape, value), output);
 
     protected override void Begin(string expression) =>
         _levels[_depth].Names?.Add(PropertyNames.Of(expression));
@@ -45,6 +45,7 @@ internal sealed class ViewWriter(SharedObjects objects, ByteBuffer output) : Vie
 
     protected override void Leave()
     {
+        // The inner content goes into the outer one with its length, so a reader can skip it.
         var content = Content;
         _depth--;
         Block(content.Span);
@@ -81,15 +82,15 @@ internal sealed class ViewWriter(SharedObjects objects, ByteBuffer output) : Vie
     {
         if (value is null)
         {
-            Content.Add(0L);
+            Content.Add((long)SharedObjects.NoObject);
             return null;
         }
 
-        var number = objects.Refer(value);
-        if (number == 0)
+        var number = objects.AddReference(value);
+        if (number == SharedObjects.NoObject)
         {
             Define(shape, value);
-            number = objects.Refer(value);
+            number = objects.AddReference(value);
         }
 
         Content.Add((long)number);
@@ -98,23 +99,24 @@ internal sealed class ViewWriter(SharedObjects objects, ByteBuffer output) : Vie
 
     private void Define(Shape shape, object value)
     {
-        var content = ContentOf(shape, value);
-        TransferRecord.Write(shape.Number, objects.Add(value), content, output);
+        var content = Encode(shape, value);
+        var number = objects.Add(value);
+        TransferRecord.Write(shape.Number, number, content, output);
     }
 
-    private ReadOnlySpan<byte> ContentOf(Shape shape, object value)
+    private ReadOnlySpan<byte> Encode(Shape shape, object value)
     {
         Enter();
         var level = _levels[_depth];
-        List<string>? names = _isNamed[shape.Number] ? null : [];
+        List<string>? names = _hasSentNames[shape.Number] ? null : [];
         level.Names = names;
         shape.Walk(this, value);
         _depth--;
 
         // An inner object of the same shape may have sent the names meanwhile.
-        if (names is not null && !_isNamed[shape.Number])
+        if (names is not null && !_hasSentNames[shape.Number])
         {
-            _isNamed[shape.Number] = true;
+            _hasSentNames[shape.Number] = true;
             WriteNames(shape.Number, names);
         }
 

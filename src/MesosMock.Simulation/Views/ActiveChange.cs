@@ -75,7 +75,7 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
             return [];
         }
 
-        var subject = ids is [var only] ? ShortId.Shorten(only) : $"{ids.Length:N0} tasks";
+        var subject = ids.Length == 1 ? ShortId.Shorten(ids[0]) : $"{ids.Length:N0} tasks";
         var line = $"tasks resume {SelectorWriter.Write(TargetKind.Task, ids)}";
         return [new ActiveChange(ActiveChangeKind.Task, $"{subject} paused", line)];
     }
@@ -121,10 +121,10 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
 
     private static IEnumerable<ActiveChange> FindHeldMessages(ClusterView view) => view.HeldMessages
         .CountBy(message => message.Rule)
-        .Select(held => new ActiveChange(
-            ActiveChangeKind.Held,
-            $"{Counts.Of(held.Value, "message")} held",
-            $"fault heal {held.Key}"));
+        .Select(held => DescribeHeld(rule: held.Key, count: held.Value));
+
+    private static ActiveChange DescribeHeld(int rule, int count) =>
+        new(ActiveChangeKind.Held, $"{Counts.Of(count, "message")} held", $"fault heal {rule}");
 
     /// <summary>Ratios above 0, and delays and switches that differ from the configuration.
     /// </summary>

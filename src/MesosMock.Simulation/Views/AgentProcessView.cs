@@ -119,8 +119,8 @@ public sealed class AgentProcessView
     private static IEnumerable<ClusterTask> CompletedOn(Agent agent, Simulator simulator) =>
         simulator.FrameworkTable.Completed.Concat(simulator.FrameworkTable.Known)
             .SelectMany(framework => framework.CompletedTasks)
-            .Where(task => task.Agent == agent
-                && !agent.Tasks.Contains((task.Framework.Id, task.Id)));
+            .Where(task => task.Agent == agent)
+            .Where(task => !agent.Tasks.Contains((task.Framework.Id, task.Id)));
 
     private AgentFrameworkView[] GroupByFramework()
     {
@@ -351,7 +351,8 @@ public sealed class AgentTaskView
             }
 
             var lastReason = Task.Statuses.IsEmpty ? null : Task.Statuses[^1].Reason;
-            return !HasEnded || lastReason == TaskStatusReason.FrameworkRemoved;
+            var wasDroppedBeforeEnd = !HasEnded;
+            return wasDroppedBeforeEnd || lastReason == TaskStatusReason.FrameworkRemoved;
         }
     }
 

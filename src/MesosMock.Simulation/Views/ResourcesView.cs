@@ -58,6 +58,7 @@ public sealed class ResourcesView
     /// </summary>
     public Repeated<Resource> ToWire()
     {
+        // An entry with a role belongs to AsSent.
         if (_cache is { Role: null } cached)
         {
             return cached.Resources;

@@ -71,7 +71,7 @@ internal sealed class RoleViews
 
         foreach (var name in cluster.Settings.Weights.Keys.Concat(cluster.Settings.Quotas.Keys))
         {
-            roles.GetOrAdd(name);
+            roles.AddWithAncestors(name);
         }
 
         if (cluster.Options.Roles.Count > 0)
@@ -90,7 +90,7 @@ internal sealed class RoleViews
         HashSet<Role> kept = [];
         foreach (var name in listed)
         {
-            ForEachUpwards(name, role => kept.Add(role));
+            ForRoleAndAncestors(name, role => kept.Add(role));
         }
 
         foreach (var (name, _) in _roles.Where(role => !kept.Contains(role.Value)).ToArray())
@@ -113,7 +113,7 @@ internal sealed class RoleViews
 
         foreach (var used in framework.UsedByRole)
         {
-            ForEachUpwards(used.Role, role => role.Used.Add(used.Resources.Set));
+            ForRoleAndAncestors(used.Role, role => role.Used.Add(used.Resources.Set));
 
             // src/master/framework.cpp, Framework::update and Framework::recoverResources: a
             // framework stays under a role that it left until it uses nothing there.
@@ -125,7 +125,7 @@ internal sealed class RoleViews
 
         foreach (var offered in framework.OfferedByRole)
         {
-            ForEachUpwards(offered.Role, role => role.Offered.Add(offered.Resources.Set));
+            ForRoleAndAncestors(offered.Role, role => role.Offered.Add(offered.Resources.Set));
         }
     }
 
@@ -140,23 +140,24 @@ internal sealed class RoleViews
         foreach (var item in reserved.Items)
         {
             var part = ResourceSet.Of([item]);
-            ForEachUpwards(
+            ForRoleAndAncestors(
                 item.Key.ReservationRole!, // only reserved items come here
                 role => role.Reserved.Add(part));
         }
 
-        foreach (var item in reserved.Subtract(agent.Used.Set.Reserved).Items)
+        var idle = reserved.Subtract(agent.Used.Set.Reserved);
+        foreach (var item in idle.Items)
         {
             var part = ResourceSet.Of([item]);
-            ForEachUpwards(
+            ForRoleAndAncestors(
                 item.Key.ReservationRole!, // as above
                 role => role.ReservedIdle.Add(part));
         }
     }
 
-    private void ForEachUpwards(string name, Action<Role> act)
+    private void ForRoleAndAncestors(string name, Action<Role> act)
     {
-        GetOrAdd(name);
+        AddWithAncestors(name);
         for (var ancestor = name; ancestor.Length > 0; ancestor = RoleNames.ParentOf(ancestor))
         {
             act(_roles[ancestor]);
@@ -165,12 +166,16 @@ internal sealed class RoleViews
 
     private Role GetOrAdd(string name)
     {
+        AddWithAncestors(name);
+        return _roles[name];
+    }
+
+    private void AddWithAncestors(string name)
+    {
         for (var ancestor = name; ancestor.Length > 0; ancestor = RoleNames.ParentOf(ancestor))
         {
             _roles.TryAdd(ancestor, new Role());
         }
-
-        return _roles[name];
     }
 
     private sealed class Role

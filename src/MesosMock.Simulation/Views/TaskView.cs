@@ -95,6 +95,7 @@ public sealed partial class TaskView
                 return [.. current];
             }
 
+            // Both lists may overlap, so only the states after the last earlier one are added.
             var lastEarlier = _earlier[^1];
             var later = current
                 .Where(state => state.Time + ReportedState.Rounding > lastEarlier.Time)
@@ -124,7 +125,7 @@ public sealed partial class TaskView
 /// <summary>A state of a task, and when the task reached it.</summary>
 internal sealed record ReportedState(TaskStatusInfo Status, Instant Time)
 {
-    /// <summary>The times of statuses are seconds in a double.</summary>
+    /// <summary>The tolerance for times of statuses, which are rounded to a double.</summary>
     public static readonly TimeSpan Rounding = TimeSpan.FromMilliseconds(1);
 }
 

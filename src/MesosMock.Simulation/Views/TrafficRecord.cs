@@ -30,7 +30,7 @@ public sealed record TrafficRecord
     /// <summary>Whether a client sent it; otherwise the master did.</summary>
     public bool IsCall { get; init; }
 
-    /// <summary>The path of the request or of the stream's.</summary>
+    /// <summary>The path of the request; for an event, that of its stream.</summary>
     public string Path { get; init; } = "";
 
     /// <summary>The id of its stream; null without one.</summary>
@@ -108,7 +108,7 @@ public abstract class TrafficMessage
     /// <summary>Encodes it, with the defaults that a master shows.</summary>
     public abstract byte[] Encode(WireFormat format);
 
-    private static byte[] Encode<T>(T message, WireFormat format)
+    private static byte[] ToBytes<T>(T message, WireFormat format)
         where T : IWireMessage<T>
     {
         var buffer = new ArrayBufferWriter<byte>();
@@ -137,7 +137,7 @@ public abstract class TrafficMessage
             CommandEntries.OfCall(call, call.Subscribe?.FrameworkInfo.Name);
 
         /// <inheritdoc/>
-        public override byte[] Encode(WireFormat format) => Encode(call, format);
+        public override byte[] Encode(WireFormat format) => ToBytes(call, format);
 
         private static IEnumerable<string> LaunchedBy(OfferOperation operation)
         {
@@ -162,7 +162,7 @@ public abstract class TrafficMessage
         public override JournalEntry Describe() => EventEntries.Of(message, null);
 
         /// <inheritdoc/>
-        public override byte[] Encode(WireFormat format) => Encode(message, format);
+        public override byte[] Encode(WireFormat format) => ToBytes(message, format);
     }
 
     /// <summary>An operator's call.</summary>
@@ -174,7 +174,7 @@ public abstract class TrafficMessage
         public override JournalEntry Describe() => CommandEntries.Of(call);
 
         /// <inheritdoc/>
-        public override byte[] Encode(WireFormat format) => Encode(call, format);
+        public override byte[] Encode(WireFormat format) => ToBytes(call, format);
     }
 
     /// <summary>An event for operators.</summary>
@@ -186,7 +186,7 @@ public abstract class TrafficMessage
         public override JournalEntry Describe() => EventEntries.Of(message);
 
         /// <inheritdoc/>
-        public override byte[] Encode(WireFormat format) => Encode(message, format);
+        public override byte[] Encode(WireFormat format) => ToBytes(message, format);
     }
 
     /// <summary>The first event for an operator: the cluster, encoded at each call.</summary>
@@ -200,6 +200,6 @@ public abstract class TrafficMessage
 
         /// <inheritdoc/>
         public override byte[] Encode(WireFormat format) =>
-            Encode(OperatorEvents.Subscribed(cluster, format), format);
+            ToBytes(OperatorEvents.Subscribed(cluster, format), format);
     }
 }

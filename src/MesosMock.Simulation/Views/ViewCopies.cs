@@ -102,7 +102,8 @@ public sealed partial class TaskView
         Info = codec.Shared(Shapes.TaskInfo, source?.Info);
         FrameworkId = new(codec.Name(source?.FrameworkId.Value));
         AgentId = new(codec.Name(source?.AgentId.Value));
-        ExecutorId = codec.NameOrNull(source?.ExecutorId?.Value) is { } id ? new(id) : null;
+        var executorId = codec.NameOrNull(source?.ExecutorId?.Value);
+        ExecutorId = executorId is null ? null : new(executorId);
         LaunchedAt = codec.Number(source?.LaunchedAt);
         Role = codec.Name(source?.Role);
         Resources = codec.Resources(source?.Resources);
@@ -164,7 +165,8 @@ public sealed partial class OperationView
     internal OperationView(ViewCodec codec, OperationView? source)
     {
         Key = codec.Text(source?.Key);
-        FrameworkId = codec.NameOrNull(source?.FrameworkId?.Value) is { } id ? new(id) : null;
+        var frameworkId = codec.NameOrNull(source?.FrameworkId?.Value);
+        FrameworkId = frameworkId is null ? null : new(frameworkId);
         AgentId = new(codec.Name(source?.AgentId.Value));
         Info = codec.Message(source?.Info);
         LatestStatus = codec.Message(source?.LatestStatus);

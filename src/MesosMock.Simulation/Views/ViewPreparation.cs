@@ -12,23 +12,27 @@ internal sealed class ViewPreparation(Simulator simulator)
     // An agent's snapshot also lists its tasks and offers.
     private const int TasksPerAgent = 10;
 
-    private readonly IEnumerator<int> _pages = PreparePages(simulator).GetEnumerator();
+    private readonly IEnumerator<int> _pageCosts = PreparePages(simulator).GetEnumerator();
 
     /// <returns>Whether it has come to the end.</returns>
     public bool Step()
     {
-        for (var done = 0; done < TasksPerStep; done += _pages.Current)
+        var cost = 0;
+        while (cost < TasksPerStep)
         {
-            if (!_pages.MoveNext())
+            // Moving on prepares the next page.
+            if (!_pageCosts.MoveNext())
             {
                 return true;
             }
+
+            cost += _pageCosts.Current;
         }
 
         return false;
     }
 
-    /// <summary>Prepares one page for each item, which is the cost of that page in tasks.</summary>
+    /// <summary>Prepares the pages lazily, and yields the cost of each, counted in tasks.</summary>
     private static IEnumerable<int> PreparePages(Simulator simulator)
     {
         var frameworks = simulator.FrameworkTable.Known.ToArray();

@@ -6,14 +6,14 @@ using MesosMock.Protocol.V1.Master;
 namespace MesosMock.Simulation.Views;
 
 /// <summary>
-/// What the ACLs let one reader see (src/common/http.hpp, ObjectApprovers). Immutable. Lists are
-/// passed on as they are for a reader from whom nothing of their kind can be hidden.
+/// What the ACLs let one reader see (src/common/http.hpp, ObjectApprovers). Immutable. A list is
+/// passed on unchanged if no ACL restricts its kind of item.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ViewRights
 {
-    // Events do not say whose task they are about. This is kept beside them while they live, and
-    // only if there are ACLs.
+    // Events do not say whose task they are about. If there are ACLs, this table keeps the users
+    // for as long as the event lives.
     private static readonly ConditionalWeakTable<Event, TaskUsers> UsersOfEvents = [];
 
     private readonly Authorizer? _authorizer;
