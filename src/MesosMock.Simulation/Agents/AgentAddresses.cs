@@ -29,11 +29,11 @@ internal sealed class AgentAddresses(ClusterOptions options)
     {
         _assignedCount++;
         var agentsListen = options.AgentPort is not null;
-        var ip = group.Ip ?? DefaultIpOf(group, hostname);
+        var sharedIp = group.Ip ?? DefaultIpOf(group, hostname);
         var firstPort = group.Port ?? options.AgentPort ?? AgentGroupOptions.PortDefault;
-        var endPoint = ip is null
+        var endPoint = sharedIp is null
             ? new AgentEndPoint(OwnIpOf(index), firstPort)
-            : new AgentEndPoint(ip, NextPort(ip, firstPort));
+            : new AgentEndPoint(sharedIp, ReservePort(sharedIp, firstPort));
 
         var advertisedIp = group.AdvertiseIp;
         if (agentsListen && group.Ip is null)
@@ -42,7 +42,7 @@ internal sealed class AgentAddresses(ClusterOptions options)
         }
 
         var advertisedPort = group.AdvertisePort ?? firstPort;
-        if (ip is not null)
+        if (sharedIp is not null)
         {
             // All agents have the same offset between advertised and listening port.
             var offset = advertisedPort - firstPort;
@@ -50,7 +50,7 @@ internal sealed class AgentAddresses(ClusterOptions options)
         }
         else if (advertisedIp is not null)
         {
-            advertisedPort = NextPort(advertisedIp, advertisedPort);
+            advertisedPort = ReservePort(advertisedIp, advertisedPort);
         }
 
         var listener = agentsListen ? endPoint : null;
@@ -76,15 +76,16 @@ internal sealed class AgentAddresses(ClusterOptions options)
         return $"10.{(host >> 16) & 255}.{(host >> 8) & 255}.{host & 255}";
     }
 
-    /// <summary>The next free port of an address; the last one is given several times.</summary>
-    private int NextPort(string ip, int first)
+    /// <summary>Reserves the next free port of an address, or else the highest port.</summary>
+    private int ReservePort(string ip, int first)
     {
         var port = _nextPorts.GetValueOrDefault((ip, first), first);
-        while (!_taken.Add((ip, port)) && port < PortMax)
+        while (_taken.Contains((ip, port)) && port < PortMax)
         {
             port++;
         }
 
+        _taken.Add((ip, port));
         _nextPorts[(ip, first)] = Math.Min(port + 1, PortMax);
         return port;
     }

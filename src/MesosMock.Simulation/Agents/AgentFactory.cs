@@ -36,7 +36,7 @@ internal sealed class AgentFactory
     /// <summary>Creates an agent of the group; numbers start at 0.</summary>
     public Agent Make(int number)
     {
-        // The next number is used in any case, since it is the index of the agent.
+        // An agent with a configured id uses up a new id, too: ids are numbered like agents.
         var id = _simulator.Ids.NewAgentId();
         var indexInGroup = number - _first;
         if (indexInGroup < _ids.Length)
@@ -107,17 +107,17 @@ internal sealed class AgentFactory
     /// of the default range.</summary>
     private string WithOwnPorts(int index)
     {
-        const int First = 31_000;
-        const int Count = 1000;
+        const int RangeStart = 31_000;
+        const int RangeSize = 1000;
         const int PartsMin = 10;
         var agents = _simulator.Options.Agents.Sum(group => group.Count);
-        var parts = Math.Clamp(agents, PartsMin, Count);
-        var size = Count / parts;
+        var parts = Math.Clamp(agents, PartsMin, RangeSize);
+        var size = RangeSize / parts;
         var part = index % parts;
-        var first = First + (part * size);
+        var partStart = RangeStart + (part * size);
         return _group.Resources.Replace(
-            $"ports:[{First}-{First + Count}]",
-            $"ports:[{first}-{first + size - 1}]",
+            $"ports:[{RangeStart}-{RangeStart + RangeSize}]",
+            $"ports:[{partStart}-{partStart + size - 1}]",
             StringComparison.Ordinal);
     }
 

@@ -34,7 +34,7 @@ internal sealed class AgentOutages(Simulator simulator)
         agent.Outage = new AgentOutage(AgentOutageKind.Partitioned)
         {
             Detection = LoseAfter(agent, detection, TaskStatusFactory.MissedPings),
-            Return = returnAfter is { } span ? Set(new ReturnTimer(agent), span) : null,
+            Return = returnAfter is { } span ? Schedule(new ReturnTimer(agent), span) : null,
         };
         simulator.PendingStatuses.RemoveAll(agent.Tasks, agent.Operations);
     }
@@ -70,13 +70,13 @@ internal sealed class AgentOutages(Simulator simulator)
         {
             Detection = LoseAfter(
                 agent, simulator.Options.AgentReregisterTimeout, NeverReregistered),
-            Return = Set(returnTimer, down),
+            Return = Schedule(returnTimer, down),
         };
         EndProcess(agent);
     }
 
     /// <summary>
-    /// The agent's process is up again, and finds on its disk what it was (src/slave/slave.cpp,
+    /// The agent's process is up again, and reads its state from its disk (src/slave/slave.cpp,
     /// Slave::recover).
     /// </summary>
     private void Start(Agent agent, AgentStart start)
@@ -152,9 +152,9 @@ internal sealed class AgentOutages(Simulator simulator)
     }
 
     private Timer? LoseAfter(Agent agent, TimeSpan span, string message) =>
-        agent.IsRegistered ? Set(new DetectionTimer(agent, message), span) : null;
+        agent.IsRegistered ? Schedule(new DetectionTimer(agent, message), span) : null;
 
-    private Timer Set(Timer timer, TimeSpan span)
+    private Timer Schedule(Timer timer, TimeSpan span)
     {
         simulator.Timers.Set(timer, simulator.Now + span);
         return timer;

@@ -27,17 +27,17 @@ internal sealed class AgentProcesses(Simulator simulator)
         }
 
         // An agent that got a new id has the address of the former one, which stops first.
-        Report(agents, isOpen: false);
-        Report(agents, isOpen: true);
+        ReportChangedTo(agents, isOpen: false);
+        ReportChangedTo(agents, isOpen: true);
     }
 
-    private void Report(IReadOnlyList<Agent> agents, bool isOpen)
+    private void ReportChangedTo(IReadOnlyList<Agent> agents, bool isOpen)
     {
         for (var i = 0; i < agents.Count; i++)
         {
             var agent = agents[i];
-            var hasChanged = _listening[i] != agent.IsRunning;
-            if (hasChanged && agent.IsRunning == isOpen && agent.Listener is { } listener)
+            var hasChanged = agent.IsRunning == isOpen && _listening[i] != isOpen;
+            if (hasChanged && agent.Listener is { } listener)
             {
                 _listening[i] = isOpen;
                 if (isOpen)

@@ -85,9 +85,10 @@ internal sealed record AgentRecovery(AgentInfo Info, ResourceSet Total)
             };
         }
 
+        var asNewAgent = recovery with { KeepsId = false };
         if (start.ForgetsId)
         {
-            return recovery;
+            return asNewAgent;
         }
 
         var difference = start.IsAdditive
@@ -100,7 +101,7 @@ internal sealed record AgentRecovery(AgentInfo Info, ResourceSet Total)
         }
 
         // After a reboot an agent that may not keep its id registers as a new one instead.
-        return start.IsRebooted ? recovery : recovery with { Refusal = difference };
+        return start.IsRebooted ? asNewAgent : recovery with { Refusal = difference };
     }
 }
 

@@ -16,7 +16,7 @@ internal sealed class CommandExecutorExits(Simulator simulator)
     private static readonly TimeSpan WaitOverHttp = TimeSpan.FromSeconds(60);
 
     // The executors whose tasks ended within the last second, the oldest first.
-    private readonly HashSet<(Agent, Framework, ulong)> _staying = [];
+    private readonly HashSet<(Agent, Framework, ulong)> _lingering = [];
     private readonly Queue<((Agent, Framework, ulong) Key, Instant Until)> _exits = new();
 
     /// <summary>The executor has reported the end of its task.</summary>
@@ -30,7 +30,7 @@ internal sealed class CommandExecutorExits(Simulator simulator)
         }
 
         RemoveExited();
-        if (!SpeaksHttp(task) && _staying.Add(KeyOf(task)))
+        if (!SpeaksHttp(task) && _lingering.Add(KeyOf(task)))
         {
             _exits.Enqueue((KeyOf(task), simulator.Now + ExitDelay));
         }
@@ -41,13 +41,13 @@ internal sealed class CommandExecutorExits(Simulator simulator)
     public bool IsIdInUse(ClusterTask task)
     {
         RemoveExited();
-        return _staying.Contains(KeyOf(task));
+        return _lingering.Contains(KeyOf(task));
     }
 
     private static bool IsDown(Agent agent) =>
         agent.Outage is { Kind: not AgentOutageKind.Partitioned };
 
-    /// <summary>The flag is for the executor of the Mesos containerizer only.</summary>
+    /// <summary>Docker's executor ignores the flag --http_command_executor.</summary>
     private static bool SpeaksHttp(ClusterTask task) =>
         task.Agent.HasHttpCommandExecutor && !Containers.IsDockerTask(task);
 
@@ -58,7 +58,8 @@ internal sealed class CommandExecutorExits(Simulator simulator)
     {
         while (_exits.TryPeek(out var exit) && exit.Until <= simulator.Now)
         {
-            _staying.Remove(_exits.Dequeue().Key);
+            _exits.Dequeue();
+            _lingering.Remove(exit.Key);
         }
     }
 

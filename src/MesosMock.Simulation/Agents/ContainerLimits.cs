@@ -100,10 +100,17 @@ internal static class ContainerLimits
     };
 
     /// <summary>What the container has: that of its executor, and of all tasks in it.</summary>
-    private static IEnumerable<ResourceSet> ResourcesOf(ClusterTask task) =>
-        task.Executor is { } executor && !HasOwnLimits(task)
-            ? TasksIn(executor, task).Select(member => member.Resources).Prepend(executor.Resources)
-            : [task.Resources];
+    private static IEnumerable<ResourceSet> ResourcesOf(ClusterTask task)
+    {
+        var executor = task.Executor;
+        if (executor is null || HasOwnLimits(task))
+        {
+            return [task.Resources];
+        }
+
+        var taskResources = TasksIn(executor, task).Select(member => member.Resources);
+        return taskResources.Prepend(executor.Resources);
+    }
 
     private static long MemoryOf(ClusterTask task)
     {
@@ -124,7 +131,7 @@ internal static class ContainerLimits
     private static List<ClusterTask> TasksIn(Executor executor, ClusterTask task) =>
         executor.LiveTasks.Contains(task) ? executor.LiveTasks : [task, .. executor.LiveTasks];
 
-    /// <summary>A task may have a limit above what it asks for, even none.</summary>
+    /// <summary>The task's memory limit if that is finite, or else its memory request.</summary>
     private static long LimitOf(ClusterTask task)
     {
         foreach (var limit in task.Info.Limits)

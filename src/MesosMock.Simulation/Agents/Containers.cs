@@ -18,7 +18,7 @@ internal sealed class Containers(Simulator simulator)
     /// <summary>The two addresses before it are those of the network and its gateway.</summary>
     private const int FirstHost = 2;
 
-    // The rules of random ids.
+    // The names of the random draws for container ids.
     private const string ExecutorIdRule = "executor_container";
     private const string TaskIdRule = "container";
 
@@ -32,9 +32,9 @@ internal sealed class Containers(Simulator simulator)
     }
 
     /// <summary>The container of a task, as an update about one of its states shows it.</summary>
-    public ContainerStatus Of(ClusterTask task, TaskState state)
+    public ContainerStatus GetOrCreate(ClusterTask task, TaskState state)
     {
-        task.Container ??= Describe(task);
+        task.Container ??= CreateFor(task);
         var container = task.Container;
         if (task.Executor is { IsDefault: true })
         {
@@ -73,6 +73,7 @@ internal sealed class Containers(Simulator simulator)
             return false;
         }
 
+        // An executor that has started a task can no longer fail to launch.
         if (TaskReasons.IsOfLaunch(report) && executor.LiveTasks.Exists(HasStarted))
         {
             return false;
@@ -92,12 +93,12 @@ internal sealed class Containers(Simulator simulator)
         return container is { Type: ContainerInfoType.Docker };
     }
 
-    private ContainerStatus Describe(ClusterTask task)
+    private ContainerStatus CreateFor(ClusterTask task)
     {
         task.Agent.Counters?.CountContainers(task);
         if (task.Executor is not { } executor)
         {
-            return Make(task, task.Info.Container) with
+            return MakeTaskContainer(task) with
             {
                 NetworkInfos = IsDockerTask(task)
                     ? DockerNetwork(task)
@@ -120,7 +121,7 @@ internal sealed class Containers(Simulator simulator)
         }
 
         // src/launcher/default_executor.cpp, _launchGroup: a container nested in the executor's.
-        var nested = Make(task, task.Info.Container);
+        var nested = MakeTaskContainer(task);
         return nested with
         {
             ContainerId = nested.ContainerId! with { Parent = executor.Container.ContainerId },
@@ -129,8 +130,8 @@ internal sealed class Containers(Simulator simulator)
     }
 
     /// <summary>A new container; only the Mesos containerizer reports a process id.</summary>
-    private ContainerStatus Make(ClusterTask task, ContainerInfo? info) =>
-        Make(task, info, TaskIdRule, "executor_pid");
+    private ContainerStatus MakeTaskContainer(ClusterTask task) =>
+        Make(task, task.Info.Container, TaskIdRule, "executor_pid");
 
     private ContainerStatus Make(
         ClusterTask task, ContainerInfo? info, string idRule, string processRule) => new()

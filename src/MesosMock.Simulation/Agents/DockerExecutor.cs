@@ -94,10 +94,11 @@ internal static class DockerExecutor
 
         foreach (var mapping in docker.PortMappings)
         {
-            if (!ranges.Any(range => mapping.HostPort >= range.Begin
-                && mapping.HostPort <= range.End))
+            var port = mapping.HostPort;
+            var isIncluded = ranges.Any(range => range.Begin <= port && port <= range.End);
+            if (!isIncluded)
             {
-                return $"Port [{mapping.HostPort}] not included in resources";
+                return $"Port [{port}] not included in resources";
             }
         }
 

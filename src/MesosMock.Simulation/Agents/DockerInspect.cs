@@ -22,7 +22,7 @@ internal static class DockerInspect
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    /// <summary>The data of an executor's update; null but for a Docker task's first run.</summary>
+    /// <summary>The data of a Docker task's first TASK_RUNNING; null for other updates.</summary>
     public static Bytes? DataOf(ClusterTask task, TaskState state, Simulator simulator)
     {
         var startsRunning = state == TaskState.Running && task.AgentState != TaskState.Running;
@@ -51,7 +51,9 @@ internal static class DockerInspect
     /// <summary>One container, in the order in which Docker prints its facts.</summary>
     private sealed class Inspected(ClusterTask task, ContainerInfo container, Simulator simulator)
     {
-        private readonly ContainerStatus _status = simulator.Containers.Of(task, TaskState.Running);
+        private readonly ContainerStatus _status =
+            simulator.Containers.GetOrCreate(task, TaskState.Running);
+
         private readonly string _network = DockerNetworks.ModeOf(container);
         private readonly string[] _command = CommandOf(task.Info.Command);
 
@@ -230,8 +232,8 @@ internal static class DockerInspect
         private static string TextOf(Instant moment)
         {
 #pragma warning disable RS0030 // Only the calendar is asked; no clock is read here.
-            var ticks = Math.Min(
-                moment.Ticks, DateTimeOffset.MaxValue.Ticks - DateTimeOffset.UnixEpoch.Ticks);
+            var ticksMax = DateTimeOffset.MaxValue.Ticks - DateTimeOffset.UnixEpoch.Ticks;
+            var ticks = Math.Min(moment.Ticks, ticksMax);
             return DateTimeOffset.UnixEpoch.AddTicks(ticks).ToString(
                 "yyyy-MM-ddTHH:mm:ss.fffffff00Z", CultureInfo.InvariantCulture);
 #pragma warning restore RS0030

@@ -21,8 +21,8 @@ internal sealed class IdleExit(Executor executor) : Timer
     private static readonly TimeSpan NoticeTime = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// The default executor exits as soon as its agent has its updates, and an agent with few
-    /// processes looks every 0.1 s, so after half of that on average
+    /// The default executor exits as soon as its agent has its updates. An agent with few
+    /// processes polls them every 0.1 s, so on average it notices an exit after half of that
     /// (src/launcher/default_executor.cpp, _shutdown;
     /// 3rdparty/libprocess/src/reap.cpp, MIN_REAP_INTERVAL).
     /// </summary>
@@ -42,6 +42,7 @@ internal sealed class IdleExit(Executor executor) : Timer
 
     public override void Fire(Simulator simulator)
     {
+        // This timer first measures the idle timeout, and then the time until the agent notices.
         if (HasExited)
         {
             simulator.Executors.End(executor, status: 0);
@@ -65,10 +66,16 @@ internal sealed class PlannedExit(Executor executor, int? status) : Timer
         if (status is { } given)
         {
             simulator.Executors.End(executor, given);
-            return;
         }
+        else
+        {
+            KillForRegistrationTimeout(simulator);
+        }
+    }
 
-        // src/slave/slave.cpp, Slave::registerExecutorTimeout
+    /// <summary>src/slave/slave.cpp, Slave::registerExecutorTimeout.</summary>
+    private void KillForRegistrationTimeout(Simulator simulator)
+    {
         executor.Termination = executor.LiveTasks is [var task, ..]
             ? simulator.Reasons.StatusOf(
                 task, TaskState.Failed, TaskStatusReason.ExecutorRegistrationTimeout)

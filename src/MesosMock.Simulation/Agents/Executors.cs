@@ -29,12 +29,13 @@ internal sealed class Executors(Simulator simulator)
     /// <summary>An agent receives a task and launches its executor if it is the first.</summary>
     public void Launch(Executor executor, ClusterTask task)
     {
-        if (task.Agent.Tasks.Find((task.Framework.Id, task.Id)) == task)
+        var isKnownToAgent = task.Agent.Tasks.Find((task.Framework.Id, task.Id)) == task;
+        if (isKnownToAgent)
         {
             executor.TasksOfAgent.Add(task);
         }
 
-        if (executor.Plan is null)
+        if (!IsLaunched(executor))
         {
             Begin(executor, task, simulator.ExecutorRules.PlanOf(executor, task, simulator));
         }
@@ -47,7 +48,7 @@ internal sealed class Executors(Simulator simulator)
     /// <returns>Whether they were dropped.</returns>
     public bool DropIfIdInUse(Executor executor)
     {
-        if (executor.Plan is not null
+        if (IsLaunched(executor)
             || !executor.Agent.ExitedExecutors.ContainsKey((executor.Framework, executor.Id)))
         {
             return false;
@@ -57,7 +58,8 @@ internal sealed class Executors(Simulator simulator)
         executor.LiveTasks.Clear();
         foreach (var task in tasks)
         {
-            var message = executor.End is null
+            var isFirstDrop = executor.End is null;
+            var message = isFirstDrop
                 ? "Master wants to launch executor, but one already exists"
                 : "No executor is expected to launch and there is none running";
             var state = task.Framework.StateFor(TaskState.Dropped);
@@ -98,7 +100,7 @@ internal sealed class Executors(Simulator simulator)
         executor.LiveTasks.Add(task);
         executor.TasksOfAgent.Add(task);
         executor.HadTask = true;
-        if (executor.Plan is null)
+        if (!IsLaunched(executor))
         {
             var plan = simulator.ExecutorRules.PlanOf(executor, task, simulator);
             Begin(executor, task, plan with { RegisterAfter = null });
@@ -107,7 +109,7 @@ internal sealed class Executors(Simulator simulator)
 
     /// <summary>
     /// The agent gives a task to its executor; returns whether it could. Until the executor has
-    /// registered the task waits, and one that has exited takes the task along.
+    /// registered the task waits. If the executor has exited, the task ends with it.
     /// </summary>
     public bool TryAssign(Executor executor, ClusterTask task)
     {
@@ -291,7 +293,7 @@ internal sealed class Executors(Simulator simulator)
         }
 
         executor.IsTracked = false;
-        simulator.Metrics.Use(executor.Role, executor.Resources, -1);
+        simulator.Metrics.Use(executor.Role, executor.Resources, sign: -1);
         executor.Framework.Executors.Remove((executor.Agent.Id, executor.Id));
         simulator.Allocator.Release(
             executor.Framework, executor.Role, executor.Agent, executor.Resources);
@@ -302,7 +304,7 @@ internal sealed class Executors(Simulator simulator)
         if (!executor.IsTracked)
         {
             executor.IsTracked = true;
-            simulator.Metrics.Use(executor.Role, executor.Resources, 1);
+            simulator.Metrics.Use(executor.Role, executor.Resources, sign: 1);
             executor.Framework.Executors.Add((executor.Agent.Id, executor.Id), executor);
             simulator.Allocator.Take(
                 executor.Framework, executor.Role, executor.Agent, executor.Resources);
@@ -335,6 +337,9 @@ internal sealed class Executors(Simulator simulator)
         }
     }
 
+    /// <summary>An executor gets its plan when its agent launches it.</summary>
+    private static bool IsLaunched(Executor executor) => executor.Plan is not null;
+
     private void Begin(Executor executor, ClusterTask first, ExecutorPlan plan)
     {
         // A real executor decides by itself when it registers and when it exits.
@@ -350,12 +355,12 @@ internal sealed class Executors(Simulator simulator)
             return;
         }
 
-        var register = Sample("executor_register", plan.RegisterAfter) ?? TimeSpan.Zero;
-        executor.RegistersAt += register;
+        var registerAfter = Sample("executor_register", plan.RegisterAfter) ?? TimeSpan.Zero;
+        executor.RegistersAt += registerAfter;
         var timeout = executor.Agent.ExecutorRegistrationTimeout;
-        TimeSpan? killAfter = register > timeout ? timeout : null;
+        TimeSpan? killAfter = registerAfter > timeout ? timeout : null;
 
-        // The earliest of these ends happens.
+        // The earliest of these ends happens. The kill for a registration timeout has no status.
         (TimeSpan? After, int? Status)[] ends =
         [
             (After: killAfter, Status: null),
@@ -427,14 +432,14 @@ internal sealed class Executors(Simulator simulator)
     }
 
     /// <summary>
-    /// An executor that ends with its tasks exits after the last one it was given; others end with
-    /// it. One that stays runs until the agent kills it: its driver waits for the grace period, too
-    /// (src/exec/exec.cpp, ShutdownProcess).
+    /// An executor with an idle timeout exits after its last started task; queued tasks end with
+    /// it. Any other executor runs until the agent kills it, because its driver waits for the grace
+    /// period, too (src/exec/exec.cpp, ShutdownProcess).
     /// </summary>
     private void ExitWhenIdle(Executor executor)
     {
-        if (executor.Plan?.IdleTimeout is not null
-            && executor.LiveTasks.TrueForAll(task => task.Stage < TaskStage.Starting))
+        var exitsWhenIdle = executor.Plan?.IdleTimeout is not null;
+        if (exitsWhenIdle && executor.LiveTasks.TrueForAll(task => task.Stage < TaskStage.Starting))
         {
             executor.Idle ??= new IdleExit(executor);
             executor.Idle.Exit(simulator);

@@ -15,7 +15,7 @@ internal sealed class HealthChecker(ClusterTask task, HealthCheck check, Instant
     private uint _failures;
     private bool _hasSucceeded;
 
-    /// <summary>Journals have known it by this name since their first version.</summary>
+    /// <summary>Existing journals have this name for the timer.</summary>
     public override string Name => "HealthTimer";
 
     private TimeSpan Interval => TaskChecks.IntervalOf(check.IntervalSeconds);
@@ -23,10 +23,12 @@ internal sealed class HealthChecker(ClusterTask task, HealthCheck check, Instant
     /// <summary>The task became healthy or unhealthy; the next check detects that.</summary>
     public void OnHealthChanged(Simulator simulator)
     {
-        if (!IsWaiting && task.Process is null)
+        var isSkippingChecks = !IsWaiting && task.Process is null;
+        if (isSkippingChecks)
         {
             var skippedChecks = Math.Floor((simulator.Now - Due) / Interval);
-            simulator.Timers.Set(this, Due + (Interval * (skippedChecks + 1)));
+            var nextCheck = Due + (Interval * (skippedChecks + 1));
+            simulator.Timers.Set(this, nextCheck);
         }
     }
 
@@ -79,6 +81,8 @@ internal sealed class HealthChecker(ClusterTask task, HealthCheck check, Instant
     private void Fail(Simulator simulator)
     {
         simulator.TaskLifecycle.SetTimer(task, this, Interval);
+
+        // The grace period of a real process is in real time.
         var speed = task.Process is null ? 1 : simulator.Clock.Speed;
         var grace = TaskChecks.Span(check.GracePeriodSeconds * speed);
         var isInGracePeriod = check.GracePeriodSeconds > 0 && simulator.Now - startedAt <= grace;

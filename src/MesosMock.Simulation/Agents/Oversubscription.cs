@@ -38,8 +38,13 @@ internal sealed class Oversubscription(Simulator simulator)
             .GroupBy(task => (task.Framework.Id, task.AgentExecutorId));
         foreach (var container in containers)
         {
-            var executor = agent.Executors.Find(container.Key)?.Resources ?? ResourceSet.Empty;
-            var used = container.Aggregate(executor, (sum, task) => sum.Add(task.Resources));
+            var executor = agent.Executors.Find(container.Key);
+            var used = executor?.Resources ?? ResourceSet.Empty;
+            foreach (var task in container)
+            {
+                used = used.Add(task.Resources);
+            }
+
             if (left.Contains(used.Revocable))
             {
                 left = left.Subtract(used.Revocable);
@@ -59,13 +64,13 @@ internal sealed class Oversubscription(Simulator simulator)
             agent.Counters?.ExecutorsPreempted += 1;
             foreach (var task in container)
             {
-                Preempt(task);
+                PreemptTask(task);
             }
         }
     }
 
-    /// <summary>The first task of an executor takes the others along.</summary>
-    private void Preempt(ClusterTask task)
+    /// <summary>Preempting one task of an executor ends its other tasks, too.</summary>
+    private void PreemptTask(ClusterTask task)
     {
         if (task is { Executor: null, Stage: TaskStage.TemporarilyLost })
         {

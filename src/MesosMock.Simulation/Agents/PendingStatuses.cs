@@ -13,7 +13,7 @@ internal sealed class PendingStatuses
     /// <summary>A status was sent to its framework, for the first time or again.</summary>
     public void OnSent(PendingStatus status, Instant now)
     {
-        if (status.PageSlot.IsTaken)
+        if (status.IsPending)
         {
             status.TimesSentAgain++;
         }
@@ -31,7 +31,7 @@ internal sealed class PendingStatuses
     /// <summary>An acknowledgement does not match the status of its task or operation.</summary>
     public static void OnWrongAcknowledgement(PendingStatus? status)
     {
-        if (status is { PageSlot.IsTaken: true })
+        if (status is { IsPending: true })
         {
             status.WrongAcknowledgements++;
             status.Changed();
@@ -44,7 +44,7 @@ internal sealed class PendingStatuses
     /// </summary>
     public void Remove(PendingStatus? status)
     {
-        if (status is { PageSlot.IsTaken: true })
+        if (status is { IsPending: true })
         {
             _order.Remove(status.PageSlot);
             status.PageSlot = default;
@@ -81,6 +81,9 @@ internal abstract class PendingStatus(Agent agent, Framework framework) : Timer
     /// acknowledge it.
     /// </summary>
     public PageSlot PageSlot { get; set; }
+
+    /// <summary>Whether the framework could acknowledge the status now.</summary>
+    public bool IsPending => PageSlot.IsTaken;
 
     /// <summary>Since when the framework could have acknowledged it.</summary>
     public Instant Since { get; set; }

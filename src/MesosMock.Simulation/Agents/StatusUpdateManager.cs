@@ -57,7 +57,7 @@ internal sealed class StatusUpdateManager(Simulator simulator)
         Hold(task);
         if (updates.MoveNext())
         {
-            // The acknowledgement only lets the update pass; something else made the agent send it.
+            // The journal shows the next update's own cause, not this acknowledgement.
             var cause = simulator.Timers.Cause;
             simulator.Timers.Cause = updates.Cause;
             SendInFlight(task, updates);
@@ -86,7 +86,7 @@ internal sealed class StatusUpdateManager(Simulator simulator)
     /// <summary>A held update is released: from now on its framework can acknowledge it.</summary>
     public void OnReleased(Framework framework, Event message)
     {
-        if (FindResendTimer(framework, message) is { } resend && !resend.PageSlot.IsTaken)
+        if (FindResendTimer(framework, message) is { IsPending: false } resend)
         {
             simulator.PendingStatuses.OnSent(resend, simulator.Now);
         }
@@ -271,7 +271,7 @@ internal sealed class StatusUpdateStream(TaskStatusInfo first)
         _waiting = replaced;
     }
 
-    /// <summary>Goes on to the next update; false if there is none, so that it is over.</summary>
+    /// <summary>Goes on to the next update; returns false if there is none.</summary>
     public bool MoveNext()
     {
         if (_waiting is not { Count: > 0 })

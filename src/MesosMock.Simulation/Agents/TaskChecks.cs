@@ -67,11 +67,7 @@ internal sealed class TaskChecks(Simulator simulator)
     /// <summary>Pauses the checks of a lost task; they keep their due times.</summary>
     public void Pause(ClusterTask task)
     {
-        task.CheckTimers =
-        [
-            .. task.CheckTimers.Where(
-                timer => timer.IsWaiting || timer is HealthChecker or RealCheck),
-        ];
+        task.CheckTimers = [.. task.CheckTimers.Where(MayFireAgain)];
         foreach (var timer in task.CheckTimers)
         {
             simulator.Timers.Cancel(timer);
@@ -154,7 +150,8 @@ internal sealed class TaskChecks(Simulator simulator)
         }
 
         task.FailsHealthChecks = !isHealthy;
-        task.CheckTimers.OfType<HealthChecker>().FirstOrDefault()?.OnHealthChanged(simulator);
+        var checker = task.CheckTimers.OfType<HealthChecker>().FirstOrDefault();
+        checker?.OnHealthChanged(simulator);
     }
 
     public void ReportCheck(ClusterTask task, CheckStatusInfo? status)
@@ -169,6 +166,12 @@ internal sealed class TaskChecks(Simulator simulator)
         task.Healthy = isHealthy;
         simulator.StatusUpdateManager.Report(
             task, Result(task, TaskStatusReason.TaskHealthCheckStatusUpdated));
+    }
+
+    private static bool MayFireAgain(Timer timer)
+    {
+        var repeats = timer is HealthChecker or RealCheck;
+        return repeats || timer.IsWaiting;
     }
 
     private static bool IsWatchedByRealExecutor(ClusterTask task) =>

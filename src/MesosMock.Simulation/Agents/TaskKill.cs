@@ -51,7 +51,8 @@ internal static class KillGrace
 
     /// <summary>
     /// The KILL's own policy, else the task's, else the default; a drain may shorten it. The driver
-    /// of the command executor hands on neither (src/exec/exec.cpp, ExecutorProcess::killTask).
+    /// of the command executor passes on neither the KILL's policy nor the drain's limit
+    /// (src/exec/exec.cpp, ExecutorProcess::killTask).
     /// </summary>
     public static TimeSpan Of(ClusterTask task, KillPolicy? policy)
     {

@@ -16,11 +16,12 @@ internal sealed class TaskKills(Simulator simulator)
 
     /// <summary>A KILL reaches the agent (src/slave/slave.cpp, Slave::kill).</summary>
     public void Kill(ClusterTask task, KillPolicy? policy) =>
-        Kill(task, KillGrace.Of(task, policy), policy);
+        DeliverKill(task, KillGrace.Of(task, policy), policy);
 
     /// <summary>Kills a task with this grace period, whatever its executor would make of it.
     /// </summary>
-    public void KillWithin(ClusterTask task, TimeSpan grace) => Kill(task, grace, PolicyOf(grace));
+    public void KillWithin(ClusterTask task, TimeSpan grace) =>
+        DeliverKill(task, grace, PolicyOf(grace));
 
     /// <summary>
     /// The task's executor shuts down. Tasks that have not reached it yet wait for its exit; a
@@ -40,7 +41,8 @@ internal sealed class TaskKills(Simulator simulator)
         else if (task.Stage >= TaskStage.Starting)
         {
             // The default executor does not change a kill that is under way.
-            if (task.Kill is null || task.Executor is null)
+            var keepsCurrentKill = task.Kill is not null && task.Executor is not null;
+            if (!keepsCurrentKill)
             {
                 BeginKill(task, KillGrace.OfShutdown(task));
             }
@@ -128,7 +130,7 @@ internal sealed class TaskKills(Simulator simulator)
         }
     }
 
-    private void Kill(ClusterTask task, TimeSpan grace, KillPolicy? policy)
+    private void DeliverKill(ClusterTask task, TimeSpan grace, KillPolicy? policy)
     {
         if (task.Stage is TaskStage.Ended or TaskStage.TemporarilyLost
             || task.Executor is { IsClosed: true })
@@ -220,15 +222,16 @@ internal sealed class TaskKills(Simulator simulator)
         task.Kill = kill;
         simulator.Timers.Cancel(task.StageTimer);
         simulator.TaskChecks.Stop(task);
-        if (trigger != KillTrigger.TimeLimit && !isKillingReported
-            && task.Framework.Has(Capabilities.TaskKillingState))
+        var skipsKillingUpdate = trigger == KillTrigger.TimeLimit || isKillingReported;
+        if (!skipsKillingUpdate && task.Framework.Has(Capabilities.TaskKillingState))
         {
             simulator.StatusUpdateManager.Report(
                 task, simulator.Statuses.FromExecutor(task, TaskState.Killing));
         }
 
-        // A real process that has to exit slowly gets no SIGTERM, and SIGKILL when it is time.
-        if (task.Process is { IsRunning: true } process && task.ExitAfterKill == TimeSpan.Zero)
+        // A real process gets SIGTERM now. If its exit is to be slow, it only gets SIGKILL later.
+        var mayExitAtOnce = task.ExitAfterKill == TimeSpan.Zero;
+        if (mayExitAtOnce && task.Process is { IsRunning: true } process)
         {
             simulator.RealTasks?.Terminate(process);
             Lifecycle.SetTimer(task, kill, grace);

@@ -119,7 +119,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
                 Run(task);
                 break;
             case TaskStage.Running:
-                End(task);
+                EndByDraw(task);
                 break;
             case TaskStage.TemporarilyLost:
                 _losses.Recover(task);
@@ -199,7 +199,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
         }
     }
 
-    /// <summary>Ends a task that was just launched after a delay, whatever its plan.</summary>
+    /// <summary>After a delay, ends a task that was just launched, whatever its plan.</summary>
     public void EndEarly(ClusterTask task, TimeSpan after, Func<TaskStatusInfo> makeStatus) =>
         simulator.Timers.Set(new EarlyEnd(task, makeStatus), simulator.Now + after);
 
@@ -214,7 +214,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
     /// <summary>Ends a task as the master, the agent or the executor reports it.</summary>
     public void End(ClusterTask task, TaskStatusInfo status)
     {
-        if (status.Uuid is null)
+        if (TaskStatusFactory.IsFromMaster(status))
         {
             _losses.LoseAtMaster(task, status);
         }
@@ -251,7 +251,8 @@ internal sealed class TaskLifecycle(Simulator simulator)
 
         // A terminating executor kills all its tasks anyway, and a real one decides by itself.
         var isLeftToExecutor = task.Executor is { IsTerminating: true } or { Process: not null };
-        if (isByExecutor && status.State != TaskState.Finished && !isLeftToExecutor)
+        var endsItsGroup = isByExecutor && status.State != TaskState.Finished;
+        if (endsItsGroup && !isLeftToExecutor)
         {
             simulator.TaskKills.KillRestOfGroup(task);
         }
@@ -325,7 +326,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
         {
             // No executor runs, so nobody reports TASK_STARTING (src/slave/slave.cpp,
             // Slave::executorLaunched).
-            End(task);
+            EndByDraw(task);
             return;
         }
 
@@ -383,7 +384,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
         return plan.ReasonOf(end) == TaskStatusReason.ContainerLaunchFailed;
     }
 
-    private void End(ClusterTask task)
+    private void EndByDraw(ClusterTask task)
     {
         var draw = Draw(task, "end");
         var end = task.Plan?.Choose(draw) ?? TaskOutcomes.Choose(draw, Ratios);

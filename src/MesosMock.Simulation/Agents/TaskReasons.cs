@@ -159,13 +159,21 @@ internal sealed class TaskReasons(Simulator simulator)
         }
 
         var (message, resources) = ContainerLimits.Of(task, reason);
-        var status = ContainerLimits.HasOwnLimits(task)
-            ? Statuses.Terminated(task, state, TaskStatusFactory.Killed)
-            : Statuses.FromAgent(task, state, reason, message);
+        TaskStatusInfo status;
+        if (ContainerLimits.HasOwnLimits(task))
+        {
+            status = Statuses.Terminated(task, state, TaskStatusFactory.Killed);
+            message = $"{status.Message}: {message}";
+        }
+        else
+        {
+            status = Statuses.FromAgent(task, state, reason, message);
+        }
+
         return status with
         {
             Reason = reason,
-            Message = ContainerLimits.HasOwnLimits(task) ? $"{status.Message}: {message}" : message,
+            Message = message,
             Limitation = resources.IsEmpty ? null : new() { Resources = resources },
         };
     }
@@ -192,9 +200,7 @@ internal sealed class TaskReasons(Simulator simulator)
                     + MasterFlags.Print(task.Agent.ExecutorReregistrationTimeout)),
             TaskStatusReason.IoSwitchboardExited => "'IOSwitchboard' exited with status 1",
             TaskStatusReason.ExecutorTerminated or TaskStatusReason.CommandExecutorFailed
-                or TaskStatusReason.ExecutorUnregistered => Containers.IsInDocker(task)
-                    ? "Container terminated"
-                    : "Executor terminated",
+                or TaskStatusReason.ExecutorUnregistered => Terminated(task),
             TaskStatusReason.AgentRestarted => "Task launched during agent restart",
             TaskStatusReason.AgentDraining when state == TaskState.Dropped =>
                 "Task was received while agent was already draining",
@@ -222,6 +228,9 @@ internal sealed class TaskReasons(Simulator simulator)
         return $"{Prefix}Failed to fetch all URIs for container "
             + $"'{simulator.Containers.NextExecutorId(task)}': exited with status 1";
     }
+
+    private static string Terminated(ClusterTask task) =>
+        Containers.IsInDocker(task) ? "Container terminated" : "Executor terminated";
 
     private static string Destroyed(ClusterTask task, string why) =>
         Containers.IsInDocker(task) ? $"{why}; Container killed" : why;

@@ -30,7 +30,7 @@ internal sealed class TaskStatusFactory(Simulator simulator)
             Timestamp = simulator.Now.UnixSeconds,
             Uuid = simulator.Random.Uuid("update", task.Subject, NextNumber(task)),
             CheckStatus = TaskChecks.StatusOf(task),
-            ContainerStatus = simulator.Containers.Of(task, state),
+            ContainerStatus = simulator.Containers.GetOrCreate(task, state),
         };
         if (task.Executor is { IsDefault: false } customExecutor)
         {
@@ -123,6 +123,9 @@ internal sealed class TaskStatusFactory(Simulator simulator)
     public static bool ComesFromMaster(TaskState state) => state is TaskState.Staging
         or TaskState.Error or TaskState.Unknown or TaskState.Lost or TaskState.Unreachable
         or TaskState.GoneByOperator;
+
+    /// <summary>Whether the master created a status: only its statuses have no uuid.</summary>
+    public static bool IsFromMaster(TaskStatusInfo status) => status.Uuid is null;
 
     public TaskStatusInfo Exited(ClusterTask task, int code)
     {

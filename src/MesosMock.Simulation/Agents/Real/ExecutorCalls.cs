@@ -16,15 +16,15 @@ internal sealed class ExecutorCalls(Simulator simulator)
         null => "Expecting 'type' to be present",
         CallType.Subscribe when call.Subscribe is null => "Expecting 'subscribe' to be present",
         CallType.Message when call.Message is null => "Expecting 'message' to be present",
-        CallType.Update => call.Update is { Status: var status }
-            ? Validate(call, status)
+        CallType.Update => call.Update is { } update
+            ? ValidateStatus(call, update.Status)
             : "Expecting 'update' to be present",
         _ => null,
     };
 
     /// <summary>What the status of a call must have.</summary>
     /// <returns>Its mistake; null if it has none.</returns>
-    public static string? Validate(Call call, TaskStatusInfo status)
+    public static string? ValidateStatus(Call call, TaskStatusInfo status)
     {
         var sender = $"executor {call.ExecutorId.Value} of framework {call.FrameworkId.Value}";
         return status switch
@@ -38,7 +38,7 @@ internal sealed class ExecutorCalls(Simulator simulator)
                 $"Received Call from {sender} with invalid source, expecting 'SOURCE_EXECUTOR'",
             { State: TaskState.Staging } =>
                 $"Received TASK_STAGING from {sender} which is not allowed",
-            { CheckStatus: { } check } => Validate(check),
+            { CheckStatus: { } check } => ValidateCheck(check),
             _ => null,
         };
     }
@@ -101,6 +101,7 @@ internal sealed class ExecutorCalls(Simulator simulator)
         var connection = Find(agentId, call)!; // not refused
         if (streamId is not null)
         {
+            // Only a SUBSCRIBE comes with a stream.
             connection.Subscribe(streamId, call);
         }
         else if (call is { Type: CallType.Update, Update.Status: var status })
@@ -120,7 +121,7 @@ internal sealed class ExecutorCalls(Simulator simulator)
         (connection.Executor.Agent.Id, connection.Executor.Framework.Id, connection.Executor.Id);
 
     /// <summary>src/common/validation.cpp, validateCheckStatusInfo.</summary>
-    private static string? Validate(CheckStatusInfo check) => check switch
+    private static string? ValidateCheck(CheckStatusInfo check) => check switch
     {
         { Type: null } => "CheckStatusInfo must specify 'type'",
         { Type: CheckInfoType.Command, Command: null } =>

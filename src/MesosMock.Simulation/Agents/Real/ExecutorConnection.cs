@@ -72,7 +72,11 @@ internal sealed class ExecutorConnection(
     /// <summary>Whether the executor can get a task now; if not, the task waits for it.</summary>
     public bool TryAssign(ClusterTask task)
     {
-        _tasks.Find(task.Id)?.IsQueued = !IsRegistered;
+        if (_tasks.Find(task.Id) is { } given)
+        {
+            given.IsQueued = !IsRegistered;
+        }
+
         return IsRegistered;
     }
 
@@ -82,7 +86,7 @@ internal sealed class ExecutorConnection(
     {
         if (!Agent.IsRunning)
         {
-            // Its sockets close with it.
+            // The agent's sockets close with its process.
             StreamId = null;
             IsRegistered = false;
             _isRecovering = true;
@@ -98,7 +102,8 @@ internal sealed class ExecutorConnection(
         List<GivenTask>? ended = null;
         foreach (var given in _tasks)
         {
-            if (!Update(given))
+            LaunchAndReport(given);
+            if (HasEndedForGood(given.Task))
             {
                 ended ??= [];
                 ended.Add(given);
@@ -127,7 +132,7 @@ internal sealed class ExecutorConnection(
             Type = EventType.Subscribed,
             Subscribed = new()
             {
-                ExecutorInfo = Allocated(executor.Info),
+                ExecutorInfo = WithAllocation(executor.Info),
                 FrameworkInfo = executor.Framework.Info with { Id = executor.Framework.Id },
                 AgentInfo = Agent.Info,
                 ContainerId = executor.Container?.ContainerId,
@@ -155,7 +160,8 @@ internal sealed class ExecutorConnection(
             return;
         }
 
-        if (!_uuids.Contains(uuid) && !TryAcceptNew(status))
+        var isNew = !_uuids.Contains(uuid);
+        if (isNew && !TryAcceptNew(status))
         {
             // The agent passes on the update of a task that it does not know.
             if (Agent.IsReachable)
@@ -223,7 +229,7 @@ internal sealed class ExecutorConnection(
         simulator.Timers.Cancel(_timeout);
         real.Calls.Remove(this);
 
-        // Completed tasks keep this object.
+        // Completed tasks still refer to this object, so it frees its memory.
         _endedByMock.Clear();
         _uuids.Clear();
         _uuids.TrimExcess();
@@ -243,7 +249,7 @@ internal sealed class ExecutorConnection(
         foreach (var update in subscribe.UnacknowledgedUpdates)
         {
             var status = update.Status with { Source = TaskStatusSource.Executor };
-            if (ExecutorCalls.Validate(call, status) is { } mistake)
+            if (ExecutorCalls.ValidateStatus(call, status) is { } mistake)
             {
                 simulator.Warn($"Ignoring an unacknowledged update of {process.Name}: {mistake}");
             }
@@ -257,15 +263,15 @@ internal sealed class ExecutorConnection(
         foreach (var given in _tasks.ToArray())
         {
             var task = given.Task;
+            var isUnanswered = given is { IsSent: true, HasReported: false };
+            var wasLaunchLost = isUnanswered && !received.Contains(task.Id);
             if (given.IsQueued && task.Stage == TaskStage.Staging)
             {
                 given.IsQueued = false;
                 simulator.Timers.Set(task.StageTimer, simulator.Now);
             }
-            else if (given is { IsSent: true, HasReported: false } && !received.Contains(task.Id)
-                && task.Stage == TaskStage.Starting)
+            else if (wasLaunchLost && task.Stage == TaskStage.Starting)
             {
-                // Its LAUNCH was lost.
                 _tasks.Remove(task.Id);
                 simulator.TaskLifecycle.Finish(task, simulator.Reasons.StatusOf(
                     task,
@@ -278,7 +284,7 @@ internal sealed class ExecutorConnection(
     /// <returns>Whether the agent takes the update as one of its tasks.</returns>
     private bool TryAcceptNew(TaskStatusInfo status)
     {
-        if (IsOfTaskEndedByMock(status))
+        if (TryDiscardForEndedTask(status))
         {
             // The scheduler has heard of one end, and a real cluster would not tell it of another.
             return true;
@@ -307,9 +313,11 @@ internal sealed class ExecutorConnection(
         return Agent.Tasks.Contains((executor.Framework.Id, status.TaskId));
     }
 
-    /// <summary>Once a new task has the id, only the answer to the KILL is about the old one.
+    /// <summary>
+    /// Discards an update about a task that the mock has ended. Once a new task has the same id,
+    /// only the answer to the KILL is about the old task.
     /// </summary>
-    private bool IsOfTaskEndedByMock(TaskStatusInfo status)
+    private bool TryDiscardForEndedTask(TaskStatusInfo status)
     {
         if (!_endedByMock.Contains(status.TaskId))
         {
@@ -318,13 +326,14 @@ internal sealed class ExecutorConnection(
 
         var answersKill = status.State is TaskState.Killing or TaskState.Killed;
         var isIdReused = _tasks.Find(status.TaskId) is { IsSent: true };
-        var isOld = answersKill || !isIdReused;
-        if (!isOld || status.State.IsTerminal())
+        var isOfNewTask = isIdReused && !answersKill;
+        if (isOfNewTask || status.State.IsTerminal())
         {
+            // The executor will send no more updates about the old task.
             _endedByMock.Remove(status.TaskId);
         }
 
-        return isOld;
+        return !isOfNewTask;
     }
 
     private TaskStatusInfo Complete(TaskStatusInfo status) => status with
@@ -348,9 +357,11 @@ internal sealed class ExecutorConnection(
         }
     }
 
-    /// <returns>Whether the task goes on. Updates wait while the master takes it for lost.
-    /// </returns>
-    private bool Update(GivenTask given)
+    /// <summary>
+    /// Sends a task to the executor when both are ready, and reports the task's updates. Updates
+    /// wait while the master considers the task lost.
+    /// </summary>
+    private void LaunchAndReport(GivenTask given)
     {
         var task = given.Task;
         if (!given.IsSent && IsRegistered && IsAssigned(task))
@@ -364,9 +375,10 @@ internal sealed class ExecutorConnection(
             given.HasEnded = status.State.IsTerminal();
             simulator.TaskLifecycle.OnReport(task, status);
         }
-
-        return task.Stage != TaskStage.Ended || Agent.TasksLostByMaster.Contains(task);
     }
+
+    private bool HasEndedForGood(ClusterTask task) =>
+        task.Stage == TaskStage.Ended && !Agent.TasksLostByMaster.Contains(task);
 
     private static bool IsAssigned(ClusterTask task) =>
         task.Stage is TaskStage.Starting or TaskStage.Running;
@@ -410,10 +422,10 @@ internal sealed class ExecutorConnection(
     private TaskInfo InfoOf(ClusterTask task) => task.Info with
     {
         Resources = Allocated(task.Info.Resources),
-        Executor = task.Info.Executor is { } info ? Allocated(info) : null,
+        Executor = task.Info.Executor is { } info ? WithAllocation(info) : null,
     };
 
-    private ExecutorInfo Allocated(ExecutorInfo info) =>
+    private ExecutorInfo WithAllocation(ExecutorInfo info) =>
         info with { Resources = Allocated(info.Resources) };
 
     private Repeated<Resource> Allocated(Repeated<Resource> resources) =>

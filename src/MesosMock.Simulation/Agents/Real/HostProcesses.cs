@@ -3,6 +3,8 @@ namespace MesosMock.Simulation.Agents;
 /// <summary>Asks the host to start, signal and check processes, and takes its answers.</summary>
 internal sealed class HostProcesses(Simulator simulator)
 {
+    private const long NoCause = 0;
+
     private readonly Dictionary<long, RealProcess> _running = [];
     private readonly LinkedDictionary<long, RunningCheck> _checks = new();
     private long _lastNumber;
@@ -52,7 +54,7 @@ internal sealed class HostProcesses(Simulator simulator)
             _ => "SIGTERM",
         };
         simulator.Journal.OfProcess(process, $"{process.Name} gets {signalName}");
-        process.Cause = signal == ProcessSignal.Resume ? 0 : simulator.Timers.Cause;
+        process.Cause = signal == ProcessSignal.Resume ? NoCause : simulator.Timers.Cause;
         simulator.Emit(new Effect.SignalProcess(process.Number, signal));
     }
 
@@ -130,7 +132,9 @@ internal sealed class HostProcesses(Simulator simulator)
                 process.Id = started.Id;
                 process.Changed();
                 break;
-            case Command.ProcessEnded ended when _running.Remove(ended.Process, out var process):
+            case Command.ProcessEnded ended
+                when _running.TryGetValue(ended.Process, out var process):
+                _running.Remove(ended.Process);
                 OnEnded(process, ended);
                 break;
             case Command.CheckDone done when _checks.TryGet(done.Number, out var check):
@@ -166,7 +170,8 @@ internal sealed class HostProcesses(Simulator simulator)
         }
         else if (ended.IsOfFetch)
         {
-            // src/slave/containerizer/fetcher.cpp, FetcherProcess::run: only stderr has the cause.
+            // The warning has the cause, but the status update gets Mesos's general message
+            // (src/slave/containerizer/fetcher.cpp, FetcherProcess::run).
             Fail(process, failure);
             process.Failure = "Failed to fetch all URIs for container "
                 + $"'{process.First.Container?.ContainerId?.Value}': exited with status 1";

@@ -73,10 +73,12 @@ internal sealed class ProcessLaunch
     /// <summary>The sandbox of a task's executor. It gives the task its container.</summary>
     public static string ExecutorSandboxOf(ClusterTask task, Simulator simulator)
     {
-        var id = simulator.Containers.Of(task, TaskState.Running).ContainerId!; // each has one
+        var container = simulator.Containers.GetOrCreate(task, TaskState.Running);
+        var id = container.ContainerId!; // each container has one
+        var executorContainerId = id.Parent ?? id;
+        var runs = SandboxPaths.RunsOf(task.Framework.Id, task.AgentExecutorId);
         return $"{simulator.Options.WorkDirectory}/{WireNames.Agents}/{task.Agent.Id.Value}"
-            + $"{SandboxPaths.RunsOf(task.Framework.Id, task.AgentExecutorId)}/"
-            + (id.Parent ?? id).Value;
+            + $"{runs}/{executorContainerId.Value}";
     }
 
     /// <summary>A task of a group has a sandbox in that of the default executor

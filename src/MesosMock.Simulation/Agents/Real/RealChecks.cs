@@ -70,7 +70,7 @@ internal sealed class RealCheck(ClusterTask task, CheckInfo check) : Timer
         {
             host.SetRealTimer(this, TaskChecks.IntervalOf(check.IntervalSeconds));
             var status = TaskChecks.StatusOf(task, result);
-            var previous = task.CheckStatus ?? TaskChecks.StatusOf(task);
+            var previous = task.CheckStatus ?? TaskChecks.StatusOf(task, result: null);
             if (status != previous)
             {
                 simulator.TaskChecks.ReportCheck(task, status);

@@ -18,6 +18,9 @@ internal sealed class RealProcess(long number, ClusterTask first)
     /// <summary>The agent's side of the executor API; null for a command.</summary>
     public ExecutorConnection? Connection { get; set; }
 
+    /// <summary>Whether the process is a task's command, not a custom executor.</summary>
+    public bool IsCommand => Connection is null;
+
     /// <summary>What was started; null until the host is told to.</summary>
     public ProgramLaunch? Program { get; set; }
 
@@ -48,10 +51,10 @@ internal sealed class RealProcess(long number, ClusterTask first)
     public bool IsRunning => Program is not null && Status is null && Failure is null;
 
     /// <summary>What tasks show of it.</summary>
-    public ProcessView View { get; private set; } = new(null, null, IsPaused: false);
+    public ProcessView View { get; private set; } = new(Sandbox: null, Id: null, IsPaused: false);
 
     /// <summary>Such as <c>executor web on S1</c> or <c>task web-1</c>.</summary>
-    public string Name => Connection is null
+    public string Name => IsCommand
         ? $"task {first.Id.Value}"
         : $"executor {first.AgentExecutorId.Value} on {SelectorMatcher.ShortIdOf(Agent)}";
 

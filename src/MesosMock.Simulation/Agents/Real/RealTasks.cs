@@ -32,9 +32,10 @@ internal sealed class RealTasks(Simulator simulator)
     /// <returns>The status with which the task fails; null if it goes on.</returns>
     public TaskStatusInfo? Admit(ClusterTask task)
     {
-        if (task.Executor is { IsDefault: false, Plan: not null } known)
+        if (task.Executor is { IsDefault: false, Plan: not null } launchedExecutor)
         {
-            if (known.Process?.Connection is { } connection)
+            // The first task of a custom executor has decided whether all its tasks are real.
+            if (launchedExecutor.Process?.Connection is { } connection)
             {
                 connection.Add(task);
                 Remember(task);
@@ -51,7 +52,7 @@ internal sealed class RealTasks(Simulator simulator)
 
         if (!_match.Matches(task))
         {
-            WarnOnce(task, "do not match", "simulated; see [run_tasks] match");
+            WarnOnce(task, which: "do not match", outcome: "simulated; see [run_tasks] match");
             return null;
         }
 
@@ -88,7 +89,7 @@ internal sealed class RealTasks(Simulator simulator)
 
         Volumes.Link(process.First);
         Host.Start(process);
-        if (process.Connection is null)
+        if (process.IsCommand)
         {
             process.StartTimeout = new StartTimeout(process.First);
             Host.SetRealTimer(process.StartTimeout, process.Agent.ExecutorRegistrationTimeout);
@@ -105,39 +106,27 @@ internal sealed class RealTasks(Simulator simulator)
 
     public void Apply(Command command)
     {
-        var started = command is Command.ProcessStarted { Process: var number }
-            ? Host.Find(number)
-            : null;
         Host.Apply(command);
-        if (started is null)
+        if (command is Command.ProcessStarted started && Host.Find(started.Process) is { } process)
         {
-            return;
-        }
-
-        simulator.Timers.Cancel(started.StartTimeout);
-        var task = started.First;
-        var isExecutorClosed = task.Executor is { IsClosed: true };
-        if (started.Connection is { Executor: var executor })
-        {
-            executor.Container = started.WithId(executor.Container);
-        }
-        else if (task.Stage == TaskStage.Staging && task.Kill is null && !isExecutorClosed)
-        {
-            task.Container = started.WithId(task.Container);
-            simulator.TaskLifecycle.ReportStarting(task);
+            OnStarted(process);
         }
     }
 
-    /// <summary>Draws the consequences of a command or a timer.</summary>
+    /// <summary>Brings tasks and processes in step after each command and each timer.</summary>
     public void EndTurn()
     {
         // The end of one task may end others, such as the rest of its group.
-        var count = int.MaxValue;
-        while (_processes.Count < count)
+        int endedCount;
+        do
         {
-            count = _processes.Count;
-            _processes.RemoveAll(process => !Update(process));
+            endedCount = _processes.RemoveAll(process =>
+            {
+                var isStillInUse = Update(process);
+                return !isStillInUse;
+            });
         }
+        while (endedCount > 0);
 
         Host.StopUnwantedChecks();
         Volumes.DeleteDestroyed();
@@ -160,6 +149,22 @@ internal sealed class RealTasks(Simulator simulator)
 
         var newest = tasks.MaxBy(task => task.LaunchedAt.Ticks);
         return newest?.Process?.Program?.Directory;
+    }
+
+    private void OnStarted(RealProcess started)
+    {
+        simulator.Timers.Cancel(started.StartTimeout);
+        var task = started.First;
+        var isExecutorClosed = task.Executor is { IsClosed: true };
+        if (started.Connection is { Executor: var executor })
+        {
+            executor.Container = started.WithId(executor.Container);
+        }
+        else if (task.Stage == TaskStage.Staging && task.Kill is null && !isExecutorClosed)
+        {
+            task.Container = started.WithId(task.Container);
+            simulator.TaskLifecycle.ReportStarting(task);
+        }
     }
 
     private void Remember(ClusterTask task)
@@ -291,6 +296,7 @@ internal sealed class RealTasks(Simulator simulator)
         }
     }
 
+    /// <returns>Whether the agent still has the executor.</returns>
     private bool UpdateExecutor(RealProcess process, ExecutorConnection connection)
     {
         connection.Update();
@@ -311,6 +317,7 @@ internal sealed class RealTasks(Simulator simulator)
         return false;
     }
 
+    /// <returns>Whether the end of the process is yet to be reported.</returns>
     private bool UpdateCommand(RealProcess process, ClusterTask task)
     {
         // The end of a task that the master has lost is reported when the task is back.

@@ -28,17 +28,18 @@ internal sealed class SandboxVolumes(Simulator simulator)
         var sandbox = ProcessLaunch.SandboxOf(task, simulator);
         if (task.Executor is { } executor)
         {
-            Link(task.Agent, executor.Info.Resources, parent);
-            Link(executor.Info.Container, parent, parent);
+            LinkPersistentVolumes(task.Agent, executor.Info.Resources, parent);
+            LinkContainerVolumes(executor.Info.Container, sandbox: parent, parent);
         }
 
-        Link(task.Agent, task.Info.Resources, sandbox);
+        LinkPersistentVolumes(task.Agent, task.Info.Resources, sandbox);
         if (task.Executor is null or { IsDefault: true })
         {
-            Link(task.Info.Container, sandbox, parent);
+            LinkContainerVolumes(task.Info.Container, sandbox, parent);
         }
 
-        if (sandbox != parent)
+        var isNested = sandbox != parent;
+        if (isNested)
         {
             // src/launcher/default_executor.cpp, __launchGroup.
             simulator.Emit(new Effect.LinkDirectory($"{parent}/tasks/{task.Id.Value}", sandbox));
@@ -57,7 +58,8 @@ internal sealed class SandboxVolumes(Simulator simulator)
             volume.Agent = simulator.AgentTable.All.Last(agent => agent.Listener == listener);
         }
 
-        if (ReferenceEquals(volume.SeenIn, volume.Agent.Total))
+        var areResourcesUnchanged = ReferenceEquals(volume.SeenIn, volume.Agent.Total);
+        if (areResourcesUnchanged)
         {
             return false;
         }
@@ -73,7 +75,7 @@ internal sealed class SandboxVolumes(Simulator simulator)
         return true;
     }
 
-    private void Link(Agent agent, Repeated<Resource> resources, string sandbox)
+    private void LinkPersistentVolumes(Agent agent, Repeated<Resource> resources, string sandbox)
     {
         foreach (var resource in WireResources.Upgrade(resources, RoleNames.Star))
         {
@@ -89,7 +91,7 @@ internal sealed class SandboxVolumes(Simulator simulator)
         }
     }
 
-    private void Link(ContainerInfo? container, string sandbox, string parent)
+    private void LinkContainerVolumes(ContainerInfo? container, string sandbox, string parent)
     {
         foreach (var volume in container?.Volumes ?? [])
         {
