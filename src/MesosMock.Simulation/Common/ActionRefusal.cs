@@ -14,7 +14,7 @@ public sealed record ActionRefusal(int Status, string Message, IReadOnlyList<str
     public static ActionRefusal Bad(string message, IReadOnlyList<string>? nearest = null) =>
         new(400, message, nearest ?? []);
 
-    /// <summary>A word, if not empty, is unknown; the message suggests a similar one.</summary>
+    /// <summary>A word is unknown; the message suggests a similar one if there is any.</summary>
     internal static ActionRefusal Unknown(
         string message, string word, IEnumerable<string> known) =>
         Bad(message + NearestName.Suggest(word, known), NearestName.FindAll(word, known));

@@ -20,7 +20,7 @@ public sealed record Glob(string Text)
 
         if (IsOpen)
         {
-            return Matches(Text, text, ignoreCase);
+            return MatchesWildcards(Text, text, ignoreCase);
         }
 
         var comparison = ignoreCase ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
@@ -33,12 +33,13 @@ public sealed record Glob(string Text)
     /// <summary>
     /// On a mismatch, the last star takes one more character. Linear unless there are many stars.
     /// </summary>
-    private static bool Matches(
+    private static bool MatchesWildcards(
         ReadOnlySpan<char> pattern, ReadOnlySpan<char> text, bool ignoreCase)
     {
+        const int NoStar = -1;
         var patternIndex = 0;
         var textIndex = 0;
-        var lastStar = -1;
+        var lastStar = NoStar;
         var textAfterStar = 0;
         while (textIndex < text.Length)
         {
@@ -54,7 +55,7 @@ public sealed record Glob(string Text)
                 patternIndex++;
                 textIndex++;
             }
-            else if (lastStar >= 0)
+            else if (lastStar != NoStar)
             {
                 textAfterStar++;
                 textIndex = textAfterStar;

@@ -70,8 +70,12 @@ internal sealed class IdGenerator
 
         var digits = text.AsSpan(prefix.Length);
         var hasLeadingZero = digits.Length > 1 && digits[0] == '0';
-        return long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out number)
-            && !hasLeadingZero;
+        if (hasLeadingZero)
+        {
+            return false;
+        }
+
+        return long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out number);
     }
 
     private sealed class AgentCounter(string prefix)

@@ -15,7 +15,7 @@ public static class NearestName
         var least = TooFar(given);
         foreach (var name in known)
         {
-            var distance = Distance(given, name, least);
+            var distance = Distance(given, name, tooFar: least);
             if (distance < least)
             {
                 nearest = name;

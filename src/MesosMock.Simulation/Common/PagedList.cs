@@ -15,7 +15,7 @@ namespace MesosMock.Simulation.Common;
 internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
     where T : class
 {
-    // A page holds this many references even for one item, and a page with a change is copied.
+    // Pages are small, because one item keeps a whole page, and each change copies a page.
     private const int PageSize = 64;
     private const int FirstPageSize = 4;
 
@@ -66,7 +66,8 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
         {
             if (!page.HasViews)
             {
-                yield return page.Views(view).Length;
+                page.CacheViews(view);
+                yield return page.Count;
             }
         }
     }
@@ -75,7 +76,8 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
     {
         if (_last is null || _last.IsFull)
         {
-            Append(new Page(this));
+            var capacity = _first is null ? FirstPageSize : PageSize;
+            Append(new Page(this, capacity));
         }
 
         Count++;
@@ -99,6 +101,7 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
 
     public IEnumerator<T> GetEnumerator()
     {
+        // The end is fixed now, so that items that are added meanwhile are left out.
         var last = _last;
         var end = last?.End ?? 0;
         for (var page = _first; page is not null; page = page.Next)
@@ -169,15 +172,15 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
         var index = 0;
         for (var page = _first; page is not null; page = page.Next)
         {
-            pages[index++] = page.Views(view);
+            pages[index++] = page.GetOrMakeViews(view);
         }
 
         return ViewList<TView>.OfFilledPages(pages);
     }
 
-    private sealed class Page(PagedList<T, TView> list) : PagedListPage
+    private sealed class Page(PagedList<T, TView> list, int capacity) : PagedListPage
     {
-        private T?[] _items = new T?[list._first is null ? FirstPageSize : PageSize];
+        private T?[] _items = new T?[capacity];
         private TView[]? _views;
 
         public Page? Previous { get; set; }
@@ -204,8 +207,10 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
 
             Touch();
             Count++;
-            _items[End] = item;
-            return End++;
+            var place = End;
+            _items[place] = item;
+            End++;
+            return place;
         }
 
         public void Remove(int place)
@@ -222,7 +227,9 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
             list._isStale = true;
         }
 
-        public TView[] Views(Func<T, TView> view) => _views ??= MakeViews(view);
+        public void CacheViews(Func<T, TView> view) => _views = MakeViews(view);
+
+        public TView[] GetOrMakeViews(Func<T, TView> view) => _views ??= MakeViews(view);
 
         private TView[] MakeViews(Func<T, TView> view)
         {

@@ -31,13 +31,13 @@ internal static class SafeText
 
     public static void Append(ReadOnlySpan<char> text, StringBuilder safe)
     {
-        var isJoiner = false;
+        var previous = 0;
         foreach (var rune in text.EnumerateRunes())
         {
             // Many terminals cannot draw joined emoji, so only the first part is kept.
-            var followsJoiner = isJoiner;
-            isJoiner = rune.Value == Joiner;
-            if (isJoiner || followsJoiner || IsVariation(rune.Value))
+            var followsJoiner = previous == Joiner;
+            previous = rune.Value;
+            if (rune.Value == Joiner || followsJoiner || IsVariation(rune.Value))
             {
                 continue;
             }

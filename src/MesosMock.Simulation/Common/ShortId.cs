@@ -28,13 +28,18 @@ public static partial class ShortId
     /// <summary>
     /// Shortens long ids in the middle, so that the words of a sentence have room.
     /// </summary>
-    public static string Words(string text) => LongWord().Replace(
-        Shorten(text), word => $"{word.Value[..Kept]}…{word.Value[^Kept..]}");
+    public static string Words(string text) => LongWord().Replace(Shorten(text), CutMiddle);
 
+    private static string CutMiddle(Match word) => $"{word.Value[..Kept]}…{word.Value[^Kept..]}";
+
+    /// <summary>At least 32 characters without a blank or a separator, such as a UUID.</summary>
     [GeneratedRegex("[^\\s(),;:]{32,}")]
     private static partial Regex LongWord();
 
-    /// <summary>A UUID and a dash, before the number of an agent, offer or framework.</summary>
+    /// <summary>
+    /// A UUID and a dash, if they are followed by the number of an agent (<c>S2</c>), an offer
+    /// (<c>O17</c>) or a framework (<c>0001</c>).
+    /// </summary>
     [GeneratedRegex("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}-(?=((S|O)[0-9]+|[0-9]{4})\\b)")]
     private static partial Regex MasterPrefix();
 }

@@ -32,10 +32,13 @@ internal static class SpanText
     }
 
     /// <summary>Exactly, as <c>90 s</c> or <c>2 min</c>.</summary>
-    public static string Exact(TimeSpan span) =>
-        span >= TimeSpan.FromMinutes(2) && span.Ticks % TimeSpan.TicksPerMinute == 0
+    public static string Exact(TimeSpan span)
+    {
+        var isWholeMinutes = span.Ticks % TimeSpan.TicksPerMinute == 0;
+        return isWholeMinutes && span >= TimeSpan.FromMinutes(2)
             ? Number(span.TotalMinutes, "min")
             : Number(span.TotalSeconds, "s");
+    }
 
     private static string Number(double number, string unit) =>
         string.Create(CultureInfo.InvariantCulture, $"{number:0.###} {unit}");

@@ -5,8 +5,10 @@ namespace MesosMock.Simulation.Common;
 /// <summary>Something that happens once at a set time, unless it is cancelled before.</summary>
 internal abstract class Timer
 {
+    internal const int NotInQueue = -1;
+
     /// <summary>The index in the queue's heap; negative while the timer is not set.</summary>
-    internal int Position { get; set; } = -1;
+    internal int Position { get; set; } = NotInQueue;
 
     /// <summary>Orders timers that are due at the same time.</summary>
     internal long Sequence { get; set; }
@@ -35,6 +37,7 @@ internal abstract class Timer
 internal sealed class TimerQueue
 {
     private const int Arity = 4;
+    private const long NoCause = 0;
 
     private readonly List<Timer> _heap = [];
     private long _sequence;
@@ -69,7 +72,7 @@ internal sealed class TimerQueue
     {
         Cancel(timer);
         timer.Due = due;
-        timer.Cause = timer.IsRegular ? 0 : Cause;
+        timer.Cause = timer.IsRegular ? NoCause : Cause;
         timer.Sequence = _sequence++;
         timer.Position = _heap.Count;
         _heap.Add(timer);
@@ -87,7 +90,7 @@ internal sealed class TimerQueue
         var hole = timer.Position;
         var last = _heap[^1];
         _heap.RemoveAt(_heap.Count - 1);
-        timer.Position = -1;
+        timer.Position = Timer.NotInQueue;
         if (ReferenceEquals(last, timer))
         {
             return;

@@ -61,7 +61,8 @@ public readonly struct ViewList<T> : IReadOnlyList<T>
             // returns the complement of the next page's number.
             var found = Array.BinarySearch(_starts!, index);
             var page = found >= 0 ? found : ~found - 1;
-            return _pages![page][index - _starts![page]];
+            var indexInPage = index - _starts![page];
+            return _pages![page][indexInPage];
         }
     }
 

@@ -15,7 +15,7 @@ internal static class AgentTexts
 
     /// <summary>Splits a text at white space.</summary>
     public static string[] Split(string text) =>
-        text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
+        text.Split(separator: (char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Returns what one agent has; empty if there is nothing.</summary>
     /// <param name="texts">Those of its group; they repeat if there are fewer.</param>

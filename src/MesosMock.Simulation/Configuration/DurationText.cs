@@ -24,6 +24,9 @@ public static partial class DurationText
         DurationAllowed + ", or \"5s +- 2s\", \"uniform(1s,9s)\", \"exp(mean=10s)\", "
         + "\"lognormal(p50=2s,p99=30s)\"";
 
+    // Stands for the name of an argument that is written without one.
+    private const string Unnamed = "";
+
     private static readonly (string Suffix, double Seconds)[] Units =
         [("ms", 0.001), ("s", 1), ("m", 60), ("h", 3600), ("d", 86400)];
 
@@ -64,7 +67,7 @@ public static partial class DurationText
             return TryFromSeconds(bare, out value, out error);
         }
 
-        if (Parts().Match(text) is { Success: true } parts)
+        if (SeveralUnits().Match(text) is { Success: true } parts)
         {
             var sum = 0.0;
             foreach (Capture part in parts.Groups[1].Captures)
@@ -133,12 +136,13 @@ public static partial class DurationText
             }
         }
 
-        if (TryParse(text, out TimeSpan constant, out error))
+        if (!TryParse(text, out TimeSpan constant, out error))
         {
-            value = DurationDistribution.Constant(constant);
+            return false;
         }
 
-        return value is not null;
+        value = DurationDistribution.Constant(constant);
+        return true;
     }
 
     /// <summary>Writes a duration in the largest unit that needs no fraction.</summary>
@@ -151,7 +155,7 @@ public static partial class DurationText
             return "0s";
         }
 
-        // The first unit, milliseconds, takes what fits no other.
+        // The loop goes from days down to seconds. Any other value is written in milliseconds.
         for (var i = Units.Length - 1; i > 0; i--)
         {
             var ticks = (long)(Units[i].Seconds * TimeSpan.TicksPerSecond);
@@ -166,7 +170,7 @@ public static partial class DurationText
 
     /// <summary>Several units one after another, as in <c>1h30m</c>.</summary>
     [GeneratedRegex(@"^\s*(?:([0-9.]+[a-z]+)\s*){2,}$")]
-    private static partial Regex Parts();
+    private static partial Regex SeveralUnits();
 
     private static bool TryParseNumber(ReadOnlySpan<char> text, out double number)
     {
@@ -201,18 +205,18 @@ public static partial class DurationText
         string text, int open, out DurationDistribution? value, out string error)
     {
         value = null;
-        error = $"\"{text}\" is not a distribution";
+        var malformed = $"\"{text}\" is not a distribution";
         var trimmed = text.TrimEnd();
         if (!trimmed.EndsWith(')'))
         {
+            error = malformed;
             return false;
         }
 
-        // The arguments of uniform have no names.
         var function = text[..open].Trim();
         string[] names = function switch
         {
-            "uniform" => ["", ""],
+            "uniform" => [Unnamed, Unnamed],
             "exp" => ["mean"],
             "lognormal" => ["p50", "p99"],
             _ => [],
@@ -220,13 +224,14 @@ public static partial class DurationText
         var arguments = trimmed[(open + 1)..^1].Split(',');
         if (arguments.Length != names.Length)
         {
+            error = malformed;
             return false;
         }
 
         var values = new TimeSpan[names.Length];
         for (var i = 0; i < names.Length; i++)
         {
-            if (!TryParseArgument(arguments[i], names[i], out values[i], ref error))
+            if (!TryParseArgument(arguments[i], names[i], out values[i], out error))
             {
                 return false;
             }
@@ -258,11 +263,11 @@ public static partial class DurationText
     };
 
     private static bool TryParseArgument(
-        string argument, string name, out TimeSpan value, ref string error)
+        string argument, string name, out TimeSpan value, out string error)
     {
         value = TimeSpan.Zero;
         var text = argument;
-        if (name.Length > 0)
+        if (name != Unnamed)
         {
             var equals = argument.IndexOf('=', StringComparison.Ordinal);
             if (equals < 0 || argument[..equals].Trim() != name)

@@ -14,7 +14,11 @@ public static class RatioText
         TryParseNumber(text, out value) && value is >= 0 and <= 1;
 
     /// <summary>Reads any finite number; <c>150%</c> is 1.5.</summary>
-    internal static bool TryParseNumber(string text, out double value)
+    internal static bool TryParseNumber(string text, out double value) =>
+        TryParseAnyNumber(text, out value) && double.IsFinite(value);
+
+    /// <summary>Reads any number, even infinity or NaN.</summary>
+    internal static bool TryParseAnyNumber(string text, out double value)
     {
         // A much larger number would not fit into a decimal.
         const double PercentMax = 1e9;
@@ -28,6 +32,6 @@ public static class RatioText
             value = (double)((decimal)value / 100);
         }
 
-        return isNumber && double.IsFinite(value);
+        return isNumber;
     }
 }

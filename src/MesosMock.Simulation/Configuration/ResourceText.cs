@@ -57,15 +57,15 @@ public static class ResourceText
 
         if (!ResourceSetText.IsJson(text))
         {
-            return string.Join(';', [
-                text.Trim().TrimEnd(';'),
-                .. missing.Select(Write),
-            ]);
+            var givenText = text.Trim().TrimEnd(';');
+            var missingText = string.Join(';', missing.Select(TextOf));
+            return $"{givenText};{missingText}";
         }
 
         var added = string.Join(',', missing.Select(JsonOf));
         var unclosedArray = text.Trim()[..^1].TrimEnd();
-        var separator = unclosedArray.Length > "[".Length ? "," : "";
+        var hasItems = unclosedArray.Length > "[".Length;
+        var separator = hasItems ? "," : "";
         return $"{unclosedArray}{separator}{added}]";
     }
 
@@ -74,9 +74,9 @@ public static class ResourceText
     public static string Write(IReadOnlyList<Resource> resources) =>
         resources.Any(resource => resource.Disk is not null)
             ? $"[{string.Join(',', resources.Select(JsonOf))}]"
-            : string.Join(';', resources.Select(Write));
+            : string.Join(';', resources.Select(TextOf));
 
-    private static string Write(Resource resource)
+    private static string TextOf(Resource resource)
     {
         var role = resource.Reservations is [.., var last] ? last.Role : resource.Role;
         var value = resource.Type switch

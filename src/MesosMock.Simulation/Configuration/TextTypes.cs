@@ -79,7 +79,7 @@ internal static class TextTypes
         string? Read(string text, out double value)
         {
             // Infinity and NaN are reported as out of range.
-            var isNumber = RatioText.TryParseNumber(text, out value) || !double.IsFinite(value);
+            var isNumber = RatioText.TryParseAnyNumber(text, out value);
             return isNumber ? CheckRange(value, least, most) : $"\"{text}\" is not a number";
         }
     }
@@ -131,37 +131,40 @@ internal static class TextTypes
 
     /// <summary>A name of Mesos, with or without its prefix.</summary>
     private static TextType<T> Name<T>(string what, string allowed)
-        where T : struct, Enum => new(
-            allowed,
-            (string text, out T value) =>
-                EnumNames<T>.TryParse(text, out value) ? null : $"\"{text}\" is not {what}")
-        {
-            Nearest = EnumNames<T>.NearestTo,
-        };
+        where T : struct, Enum
+    {
+        return new TextType<T>(allowed, Read) { Nearest = EnumNames<T>.NearestTo };
+
+        string? Read(string text, out T value) =>
+            EnumNames<T>.TryParse(text, out value) ? null : $"\"{text}\" is not {what}";
+    }
 
     /// <summary>Several values with commas between them.</summary>
     /// <param name="type">The type of each.</param>
     /// <param name="allowed">The allowed values, for messages.</param>
     /// <param name="options">Whether there may be none.</param>
     public static TextType<IReadOnlyList<T>> List<T>(
-        TextType<T> type, string allowed, StringSplitOptions options) => new(
-            allowed,
-            (string text, out IReadOnlyList<T> value) =>
-            {
-                var found = new List<T>();
-                value = found;
-                foreach (var item in text.Split(',', options | StringSplitOptions.TrimEntries))
-                {
-                    if (type.Read(item, out var element) is { } error)
-                    {
-                        return error;
-                    }
+        TextType<T> type, string allowed, StringSplitOptions options)
+    {
+        return new TextType<IReadOnlyList<T>>(allowed, Read);
 
-                    found.Add(element);
+        string? Read(string text, out IReadOnlyList<T> value)
+        {
+            var found = new List<T>();
+            value = found;
+            foreach (var item in text.Split(',', options | StringSplitOptions.TrimEntries))
+            {
+                if (type.Read(item, out var element) is { } error)
+                {
+                    return error;
                 }
 
-                return null;
-            });
+                found.Add(element);
+            }
+
+            return null;
+        }
+    }
 
     /// <summary>Whether a text is a word; <c>off</c> and <c>never</c> are the same.</summary>
     public static bool IsWord(string word, string text) =>
@@ -171,8 +174,8 @@ internal static class TextTypes
     private static string? ReadBoolean(string text, out bool value)
     {
         value = Is("on") || Is("true");
-        var isFalse = Is("off") || Is("false");
-        return value || isFalse ? null : $"\"{text}\" is neither true nor false";
+        var isKnown = value || Is("off") || Is("false");
+        return isKnown ? null : $"\"{text}\" is neither true nor false";
 
         bool Is(string word) => word.Equals(text, StringComparison.OrdinalIgnoreCase);
     }
@@ -212,7 +215,8 @@ internal static class TextTypes
         }
 
         var error = CheckRange(value, 0, 1);
-        return value is > 1 and <= 100 ? $"{error}; did you mean \"{text}%\"?" : error;
+        var looksLikePercent = value is > 1 and <= 100;
+        return looksLikePercent ? $"{error}; did you mean \"{text}%\"?" : error;
     }
 
     /// <summary>The error of a value that is out of range. NaN counts as too low.</summary>
@@ -239,7 +243,11 @@ internal abstract record TextType(string Allowed)
     /// <summary>The words among the values, to suggest a similar one.</summary>
     public IReadOnlyList<string> Words
     {
-        init => Nearest = text => NearestName.FindAll(text, value);
+        init
+        {
+            var words = value;
+            Nearest = text => NearestName.FindAll(text, words);
+        }
     }
 
     /// <summary>Finds values that may have been meant, the nearest first.</summary>
@@ -268,18 +276,17 @@ internal sealed record TextType<T>(string Allowed, TextType<T>.Reader Read) : Te
     public override string? Check(string text) => Read(text, out _);
 
     /// <summary>Converts this type to one with the same texts and other values.</summary>
-    public TextType<TOther> To<TOther>(Func<T, TOther> convert) => new(
-        Allowed,
-        (string text, out TOther value) =>
+    public TextType<TOther> To<TOther>(Func<T, TOther> convert)
+    {
+        return new TextType<TOther>(Allowed, ReadAndConvert) { Brief = Brief, Nearest = Nearest };
+
+        string? ReadAndConvert(string text, out TOther value)
         {
             var error = Read(text, out var read);
             value = error is null ? convert(read) : default!; // nobody reads it after an error
             return error;
-        })
-    {
-        Brief = Brief,
-        Nearest = Nearest,
-    };
+        }
+    }
 
     /// <summary>Extends this type by a word that means null.</summary>
     public TextType<TOther?> Or<TOther>(string word, Func<T, TOther?> convert)

@@ -39,43 +39,68 @@ internal sealed class AgentEmulation : Timer
     private void Draw(Agent agent, AgentEmulationOptions ratios, Simulator simulator)
     {
         var subject = (ulong)agent.Index;
-        var rest = simulator.Random.Uniform("agent_failure", subject, _round);
-        if (IsDrawn(ref rest, ratios.RatioAgentKilled))
+        var draw = simulator.Random.Uniform("agent_failure", subject, _round);
+        var outages = simulator.AgentOutages;
+        switch (ChooseFailure(draw, ratios))
         {
-            var detection = DrawDelay("agent_detected", ratios.DelayAgentDetected);
-            simulator.AgentOutages.Kill(agent, detection);
+            case Failure.Killed:
+                outages.Kill(agent, DrawDetection());
+                break;
+            case Failure.Partitioned:
+                outages.Partition(agent, DrawDetection(), DrawReturn());
+                break;
+            case Failure.Restarted:
+                outages.Restart(agent, DrawReturn());
+                break;
+            case Failure.NewId:
+                outages.LoseId(agent, DrawReturn());
+                break;
+            case Failure.Gone:
+                simulator.Agents.Losses.MarkGone(agent);
+                break;
+            case Failure.None:
+                break;
         }
-        else if (IsDrawn(ref rest, ratios.RatioAgentPartitioned))
-        {
-            simulator.AgentOutages.Partition(
-                agent,
-                DrawDelay("agent_detected", ratios.DelayAgentDetected),
-                DrawDelay("agent_return", ratios.DelayAgentReturn));
-        }
-        else if (IsDrawn(ref rest, ratios.RatioAgentRestarted))
-        {
-            var down = DrawDelay("agent_return", ratios.DelayAgentReturn);
-            simulator.AgentOutages.Restart(agent, down);
-        }
-        else if (IsDrawn(ref rest, ratios.RatioAgentNewId))
-        {
-            var down = DrawDelay("agent_return", ratios.DelayAgentReturn);
-            simulator.AgentOutages.LoseId(agent, down);
-        }
-        else if (IsDrawn(ref rest, ratios.RatioAgentGone))
-        {
-            simulator.Agents.Losses.MarkGone(agent);
-        }
+
+        TimeSpan DrawDetection() => DrawDelay("agent_detected", ratios.DelayAgentDetected);
+
+        TimeSpan DrawReturn() => DrawDelay("agent_return", ratios.DelayAgentReturn);
 
         TimeSpan DrawDelay(string rule, DurationDistribution delay) =>
             delay.Sample(simulator.Random.Uniform(rule, subject, _round));
     }
 
     /// <summary>One random draw decides among ratios that exclude each other.</summary>
-    private static bool IsDrawn(ref double rest, double ratio)
+    private static Failure ChooseFailure(double draw, AgentEmulationOptions ratios)
     {
-        var isDrawn = rest < ratio;
-        rest -= ratio;
-        return isDrawn;
+        ReadOnlySpan<(Failure Failure, double Share)> shares =
+        [
+            (Failure.Killed, ratios.RatioAgentKilled),
+            (Failure.Partitioned, ratios.RatioAgentPartitioned),
+            (Failure.Restarted, ratios.RatioAgentRestarted),
+            (Failure.NewId, ratios.RatioAgentNewId),
+            (Failure.Gone, ratios.RatioAgentGone),
+        ];
+        foreach (var (failure, share) in shares)
+        {
+            if (draw < share)
+            {
+                return failure;
+            }
+
+            draw -= share;
+        }
+
+        return Failure.None;
+    }
+
+    private enum Failure
+    {
+        None,
+        Killed,
+        Partitioned,
+        Restarted,
+        NewId,
+        Gone,
     }
 }

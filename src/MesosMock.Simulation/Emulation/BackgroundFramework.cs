@@ -13,6 +13,9 @@ namespace MesosMock.Simulation.Emulation;
 /// <param name="simulator">The simulator.</param>
 internal sealed class BackgroundFramework(string name, long cpus, long memory, Simulator simulator)
 {
+    /// <summary>The wanted amount that stands for all that is offered.</summary>
+    public const long Unlimited = 0;
+
     // As long as a well-behaved framework refuses offers that it cannot use.
     private const double RefuseSeconds = 60;
 
@@ -98,8 +101,8 @@ internal sealed class BackgroundFramework(string name, long cpus, long memory, S
     private void Answer(Framework framework, WireOffer offer)
     {
         var resources = ResourceSet.FromWire(offer.Resources).Unreserved;
-        var moreCpus = Wanted(cpus, _cpusUsed, resources.Scalar("cpus") ?? 0);
-        var moreMemory = Wanted(memory, _memoryUsed, resources.Scalar("mem") ?? 0);
+        var moreCpus = AmountToUse(cpus, _cpusUsed, resources.Scalar("cpus") ?? 0);
+        var moreMemory = AmountToUse(memory, _memoryUsed, resources.Scalar("mem") ?? 0);
         if (moreCpus == 0 || moreMemory == 0)
         {
             Send(framework, new Call
@@ -122,9 +125,9 @@ internal sealed class BackgroundFramework(string name, long cpus, long memory, S
         Send(framework, Launch(offer, id, moreCpus, moreMemory));
     }
 
-    private static long Wanted(long want, long used, long offered)
+    private static long AmountToUse(long want, long used, long offered)
     {
-        if (want == 0)
+        if (want == Unlimited)
         {
             return offered;
         }

@@ -43,29 +43,40 @@ internal sealed record EmulationSetting(
     /// <c>starting</c> also means <c>delay_task_starting</c>. Where both fit, the ratio comes
     /// first.
     /// </summary>
-    public bool IsCalled(string written) => Kind switch
+    public bool IsCalled(string written)
     {
-        EmulationSettingKind.Share => written == ConfigurationName || IsFormOf(written, Name),
-        EmulationSettingKind.Delay => written == Name
-            || IsFormOf(written, Name[DelayPrefix.Length..])
-            || IsFormOf(written, Name[DelayPrefix.Length..], DelayPrefix),
-        _ => written == Name,
-    };
+        switch (Kind)
+        {
+            case EmulationSettingKind.Share:
+                return written == ConfigurationName
+                    || written == Name
+                    || written == WithoutTaskPrefix(Name);
+            case EmulationSettingKind.Delay:
+                var withoutDelay = Name[DelayPrefix.Length..];
+                var shortName = WithoutTaskPrefix(withoutDelay);
+                return written == Name
+                    || written == withoutDelay
+                    || written == shortName
+                    || written == DelayPrefix + shortName;
+            default:
+                return written == Name;
+        }
+    }
 
-    public RatioValue? Parse(string text) => Kind switch
+    public RatioValue? Parse(string text)
     {
-        EmulationSettingKind.Share =>
-            RatioText.TryParse(text, out var share)
-                ? new RatioValue.Share(share)
-                : null,
-        EmulationSettingKind.Delay =>
-            DurationText.TryParse(text, out DurationDistribution? delay, out _)
-                ? new RatioValue.Delay(delay!) // parsed above
-                : null,
-        _ => TextTypes.Boolean.Read(text, out var isOn) is null
-            ? new RatioValue.Switch(isOn)
-            : null,
-    };
+        switch (Kind)
+        {
+            case EmulationSettingKind.Share:
+                return RatioText.TryParse(text, out var share) ? new RatioValue.Share(share) : null;
+            case EmulationSettingKind.Delay:
+                var isDelay = DurationText.TryParse(text, out DurationDistribution? delay, out _);
+                return isDelay ? new RatioValue.Delay(delay!) : null; // parsed above
+            default:
+                var error = TextTypes.Boolean.Read(text, out var isOn);
+                return error is null ? new RatioValue.Switch(isOn) : null;
+        }
+    }
 
     public double Share(EmulationValues ratios) => ((RatioValue.Share)Read(ratios)).Value;
 
@@ -126,17 +137,8 @@ internal sealed record EmulationSetting(
                 Agents = write(ratios.Agents, ((RatioValue.Share)value).Value),
             });
 
-    /// <summary>Whether a word is a name with or without <c>task_</c>.</summary>
-    private static bool IsFormOf(string written, string name, string prefix = "")
-    {
-        if (written == prefix + name)
-        {
-            return true;
-        }
-
-        return name.StartsWith(TaskPrefix, StringComparison.Ordinal)
-            && written == prefix + name[TaskPrefix.Length..];
-    }
+    private static string WithoutTaskPrefix(string name) =>
+        name.StartsWith(TaskPrefix, StringComparison.Ordinal) ? name[TaskPrefix.Length..] : name;
 }
 
 /// <summary>All values that may change at runtime.</summary>

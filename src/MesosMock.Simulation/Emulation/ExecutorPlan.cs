@@ -46,7 +46,7 @@ internal sealed class ExecutorRules(ClusterOptions options)
         var match = _rules.Find(rule => rule.Selector.Matches(first));
         var plan = match is null
             ? new ExecutorPlan { IdleTimeout = UsualIdleTimeout(executor, first) }
-            : PlanOf(match.Options, executor, first) with { Script = match.Script };
+            : PlanFromRule(match.Options, executor, first) with { Script = match.Script };
         if (options.AllowTaskDirectives)
         {
             plan = ExecutorDirectives.Read(executor, first, plan, simulator);
@@ -60,7 +60,7 @@ internal sealed class ExecutorRules(ClusterOptions options)
     private static Rule Parse(ExecutorRuleOptions rule) =>
         new(Selector.Of(rule.Match), rule, ExecutorScript.FromRule(rule));
 
-    private static ExecutorPlan PlanOf(
+    private static ExecutorPlan PlanFromRule(
         ExecutorRuleOptions rule, Executor executor, ClusterTask first) => new()
         {
             IdleTimeout = IdleTimeoutOf(rule, executor, first),
@@ -95,6 +95,11 @@ internal sealed class ExecutorRules(ClusterOptions options)
     /// </summary>
     private static bool HasWord(string text, string word)
     {
+        if (word.Length == 0)
+        {
+            return false;
+        }
+
         var start = text.IndexOf(word, StringComparison.Ordinal);
         while (start >= 0)
         {
@@ -103,7 +108,7 @@ internal sealed class ExecutorRules(ClusterOptions options)
             var endsWord = end == text.Length || !char.IsLetterOrDigit(text[end]);
             if (startsWord && endsWord)
             {
-                return word.Length > 0;
+                return true;
             }
 
             start = text.IndexOf(word, start + 1, StringComparison.Ordinal);
@@ -168,8 +173,14 @@ internal static class ExecutorDirectives
             plan with { Echo = isOn },
         "send_starting" when ParseBoolean(value) is { } isOn =>
             plan with { SendsStarting = isOn },
-        _ => plan.Script.With(name, value) is { } script ? plan with { Script = script } : null,
+        _ => ApplyToScript(plan, name, value),
     };
+
+    private static ExecutorPlan? ApplyToScript(ExecutorPlan plan, string name, string value)
+    {
+        var script = plan.Script.With(name, value);
+        return script is null ? null : plan with { Script = script };
+    }
 
     private static DurationDistribution? Duration(string text) =>
         DurationText.TryParse(text, out DurationDistribution? duration, out _) ? duration : null;

@@ -15,7 +15,9 @@ internal sealed class ForcedStates(Simulator simulator)
     /// <summary>Why a state cannot be forced; null if it can.</summary>
     public string? Refuse(ClusterTask task, TaskState state)
     {
-        if (task.Place != TaskPlace.Unreachable || IsReportedForLostTasks(state) || IsOver(task))
+        var isUnreachable = task.Place == TaskPlace.Unreachable && !IsOver(task);
+        var needsRecovery = isUnreachable && !IsReportedForLostTasks(state);
+        if (!needsRecovery)
         {
             return null;
         }
@@ -51,7 +53,7 @@ internal sealed class ForcedStates(Simulator simulator)
         {
             ReportAfterEnd(task, status);
         }
-        else if (status.Uuid is null)
+        else if (TaskStatusFactory.IsFromMaster(status))
         {
             ReportByMaster(task, status);
         }
@@ -86,7 +88,7 @@ internal sealed class ForcedStates(Simulator simulator)
     /// <summary>Nothing about the task changes, but its framework gets the status.</summary>
     private void ReportAfterEnd(ClusterTask task, TaskStatusInfo status)
     {
-        if (status.Uuid is null)
+        if (TaskStatusFactory.IsFromMaster(status))
         {
             simulator.Tasks.SendMasterUpdate(task, status);
         }
@@ -184,7 +186,9 @@ internal sealed class ForcedStates(Simulator simulator)
     {
         if (task.Place == TaskPlace.Unreachable && simulator.Tasks.CanReturn(task))
         {
-            if (!task.HoldsResources && !simulator.Allocator.IsFree(task.Agent, task.Resources))
+            var hasResources =
+                task.HoldsResources || simulator.Allocator.IsFree(task.Agent, task.Resources);
+            if (!hasResources)
             {
                 simulator.Offers.RescindAll(task.Agent);
             }

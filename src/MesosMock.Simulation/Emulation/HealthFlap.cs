@@ -34,6 +34,7 @@ internal sealed class HealthFlap(ClusterTask task) : Timer
         var wasUnhealthy = TaskChecks.FailsHealthChecks(task);
         if (period is null && !wasUnhealthy)
         {
+            // The flapping has ended, and the task is healthy already.
             return;
         }
 

@@ -70,7 +70,8 @@ internal sealed class ResourcePressure(Simulator simulator) : Timer
             used = used.Subtract(offer.Resources);
         }
 
-        var lost = LostShareOf(agent.Total.Subtract(used).Unreserved.NonShared);
+        var freeOrOffered = agent.Total.Subtract(used);
+        var lost = LostShareOf(freeOrOffered.Unreserved.NonShared);
         if (lost.IsEmpty)
         {
             return;

@@ -57,13 +57,15 @@ internal sealed class SettingOverrides(Simulator simulator)
         foreach (var key in EmulationSettings.All)
         {
             var value = key.Read(configured);
-            if (value == key.Read(_configured))
+            var currentValue = key.Read(Lasting);
+            var isUnchangedInFile = value == key.Read(_configured);
+            var wasSavedFromCluster = value == currentValue;
+            if (isUnchangedInFile)
             {
-                lasting = key.Write(lasting, key.Read(Lasting));
+                lasting = key.Write(lasting, currentValue);
             }
-            else if (value != key.Read(Lasting))
+            else if (!wasSavedFromCluster)
             {
-                // A value that was only saved from this cluster keeps its temporary change.
                 EndTemporary(key);
             }
         }

@@ -49,7 +49,7 @@ internal sealed record TaskPlan
 
     /// <summary>Turns a uniform random draw into an outcome; null if the ratios decide.</summary>
     public TaskState? Choose(double draw) =>
-        Ends is { } ends ? TaskOutcomes.Choose(draw, ends.AsSpan()) : null;
+        Ends is { } ends ? TaskOutcomes.ChooseAmong(draw, ends.AsSpan()) : null;
 
     /// <summary>The reason that the plan has for a state; null for the usual one.</summary>
     public TaskStatusReason? ReasonOf(TaskState end)
@@ -71,13 +71,13 @@ internal sealed record TaskPlan
 /// </summary>
 internal sealed class TaskRules(ClusterOptions options)
 {
-    private readonly List<(Selector Match, TaskPlan Plan)> _rules =
-        [.. options.TaskRules.Select(rule => (Selector.Of(rule.Match), PlanOf(rule)))];
+    private readonly List<Rule> _rules =
+        [.. options.TaskRules.Select(rule => new Rule(Selector.Of(rule.Match), PlanOf(rule)))];
 
     /// <summary>Gives a task that was just launched its plan, if there is one.</summary>
     public void Apply(ClusterTask task, Simulator simulator)
     {
-        task.Plan = _rules.Find(rule => rule.Match.Matches(task)).Plan;
+        task.Plan = _rules.Find(rule => rule.Match.Matches(task))?.Plan;
         if (options.AllowTaskDirectives)
         {
             task.Plan = TaskDirectives.Read(task, task.Plan, simulator);
@@ -108,6 +108,8 @@ internal sealed class TaskRules(ClusterOptions options)
         Invariant.Holds(EnumNames<T>.TryParse(text, out var value));
         return value;
     }
+
+    private sealed record Rule(Selector Match, TaskPlan Plan);
 }
 
 /// <summary>
@@ -124,8 +126,7 @@ internal static class TaskDirectives
         TaskState? end = null;
         foreach (var label in task.Info.Labels?.Items ?? [])
         {
-            if (!label.Key.StartsWith(Prefix, StringComparison.Ordinal)
-                || label.Key.StartsWith(ExecutorDirectives.Prefix, StringComparison.Ordinal))
+            if (!IsTaskDirective(label.Key))
             {
                 continue;
             }
@@ -157,13 +158,11 @@ internal static class TaskDirectives
                 return plan with { ExitAfterKill = TaskPlan.Never };
             case "exit_after_kill" when Duration(value) is { IsConstant: true } exit:
                 return plan with { ExitAfterKill = exit.Sample(0) };
-            case "health" when value.StartsWith("flap:", StringComparison.Ordinal)
-                && Duration(value["flap:".Length..]) is { } period:
+            case "health" when FlapPeriod(value) is { } period:
                 return plan with { HealthFlaps = [period] };
             case "health" when value == "sick":
                 return plan with { FailsHealthChecks = true };
-            case "end" when EnumNames<TaskState>.TryParse(value, out var state)
-                && (state.IsTerminal() || state == TaskState.Unreachable):
+            case "end" when EndState(value) is { } state:
                 end = state;
                 return plan with
                 {
@@ -176,6 +175,29 @@ internal static class TaskDirectives
             default:
                 return null;
         }
+    }
+
+    private static bool IsTaskDirective(string key) =>
+        key.StartsWith(Prefix, StringComparison.Ordinal)
+        && !key.StartsWith(ExecutorDirectives.Prefix, StringComparison.Ordinal);
+
+    /// <summary>The period in a text such as <c>flap:10s</c>; null for other texts.</summary>
+    private static DurationDistribution? FlapPeriod(string text)
+    {
+        const string FlapPrefix = "flap:";
+        var isFlap = text.StartsWith(FlapPrefix, StringComparison.Ordinal);
+        return isFlap ? Duration(text[FlapPrefix.Length..]) : null;
+    }
+
+    private static TaskState? EndState(string text)
+    {
+        if (!EnumNames<TaskState>.TryParse(text, out var state))
+        {
+            return null;
+        }
+
+        var isEnd = state.IsTerminal() || state == TaskState.Unreachable;
+        return isEnd ? state : null;
     }
 
     private static DurationDistribution? Duration(string text) =>
@@ -199,11 +221,11 @@ internal static class TaskOutcomes
             (TaskState.Unreachable, ratios.RatioTaskUnreachable),
             (TaskState.Lost, ratios.RatioTaskLost),
         ];
-        return Choose(rest, shares);
+        return ChooseAmong(rest, shares);
     }
 
     /// <summary>Shares that exclude each other; the rest finish.</summary>
-    public static TaskState Choose(
+    public static TaskState ChooseAmong(
         double draw, ReadOnlySpan<(TaskState State, double Share)> shares)
     {
         foreach (var (state, share) in shares)
