@@ -41,9 +41,8 @@ internal sealed class AgentPartitionReturn : AgentFault, IEventFault
     {
         if (message.Failure is { AgentId: { } lost, ExecutorId: null })
         {
-            return !Value(FailureEvent) && _partitioned.Contains(lost)
-                ? EventVerdict.Drop
-                : EventVerdict.Pass(message);
+            var isSuppressed = _partitioned.Contains(lost) && !Value(FailureEvent);
+            return isSuppressed ? EventVerdict.Drop : EventVerdict.Pass(message);
         }
 
         if (message.Update?.Status is { Reason: TaskStatusReason.AgentReregistered } status
@@ -68,8 +67,8 @@ internal sealed class AgentPartitionReturn : AgentFault, IEventFault
     private void OnReturned(Framework framework, TaskId taskId, AgentId agentId)
     {
         _partitioned.Remove(agentId);
-        if (Value(KillNonAware) && !framework.Has(Capabilities.PartitionAware)
-            && framework.Tasks.Find(taskId) is { } task)
+        var killsTasks = Value(KillNonAware) && !framework.Has(Capabilities.PartitionAware);
+        if (killsTasks && framework.Tasks.Find(taskId) is { } task)
         {
             Simulator.TaskKills.Kill(task, policy: null);
         }

@@ -32,6 +32,7 @@ internal sealed class AgentsMassLoss : AgentFault
 
     protected override void Disrupt(Agent agent, in FaultSubject subject)
     {
+        // All agents are partitioned now, but the master detects their loss one after the other.
         var now = Simulator.Now;
         var previousLoss = _lastLossAt > now ? _lastLossAt : now;
         _lastLossAt = previousLoss + Draw(Rate, subject);

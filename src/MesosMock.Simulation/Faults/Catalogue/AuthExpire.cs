@@ -35,7 +35,9 @@ internal sealed class AuthExpire : MasterFault
         var newSecret = Value(Secret).Length > 0 ? Value(Secret) : null;
         var expired = new ExpiredCredential(Value(Principal), newSecret);
         HttpFaults = HttpFaults with { Credentials = HttpFaults.Credentials.Add(expired) };
-        return () =>
+        return Undo;
+
+        void Undo() =>
             HttpFaults = HttpFaults with { Credentials = HttpFaults.Credentials.Remove(expired) };
     }
 

@@ -34,7 +34,9 @@ internal sealed class ConnSilent : Fault, IActiveFault, ICallFault
     };
 
     public override Blocks BlocksNow(Framework framework) =>
-        _silent.Contains(framework.StreamId ?? "") ? Blocks.Events : Blocks.Nothing;
+        framework.StreamId is { } stream && _silent.Contains(stream)
+            ? Blocks.Events
+            : Blocks.Nothing;
 
     private enum DirectionKind
     {
@@ -68,7 +70,7 @@ internal sealed class ConnSilent : Fault, IActiveFault, ICallFault
     {
         var stream = target.Framework!.StreamId!; // CanAct checked it
         _silent.Add(stream);
-        if (Value(Direction) != DirectionKind.Calls)
+        if (Value(Direction) is DirectionKind.Events or DirectionKind.Both)
         {
             Simulator.Faults.Shapes.Set(stream, Rule, shape => shape with
             {
@@ -84,7 +86,8 @@ internal sealed class ConnSilent : Fault, IActiveFault, ICallFault
     public CallVerdict OnCall(Framework framework, Call call)
     {
         var stream = framework.StreamId!; // only a subscribed framework's calls get here
-        var hangs = Value(Direction) != DirectionKind.Events && _silent.Contains(stream);
+        var affectsCalls = Value(Direction) is DirectionKind.Calls or DirectionKind.Both;
+        var hangs = affectsCalls && _silent.Contains(stream);
         return hangs ? CallVerdict.Answer(FaultReplies.NoAnswer) : CallVerdict.Pass;
     }
 

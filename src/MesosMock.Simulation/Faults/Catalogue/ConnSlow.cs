@@ -43,7 +43,7 @@ internal sealed class ConnSlow : Fault, IStreamFault
     public void OnStream(Framework framework)
     {
         var subject = FaultSubject.Of(framework);
-        if (!Fires(subject))
+        if (!TryFire(subject))
         {
             return;
         }

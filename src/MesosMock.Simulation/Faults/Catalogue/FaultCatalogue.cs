@@ -124,7 +124,7 @@ public static class FaultCatalogue
 
         foreach (var parameter in options.Parameters)
         {
-            if (Check(definition, parameter) is { } problem)
+            if (CheckParameter(definition, parameter) is { } problem)
             {
                 problems.Add(problem);
             }
@@ -154,7 +154,7 @@ public static class FaultCatalogue
             : problem;
     }
 
-    private static FaultProblem? Check(
+    private static FaultProblem? CheckParameter(
         FaultDefinition definition, KeyValuePair<string, string> given)
     {
         var key = $"parameters.{given.Key}";

@@ -14,7 +14,7 @@ internal sealed class FrameworkAmnesiaProbe : Fault, IEventFault
         max: 1_000_000,
         "With after-bytes: the bytes of SUBSCRIBED that are sent.");
 
-    private string? _closing;
+    private string? _closingStreamId;
 
     public override FaultDefinition Definition => new()
     {
@@ -41,18 +41,18 @@ internal sealed class FrameworkAmnesiaProbe : Fault, IEventFault
 
     public EventVerdict OnEvent(Framework framework, Event message)
     {
-        if (framework.StreamId == _closing)
+        if (framework.StreamId == _closingStreamId)
         {
             return EventVerdict.Drop;
         }
 
-        if (message.Type != EventType.Subscribed || !Fires(FaultSubject.Of(framework)))
+        if (message.Type != EventType.Subscribed || !TryFire(FaultSubject.Of(framework)))
         {
             return EventVerdict.Pass(message);
         }
 
         var stream = framework.StreamId;
-        _closing = stream;
+        _closingStreamId = stream;
         After(TimeSpan.Zero, () => BreakOff(framework, stream));
         return Value(Cut) switch
         {

@@ -15,6 +15,7 @@ internal sealed class KillLost : UpdateFault, IKillFault
     private static readonly TypedParameter<AnswerKind> Answer = Parameter.Choice(
         "answer", AnswerKind.None, "With none, the KILL is lost; else only its update.");
 
+    // The tasks that this fault has hit, and the number of KILLs of each.
     private readonly ConditionalWeakTable<ClusterTask, StrongBox<int>> _lostKills = [];
 
     public override FaultDefinition Definition => new()
@@ -39,7 +40,7 @@ internal sealed class KillLost : UpdateFault, IKillFault
             return Blocks.Nothing;
         }
 
-        var hasLostKill = framework.Tasks.Any(task => _lostKills.TryGetValue(task, out _));
+        var hasLostKill = framework.Tasks.Any(WasHit);
         return hasLostKill ? Blocks.Kills : Blocks.Nothing;
     }
 
@@ -57,11 +58,12 @@ internal sealed class KillLost : UpdateFault, IKillFault
 
     public override void Heal() => _lostKills.Clear();
 
+    /// <returns>Whether the KILL is lost.</returns>
     public bool OnKill(ClusterTask task, KillCall call)
     {
         if (!_lostKills.TryGetValue(task, out var count))
         {
-            if (!Fires(FaultSubject.Of(task)))
+            if (!TryFire(FaultSubject.Of(task)))
             {
                 return false;
             }
@@ -72,6 +74,7 @@ internal sealed class KillLost : UpdateFault, IKillFault
 
         if (Value(Answer) == AnswerKind.TerminalUpdateLost)
         {
+            // The KILL works; OnUpdate drops the update that follows.
             return false;
         }
 
@@ -91,7 +94,9 @@ internal sealed class KillLost : UpdateFault, IKillFault
             && status.State.IsTerminal()
             && status.Reason != TaskStatusReason.Reconciliation
             && TaskOf(framework, status) is { } task
-            && _lostKills.TryGetValue(task, out _);
+            && WasHit(task);
         return isLost ? EventVerdict.Drop : EventVerdict.Pass(message);
     }
+
+    private bool WasHit(ClusterTask task) => _lostKills.TryGetValue(task, out _);
 }

@@ -28,10 +28,12 @@ internal sealed class KillSlow : Fault, IKillFault
         Parameters = [KillingFor, IgnoreGrace, End],
     };
 
-    public override Blocks BlocksNow(Framework framework) =>
-        Rule.LastHitOf(framework) is not null && framework.Tasks.Any(task => task.Kill is not null)
-            ? Blocks.Kills
-            : Blocks.Nothing;
+    public override Blocks BlocksNow(Framework framework)
+    {
+        var wasHit = Rule.LastHitOf(framework) is not null;
+        var hasSlowKill = wasHit && framework.Tasks.Any(task => task.Kill is not null);
+        return hasSlowKill ? Blocks.Kills : Blocks.Nothing;
+    }
 
     private enum EndKind
     {
@@ -43,7 +45,7 @@ internal sealed class KillSlow : Fault, IKillFault
     public bool OnKill(ClusterTask task, KillCall call)
     {
         var subject = FaultSubject.Of(task);
-        if (task.Kill is null && Fires(subject))
+        if (task.Kill is null && TryFire(subject))
         {
             task.ExitAfterKill = DrawOrNever(KillingFor, subject) ?? TaskPlan.Never;
             var plan = task.Plan ?? new TaskPlan();
@@ -59,6 +61,7 @@ internal sealed class KillSlow : Fault, IKillFault
             };
         }
 
+        // The KILL is not intercepted: it goes on to the task.
         return false;
     }
 }

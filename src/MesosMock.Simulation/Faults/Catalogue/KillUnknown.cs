@@ -40,7 +40,7 @@ internal sealed class KillUnknown : Fault, IKillFault
 
     public bool OnKill(ClusterTask task, KillCall call)
     {
-        if (!Fires(FaultSubject.Of(task)))
+        if (!TryFire(FaultSubject.Of(task)))
         {
             return false;
         }

@@ -42,7 +42,7 @@ internal sealed class LaunchDuplicateId : Fault, ILaunchFault
         }
 
         var isRefused = WasUsed(framework, task.TaskId)
-            && Fires(FaultSubject.Of(framework, task.TaskId, task: null));
+            && TryFire(FaultSubject.Of(framework, task.TaskId, task: null));
         Remember(framework, task.TaskId);
         return isRefused ? $"Task has duplicate ID: {task.TaskId.Value}" : null;
     }
@@ -54,7 +54,7 @@ internal sealed class LaunchDuplicateId : Fault, ILaunchFault
             return false;
         }
 
-        var isLost = WasUsed(task.Framework, task.Id) && Fires(FaultSubject.Of(task));
+        var isLost = WasUsed(task.Framework, task.Id) && TryFire(FaultSubject.Of(task));
         Remember(task.Framework, task.Id);
         if (isLost)
         {

@@ -45,7 +45,7 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
     }
 
     public bool DropsLaunch(ClusterTask task) =>
-        !Value(KnownToMaster) && Fires(FaultSubject.Of(task));
+        !Value(KnownToMaster) && TryFire(FaultSubject.Of(task));
 
     public bool OnLaunched(ClusterTask task)
     {
@@ -56,17 +56,19 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
 
         // A group travels in one message, so its fate is decided before its first task starts.
         var members = task.Group ?? [task];
-        if (task == members[0] && members.Any(member => Fires(FaultSubject.Of(member))))
+        var isFirstOfGroup = task == members[0];
+        if (isFirstOfGroup && members.Any(member => TryFire(FaultSubject.Of(member))))
         {
             foreach (var member in members)
             {
-                // The agent does not know it, so it does not start it when it re-registers either.
+                // This stage keeps an agent that re-registers from starting the lost task.
                 member.Stage = TaskStage.Staging;
                 _lost.Add(member, member);
             }
         }
 
-        return _lost.TryGetValue(task, out _);
+        var isLost = _lost.TryGetValue(task, out _);
+        return isLost;
     }
 
     public CallVerdict OnCall(Framework framework, Call call)

@@ -34,7 +34,9 @@ internal sealed class MasterBadRedirect : MasterFault
     {
         var redirect = new BadRedirect(Value(Location), Value(Status));
         HttpFaults = HttpFaults with { Redirects = HttpFaults.Redirects.Add(redirect) };
-        return () =>
+        return Undo;
+
+        void Undo() =>
             HttpFaults = HttpFaults with { Redirects = HttpFaults.Redirects.Remove(redirect) };
     }
 }

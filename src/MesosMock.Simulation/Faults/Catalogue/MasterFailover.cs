@@ -29,7 +29,7 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
         max: ClusterOptions.MastersMax,
         "The next leader; 0 for the oldest follower.");
 
-    private readonly List<Action> _restarts = [];
+    private readonly List<Action> _pendingRestarts = [];
     private int _term;
 
     public override FaultDefinition Definition => new()
@@ -64,7 +64,7 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
 
     public override void Heal()
     {
-        foreach (var restart in _restarts.ToArray())
+        foreach (var restart in _pendingRestarts.ToArray())
         {
             restart();
         }
@@ -91,13 +91,14 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
     public void Act(in FaultSubject target)
     {
         var old = Simulator.Masters.Group.Leader;
-        Simulator.Masters.FailOver(Value(How), Value(To), Value(Followers) == Answer.OldLeader);
+        var redirectsToOldLeader = Value(Followers) == Answer.OldLeader;
+        Simulator.Masters.FailOver(Value(How), Value(To), redirectsToOldLeader);
         var term = Simulator.Masters.Term;
         _term = term;
         var gap = Draw(Gap, target);
         if (old.IsDown)
         {
-            Replace(old, gap, target);
+            ScheduleElectionAndRestart(old, gap, target);
         }
 
         AfterInThisTerm(gap, Simulator.Masters.FinishRecovery);
@@ -127,11 +128,11 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
         Simulator.Masters.IsRecovering ? LeaderElection.Refusal : null;
 
     /// <summary>Among several masters one is elected, and the old leader comes back.</summary>
-    private void Replace(MasterProcess old, TimeSpan gap, in FaultSubject target)
+    private void ScheduleElectionAndRestart(MasterProcess old, TimeSpan gap, in FaultSubject target)
     {
         var masters = Simulator.Masters;
         var term = _term;
-        var restarts = old.Restarts;
+        var restartCount = old.Restarts;
 
         // The election ends within the gap, and the old leader is down at least until then.
         var election = Draw(Election, target);
@@ -154,15 +155,15 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
                 masters.Show();
             }
         });
-        _restarts.Add(Restart);
+        _pendingRestarts.Add(Restart);
         After(down, Restart);
 
         void Restart()
         {
-            _restarts.Remove(Restart);
+            _pendingRestarts.Remove(Restart);
 
             // A later failover may have restarted this master already.
-            if (old.Restarts == restarts)
+            if (old.Restarts == restartCount)
             {
                 masters.Group.Restart(old);
                 masters.Show();

@@ -2,9 +2,11 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class MasterFollowerLost : MasterFault
 {
+    private const int AnyFollower = 0;
+
     private static readonly TypedParameter<int> Number = Parameter.Integer(
         "master",
-        byDefault: 0,
+        byDefault: AnyFollower,
         min: 0,
         max: ClusterOptions.MastersMax,
         "The follower's number; 0 for the lowest.");
@@ -37,13 +39,15 @@ internal sealed class MasterFollowerLost : MasterFault
 
     private MasterProcess? Follower => Group.All
         .Where(master => master != Group.Leader && !master.IsLost)
-        .FirstOrDefault(master => Value(Number) == 0 || Value(Number) == master.Number);
+        .FirstOrDefault(master => Value(Number) == AnyFollower || Value(Number) == master.Number);
 
     protected override Action Begin(in FaultSubject target)
     {
         var follower = Follower!; // CanBegin checked it
         follower.IsLost = true;
         follower.OldLeader = Value(Knows) == Knowledge.OldLeader ? Group.Leader : null;
-        return () => follower.IsLost = false;
+        return Undo;
+
+        void Undo() => follower.IsLost = false;
     }
 }

@@ -19,6 +19,8 @@ internal sealed class MasterNoLeader : MasterFault
     protected override Action Begin(in FaultSubject target)
     {
         Group.OutagesOfElection++;
-        return () => Group.OutagesOfElection--;
+        return Undo;
+
+        void Undo() => Group.OutagesOfElection--;
     }
 }

@@ -36,13 +36,15 @@ internal sealed class MasterSplitBrain : MasterFault
             Simulator.Agents.Return(agent);
         }
 
-        return () =>
+        return Undo;
+
+        void Undo()
         {
             // A later failover may have restarted this master already.
             if (old.Deposed == deposed)
             {
                 Group.Restart(old);
             }
-        };
+        }
     }
 }

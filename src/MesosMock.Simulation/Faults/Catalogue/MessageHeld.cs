@@ -76,8 +76,7 @@ internal sealed class MessageHeld : Fault, IEventFault, ICallFault
     public EventVerdict OnEvent(Framework framework, Event message)
     {
         var sent = new TrafficMessage.ToScheduler(message);
-        if (sent.ResentUuid is { } uuid
-            && (_lost.Contains(uuid) || Simulator.Messages.Has(framework, uuid)))
+        if (sent.ResentUuid is { } uuid && IsLostOrHeld(framework, uuid))
         {
             return EventVerdict.Drop;
         }
@@ -109,6 +108,9 @@ internal sealed class MessageHeld : Fault, IEventFault, ICallFault
         return CallVerdict.Answer(reply);
     }
 
+    private bool IsLostOrHeld(Framework framework, Bytes uuid) =>
+        _lost.Contains(uuid) || Simulator.Messages.Has(framework, uuid);
+
     private bool TryHold(
         MessageType type, TrafficMessage message, Framework framework, in FaultSubject subject)
     {
@@ -123,7 +125,7 @@ internal sealed class MessageHeld : Fault, IEventFault, ICallFault
         }
 
         var numbered = subject with { Text = $"{Simulator.Messages.NextNumber}: {subject.Text}" };
-        if (!Simulator.Messages.HasRoom() || !Fires(numbered))
+        if (!Simulator.Messages.HasRoom() || !TryFire(numbered))
         {
             return false;
         }

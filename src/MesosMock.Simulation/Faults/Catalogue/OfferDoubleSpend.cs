@@ -25,7 +25,7 @@ internal sealed class OfferDoubleSpend : Fault, ICallFault
     public CallVerdict OnCall(Framework framework, Call call)
     {
         var subject = FaultSubject.Of(framework, CallType.Accept);
-        if (call.Type != CallType.Accept || !Fires(subject))
+        if (call.Type != CallType.Accept || !TryFire(subject))
         {
             return CallVerdict.Pass;
         }

@@ -45,7 +45,11 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
         if (Value(Competes) && Simulator.Options.Capacity == CapacityMode.Finite)
         {
             var name = $"hoard-pressure-{Rule.Number}";
-            _competitor = new BackgroundFramework(name, cpus: 0, memory: 0, Simulator);
+            _competitor = new BackgroundFramework(
+                name,
+                cpus: BackgroundFramework.Unlimited,
+                memory: BackgroundFramework.Unlimited,
+                Simulator);
             _competitor.Subscribe();
         }
 
@@ -82,7 +86,7 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
     {
         var subject = FaultSubject.Of(offer);
         var mayFire = _isOn || Rule.Options.DryRun;
-        if (mayFire && Value(OfferTimeout) is not null && Fires(subject))
+        if (mayFire && Value(OfferTimeout) is not null && TryFire(subject))
         {
             After(
                 DrawOrNever(OfferTimeout, subject), () => Simulator.Faults.RescindIfOpen(offer));

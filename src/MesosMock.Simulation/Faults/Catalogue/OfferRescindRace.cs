@@ -38,7 +38,7 @@ internal sealed class OfferRescindRace : Fault, IOfferFault, ICallFault
     public void OnOffered(Offer offer)
     {
         var subject = FaultSubject.Of(offer);
-        if (Value(Race) != RaceKind.OnAccept && Fires(subject))
+        if (Value(Race) != RaceKind.OnAccept && TryFire(subject))
         {
             After(Draw(RescindAfter, subject), () => Rescind(offer));
         }
@@ -50,7 +50,7 @@ internal sealed class OfferRescindRace : Fault, IOfferFault, ICallFault
         {
             foreach (var id in call.Accept?.OfferIds ?? [])
             {
-                if (Simulator.Offers.TryFind(id, out var offer) && Fires(FaultSubject.Of(offer)))
+                if (Simulator.Offers.TryFind(id, out var offer) && TryFire(FaultSubject.Of(offer)))
                 {
                     Simulator.Offers.Rescind(offer);
                 }

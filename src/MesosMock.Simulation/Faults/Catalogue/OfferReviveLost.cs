@@ -31,13 +31,14 @@ internal sealed class OfferReviveLost : Fault, ICallFault
 
     public CallVerdict OnCall(Framework framework, Call call)
     {
-        var isAffected = call.Type switch
+        var type = call.Type ?? CallType.Unknown;
+        var isAffected = type switch
         {
-            CallType.Revive => Value(Drop) != DropKind.Suppress,
-            CallType.Suppress => Value(Drop) != DropKind.Revive,
+            CallType.Revive => Value(Drop) is DropKind.Revive or DropKind.Both,
+            CallType.Suppress => Value(Drop) is DropKind.Suppress or DropKind.Both,
             _ => false,
         };
-        return isAffected && Fires(FaultSubject.Of(framework, call.Type!.Value)) // has a type
+        return isAffected && TryFire(FaultSubject.Of(framework, type))
             ? CallVerdict.Drop
             : CallVerdict.Pass;
     }

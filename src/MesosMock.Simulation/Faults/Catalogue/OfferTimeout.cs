@@ -25,7 +25,7 @@ internal sealed class OfferTimeout : Fault, IOfferFault
     public void OnOffered(Offer offer)
     {
         var subject = FaultSubject.Of(offer);
-        if (Fires(subject))
+        if (TryFire(subject))
         {
             After(AgeOf(subject), () => Simulator.Faults.RescindIfOpen(offer));
         }

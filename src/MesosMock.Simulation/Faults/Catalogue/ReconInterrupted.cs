@@ -34,18 +34,20 @@ internal sealed class ReconInterrupted : Fault, ICallFault
     public CallVerdict OnCall(Framework framework, Call call)
     {
         var count = _interruptions.GetValueOrDefault(framework.Id);
-        if (call.Reconcile is not { } reconcile || count >= Value(Times)
-            || !Fires(FaultSubject.Of(framework)))
+        if (call.Reconcile is not { } reconcile || count >= Value(Times))
+        {
+            return CallVerdict.Pass;
+        }
+
+        if (!TryFire(FaultSubject.Of(framework)))
         {
             return CallVerdict.Pass;
         }
 
         _interruptions[framework.Id] = count + 1;
 
-        var asked = reconcile.Tasks.IsEmpty
-            ? [.. framework.Tasks.Select(
-                task => new ReconcileCallTask { TaskId = task.Id, AgentId = task.Agent.Id })]
-            : reconcile.Tasks.AsSpan().ToArray();
+        var isImplicit = reconcile.Tasks.IsEmpty;
+        var asked = isImplicit ? AllTasksOf(framework) : reconcile.Tasks.AsSpan().ToArray();
         var answeredCount = (int)(asked.Length * Value(AfterFraction));
         foreach (var task in asked.Take(answeredCount))
         {
@@ -54,5 +56,12 @@ internal sealed class ReconInterrupted : Fault, ICallFault
 
         After(TimeSpan.Zero, () => Simulator.Frameworks.Cut(framework, StreamCut.Rst));
         return CallVerdict.Drop;
+    }
+
+    private static ReconcileCallTask[] AllTasksOf(Framework framework)
+    {
+        var tasks = framework.Tasks.Select(
+            task => new ReconcileCallTask { TaskId = task.Id, AgentId = task.Agent.Id });
+        return [.. tasks];
     }
 }

@@ -37,7 +37,7 @@ internal sealed class ReconUnknownTask : Fault, ICallFault
 
     public void AfterCall(Framework framework, Call call)
     {
-        if (call.Reconcile is { Tasks.IsEmpty: true } && Fires(FaultSubject.Of(framework)))
+        if (call.Reconcile is { Tasks.IsEmpty: true } && TryFire(FaultSubject.Of(framework)))
         {
             var agents = Simulator.AgentTable.All.Where(agent => agent.IsRegistered).ToArray();
             var idPrefix = Value(ForeignIds) || framework.Tasks.Count == 0

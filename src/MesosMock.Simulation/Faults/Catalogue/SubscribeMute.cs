@@ -45,7 +45,7 @@ internal sealed class SubscribeMute : Fault, IStreamFault
     public bool OnSubscribe(string streamId, Call call)
     {
         var subject = CallFault.SubjectOf(call, Simulator);
-        if (!Fires(subject))
+        if (!TryFire(subject))
         {
             return false;
         }

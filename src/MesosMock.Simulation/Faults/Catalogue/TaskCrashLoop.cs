@@ -46,7 +46,7 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
         }
 
         Rule.NextLaunches.OnStarting(task);
-        if (Fires(FaultSubject.Of(task)))
+        if (TryFire(FaultSubject.Of(task)))
         {
             PlanFailure(task);
         }
@@ -57,7 +57,7 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
     public void OnRunning(ClusterTask task)
     {
         var subject = FaultSubject.Of(task);
-        if (IsOn && Fires(subject))
+        if (IsOn && TryFire(subject))
         {
             After(Draw(AfterTime, subject), () => Fail(task));
         }
@@ -65,6 +65,7 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
 
     private void PlanFailure(ClusterTask task)
     {
+        // This is noted first, because the new plan gives the task a short life.
         task.IsKnownAsService = task.IsService(Simulator);
         task.Plan = TaskPlan.EndingAs(TaskState.Failed, Value(AfterTime));
     }

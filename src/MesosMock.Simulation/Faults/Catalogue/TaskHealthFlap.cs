@@ -55,7 +55,7 @@ internal sealed class TaskHealthFlap : Fault, ITaskStageFault
 
     private bool PlanFlapIfFires(ClusterTask task)
     {
-        if (!Fires(FaultSubject.Of(task)))
+        if (!TryFire(FaultSubject.Of(task)))
         {
             return false;
         }

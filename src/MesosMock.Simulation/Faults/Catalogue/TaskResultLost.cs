@@ -27,7 +27,7 @@ internal sealed class TaskResultLost : Fault, ITaskStageFault
     {
         var subject = FaultSubject.Of(task);
         if (task is { Stage: TaskStage.Running, Executor: null, Agent.IsReachable: true }
-            && Fires(subject))
+            && TryFire(subject))
         {
             Simulator.AgentOutages.Restart(task.Agent, Draw(Down, subject));
         }

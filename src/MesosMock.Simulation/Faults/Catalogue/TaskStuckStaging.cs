@@ -60,6 +60,7 @@ internal sealed class TaskStuckStaging : Fault, ITaskStageFault
         _stuck.Clear();
     }
 
+    /// <returns>Whether the task is kept from its next stage.</returns>
     public bool OnLeavingStage(ClusterTask task)
     {
         if (task.Stage != Stage)
@@ -69,6 +70,7 @@ internal sealed class TaskStuckStaging : Fault, ITaskStageFault
 
         if (_stuck.Remove(task))
         {
+            // The task has been stuck for long enough.
             var fails = Value(Then) == ThenKind.Failed;
             if (fails)
             {
@@ -79,7 +81,7 @@ internal sealed class TaskStuckStaging : Fault, ITaskStageFault
         }
 
         var subject = FaultSubject.Of(task);
-        if (!Fires(subject))
+        if (!TryFire(subject))
         {
             return false;
         }

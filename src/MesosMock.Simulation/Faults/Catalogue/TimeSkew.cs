@@ -35,7 +35,7 @@ internal sealed class TimeSkew : UpdateFault
         Framework framework, Event message, TaskStatusInfo status)
     {
         var subject = SubjectOf(framework, status);
-        if (!Fires(subject))
+        if (!TryFire(subject))
         {
             return EventVerdict.Pass(message);
         }

@@ -27,7 +27,9 @@ internal sealed class TlsExpire : MasterFault
     {
         var flaw = Value(Flaw);
         HttpFaults = HttpFaults with { Certificates = HttpFaults.Certificates.Add(flaw) };
-        return () =>
+        return Undo;
+
+        void Undo() =>
             HttpFaults = HttpFaults with { Certificates = HttpFaults.Certificates.Remove(flaw) };
     }
 }

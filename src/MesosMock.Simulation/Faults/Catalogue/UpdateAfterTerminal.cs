@@ -36,7 +36,7 @@ internal sealed class UpdateAfterTerminal : UpdateFault
         var subject = SubjectOf(framework, status);
         if (status.State.IsTerminal()
             && status.Reason != TaskStatusReason.Reconciliation
-            && Fires(subject))
+            && TryFire(subject))
         {
             var uuid = Value(NewUuid) && status.Uuid is not null
                 ? Simulator.Random.Uuid(Rule.Key, subject.Key, Rule.Fired)

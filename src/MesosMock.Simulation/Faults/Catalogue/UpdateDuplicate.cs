@@ -94,7 +94,7 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
         var isCopy = status.Uuid is { } uuid && _repeated.ContainsKey(uuid);
         var isExcluded = Value(TerminalOnly) && !status.State.IsTerminal();
         var subject = SubjectOf(framework, status);
-        if (isSentOnce || isCopy || isExcluded || !Fires(subject))
+        if (isSentOnce || isCopy || isExcluded || !TryFire(subject))
         {
             return EventVerdict.Pass(message);
         }
@@ -103,11 +103,12 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
         {
             if (_repeated.Count >= RepeatedMax)
             {
-                // The framework does not acknowledge them.
+                // Entries pile up only if the framework does not acknowledge its updates.
                 _repeated.Clear();
             }
 
-            _repeated[own] = (Value(Copies) - 1, framework, Lost: null);
+            // Each lost acknowledgement causes one delivery after this first one.
+            _repeated[own] = (Left: Value(Copies) - 1, framework, Lost: null);
         }
         else
         {

@@ -28,7 +28,7 @@ internal sealed class UpdateLost : UpdateFault
     protected override EventVerdict OnUpdate(
         Framework framework, Event message, TaskStatusInfo status)
     {
-        var isLost = Includes(States, status.State) && Fires(SubjectOf(framework, status));
+        var isLost = Includes(States, status.State) && TryFire(SubjectOf(framework, status));
         return isLost ? EventVerdict.Drop : EventVerdict.Pass(message);
     }
 }

@@ -49,7 +49,7 @@ internal sealed class UpdateRareStates : Fault, ITaskStageFault
 
     public override Blocks BlocksWhenFiring => Blocks.Running;
 
-    private RareEnd[] Ends => field ??= Selected(Value(States));
+    private RareEnd[] Ends => field ??= EndsFor(Value(States));
 
     private enum OrderKind
     {
@@ -60,7 +60,7 @@ internal sealed class UpdateRareStates : Fault, ITaskStageFault
     public bool OnLeavingStage(ClusterTask task)
     {
         var subject = FaultSubject.Of(task);
-        if (task.Stage != TaskStage.Running || !Fires(subject))
+        if (task.Stage != TaskStage.Running || !TryFire(subject))
         {
             return false;
         }
@@ -75,7 +75,7 @@ internal sealed class UpdateRareStates : Fault, ITaskStageFault
             return true;
         }
 
-        if (status.Uuid is null)
+        if (TaskStatusFactory.IsFromMaster(status))
         {
             Simulator.Tasks.SendMasterUpdate(task, status);
         }
@@ -99,7 +99,7 @@ internal sealed class UpdateRareStates : Fault, ITaskStageFault
         return end;
     }
 
-    private static RareEnd[] Selected(IReadOnlyList<TaskState> states)
+    private static RareEnd[] EndsFor(IReadOnlyList<TaskState> states)
     {
         if (states.Count == 0)
         {
@@ -108,9 +108,9 @@ internal sealed class UpdateRareStates : Fault, ITaskStageFault
 
         var known = AllEnds.Where(end => states.Contains(end.State)).ToArray();
         var knownStates = known.Select(end => end.State).ToHashSet();
-        var plain = states.Where(state => !knownStates.Contains(state))
+        var otherEnds = states.Where(state => !knownStates.Contains(state))
             .Select(state => new RareEnd(state, TaskStatusReason.Reconciliation));
-        return [.. known, .. plain];
+        return [.. known, .. otherEnds];
     }
 
     private sealed record RareEnd(TaskState State, TaskStatusReason? Reason);

@@ -44,16 +44,16 @@ internal sealed class UpdateReorder : UpdateFault
     protected override EventVerdict OnUpdate(
         Framework framework, Event message, TaskStatusInfo status)
     {
-        var isHeld = _held.Exists(held => held.Framework == framework
+        var hasHeldUpdate = _held.Exists(held => held.Framework == framework
             && held.Status.TaskId == status.TaskId);
-        if (isHeld && !Value(SameTask))
+        if (hasHeldUpdate && !Value(SameTask))
         {
             // It would overtake an earlier update of its task, or is a copy of that one.
             return EventVerdict.Drop;
         }
 
         var subject = SubjectOf(framework, status);
-        if (!isHeld && Fires(subject))
+        if (!hasHeldUpdate && TryFire(subject))
         {
             var held = new Held(framework, message, status, Value(Hold));
             _held.Add(held);

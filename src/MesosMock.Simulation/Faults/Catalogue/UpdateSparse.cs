@@ -40,7 +40,7 @@ internal sealed class UpdateSparse : UpdateFault
     protected override EventVerdict OnUpdate(
         Framework framework, Event message, TaskStatusInfo status)
     {
-        if (!Fires(SubjectOf(framework, status)))
+        if (!TryFire(SubjectOf(framework, status)))
         {
             return EventVerdict.Pass(message);
         }

@@ -10,7 +10,7 @@ internal sealed class WireCorrupt : Fault, IEventFault
     private static readonly TypedParameter<IReadOnlyList<EventType>> Events =
         Parameter.Choices<EventType>("event", "", "The event types to affect.");
 
-    private string? _closing;
+    private string? _closingStreamId;
 
     public override FaultDefinition Definition => new()
     {
@@ -40,14 +40,14 @@ internal sealed class WireCorrupt : Fault, IEventFault
 
     public EventVerdict OnEvent(Framework framework, Event message)
     {
-        if (framework.StreamId == _closing)
+        if (framework.StreamId == _closingStreamId)
         {
             return EventVerdict.Drop;
         }
 
         var type = message.Type ?? EventType.Unknown;
         var subject = FaultSubject.Of(framework, message);
-        if (!Includes(Events, type) || !Fires(subject))
+        if (!Includes(Events, type) || !TryFire(subject))
         {
             return EventVerdict.Pass(message);
         }
@@ -55,7 +55,7 @@ internal sealed class WireCorrupt : Fault, IEventFault
         if (Value(Kind) == CorruptionKind.Truncate)
         {
             // Only the end of the connection follows the beginning of the record.
-            _closing = framework.StreamId;
+            _closingStreamId = framework.StreamId;
             After(TimeSpan.Zero, () => Simulator.Frameworks.Cut(framework, StreamCut.Fin));
         }
 

@@ -33,7 +33,7 @@ internal sealed class WireFragment : Fault, IStreamFault
     public void OnStream(Framework framework)
     {
         var subject = FaultSubject.Of(framework);
-        if (Fires(subject))
+        if (TryFire(subject))
         {
             var gap = Draw(Gap, subject);
             var stream = framework.StreamId!; // the framework is connected

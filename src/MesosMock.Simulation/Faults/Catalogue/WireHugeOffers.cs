@@ -37,8 +37,9 @@ internal sealed class WireHugeOffers : Fault, IActiveFault
     public void Act(in FaultSubject target)
     {
         var framework = target.Framework!; // set for this target kind
-        var resources = ResourceSetText.Parse($"cpus:64;mem:262144;disk:1000000;ports:{Ports()}")
-            .Resources.ToWire(new ResourceFormat(AllocationRole: null, HasRefinement: false));
+        var resourceText = $"cpus:64;mem:262144;disk:1000000;ports:{Ports()}";
+        var format = new ResourceFormat(AllocationRole: null, HasRefinement: false);
+        var resources = ResourceSetText.Parse(resourceText).Resources.ToWire(format);
         Repeated<AgentAttribute> attributes =
         [
             .. Enumerable.Range(0, Value(Attributes)).Select(number => new AgentAttribute

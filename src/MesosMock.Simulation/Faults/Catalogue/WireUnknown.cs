@@ -34,7 +34,7 @@ internal sealed class WireUnknown : Fault, IEventFault
     public EventVerdict OnEvent(Framework framework, Event message)
     {
         var type = message.Type ?? EventType.Unknown;
-        if (!Includes(Events, type) || !Fires(FaultSubject.Of(framework, message)))
+        if (!Includes(Events, type) || !TryFire(FaultSubject.Of(framework, message)))
         {
             return EventVerdict.Pass(message);
         }
@@ -47,6 +47,7 @@ internal sealed class WireUnknown : Fault, IEventFault
             return new EventVerdict(message, new RecordDamage(damage, Place: 0));
         }
 
+        // The damage turns this extra heartbeat into an event of an unknown type.
         Simulator.SendWithoutFaults(
             framework,
             new Event { Type = EventType.Heartbeat },

@@ -24,7 +24,9 @@ internal sealed class ZookeeperAway : MasterFault
     protected override Action Begin(in FaultSubject target)
     {
         HttpFaults = HttpFaults with { ZooKeeperOutages = HttpFaults.ZooKeeperOutages + 1 };
-        return () =>
+        return Undo;
+
+        void Undo() =>
             HttpFaults = HttpFaults with { ZooKeeperOutages = HttpFaults.ZooKeeperOutages - 1 };
     }
 }

@@ -33,16 +33,16 @@ internal abstract class CallFault : Fault, ICallFault
     {
         var type = call.Type ?? CallType.Unknown;
         var subject = FaultSubject.Of(framework, type);
-        return Includes(Calls, type) && Fires(subject)
+        return Includes(Calls, type) && TryFire(subject)
             ? new CallVerdict(IsApplied, Answer(subject))
             : CallVerdict.Pass;
     }
 
-    /// <summary>For those that are an <see cref="ISubscribeFault"/>, too.</summary>
+    /// <summary>Implements <see cref="ISubscribeFault"/> for subclasses that declare it.</summary>
     public CallReply? OnSubscribe(Call subscribe)
     {
         var subject = SubjectOf(subscribe, Simulator);
-        return Includes(Calls, CallType.Subscribe) && Fires(subject) ? Answer(subject) : null;
+        return Includes(Calls, CallType.Subscribe) && TryFire(subject) ? Answer(subject) : null;
     }
 
     /// <summary>The subject of a SUBSCRIBE, whose framework may not be known yet.</summary>
@@ -59,14 +59,16 @@ internal abstract class CallFault : Fault, ICallFault
     protected abstract CallReply Answer(in FaultSubject subject);
 
     /// <summary>
-    /// For the name of a read endpoint, the error message names the faults for reads.
+    /// The parameter for call types. If a user gives it an endpoint instead, the error suggests the
+    /// faults for reads.
     /// </summary>
     private static TypedParameter<IReadOnlyList<CallType>> NamedCalls()
     {
         var calls = Parameter.Choices<CallType>("call", "", "The call types to affect.");
-        return calls with { Values = calls.Values with { Read = Read } };
+        var valuesWithHint = calls.Values with { Read = ReadWithHint };
+        return calls with { Values = valuesWithHint };
 
-        string? Read(string text, out IReadOnlyList<CallType> value)
+        string? ReadWithHint(string text, out IReadOnlyList<CallType> value)
         {
             var error = calls.Values.Read(text, out value);
             if (error is not null && ReadEndpoints.OfPath(text) is { } endpoint)

@@ -34,7 +34,8 @@ internal abstract class Fault
     /// <summary>What an earlier firing still keeps a framework from doing.</summary>
     public virtual Blocks BlocksNow(Framework framework) => Blocks.Nothing;
 
-    protected bool Fires(in FaultSubject subject) => Rule.Fires(subject);
+    /// <inheritdoc cref="FaultRule.TryFire"/>
+    protected bool TryFire(in FaultSubject subject) => Rule.TryFire(subject);
 
     /// <summary>The value that the rule gives a parameter, or its default.</summary>
     protected T Value<T>(TypedParameter<T> parameter)

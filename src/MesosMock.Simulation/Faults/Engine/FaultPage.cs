@@ -77,9 +77,15 @@ public static partial class FaultPage
     /// <summary>Wraps a paragraph or a list item of Markdown at 120 columns.</summary>
     internal static string Wrap(string text)
     {
+        if (text.Length <= ColumnsMax)
+        {
+            return $"{text}\n";
+        }
+
         var indent = new string(' ', Bullet().Match(text).Length);
-        var end = text.Length > ColumnsMax ? text.LastIndexOf(' ', ColumnsMax) : -1;
-        if (end <= indent.Length)
+        var end = text.LastIndexOf(' ', ColumnsMax);
+        var isFirstWordTooLong = end <= indent.Length;
+        if (isFirstWordTooLong)
         {
             return $"{text}\n";
         }
@@ -159,6 +165,7 @@ public static partial class FaultPage
     private static string ValuesOf(FaultParameter parameter) =>
         parameter.ValuesOnPage is { Length: <= ValuesLengthMax } values ? $" ({values})" : "";
 
+    /// <summary>The indentation of a line and its bullet, if any: <c>"  - "</c>.</summary>
     [GeneratedRegex("^ *(- )?")]
     private static partial Regex Bullet();
 }

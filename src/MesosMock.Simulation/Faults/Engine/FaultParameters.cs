@@ -67,13 +67,13 @@ internal static class Parameter
     }
 
     public static TypedParameter<string> Text(string name, string byDefault, string help) =>
-        new(name, "text", byDefault, TextTypes.Text("any text", _ => null), help);
+        new(name, "text", byDefault, TextTypes.Text("any text", check: _ => null), help);
 
     /// <summary>A pattern for names; null for any.</summary>
     public static TypedParameter<Glob?> Pattern(string name, string help)
     {
         const string Allowed = "a name with * and ?";
-        var pattern = TextTypes.Text($"\"\" for any, or {Allowed}", _ => null)
+        var pattern = TextTypes.Text($"\"\" for any, or {Allowed}", check: _ => null)
             .To(text => text.Length > 0 ? new Glob(text) : null);
         return new(name, "pattern", "", pattern, help) { ValuesOnPage = Allowed };
     }
@@ -109,8 +109,12 @@ internal sealed record TypedParameter<T>(
     /// <summary>The value that checked options give it, or else its default.</summary>
     public T ValueIn(FaultOptions options)
     {
-        var text = options.Parameters.LastOrDefault(given => given.Key == Name).Value ?? Default;
-        Invariant.Holds(Values.Read(text, out var value) is null);
+        var givenTexts = options.Parameters
+            .Where(given => given.Key == Name)
+            .Select(given => given.Value);
+        var text = givenTexts.LastOrDefault() ?? Default;
+        var error = Values.Read(text, out var value);
+        Invariant.Holds(error is null);
         return value;
     }
 }

@@ -9,7 +9,7 @@ namespace MesosMock.Simulation.Faults;
 /// </summary>
 internal sealed class FaultRule
 {
-    // With more names, the hits so far are forgotten.
+    // The most frameworks whose last hit is remembered; then all hits are forgotten.
     private const int HitFrameworksMax = 1000;
 
     private readonly OccurrenceCounter _occurrences = new();
@@ -36,7 +36,8 @@ internal sealed class FaultRule
 
         Fault = definition.Create!(); // the catalogue sets it
         Fault.Rule = this;
-        Invariant.Holds(TargetMode.TryParse(options.Mode, out _mode));
+        var isModeValid = TargetMode.TryParse(options.Mode, out _mode);
+        Invariant.Holds(isModeValid);
         Key = $"fault.{definition.Id}.{number}";
         _schedule = new FaultSchedule(this);
     }
@@ -119,13 +120,14 @@ internal sealed class FaultRule
 
         Simulator.Faults.Refresh(this);
         Fault.OnArmed();
-        ApplyToOpenStreams(() => true);
-        ApplyToRunningTasks(() => true);
+        ApplyToOpenStreams(shouldContinue: () => true);
+        ApplyToRunningTasks(shouldContinue: () => true);
         _schedule.Start();
     }
 
     /// <summary>
-    /// Fires now, at any probability and time; one that intercepts takes the next opportunity.
+    /// Fires regardless of chance and time: an active fault now, a passive one at its next
+    /// opportunity.
     /// </summary>
     /// <returns>How many subjects it took.</returns>
     public int Fire()
@@ -137,13 +139,13 @@ internal sealed class FaultRule
 
         if (Fault is IActiveFault active)
         {
-            return Inject(active, "by hand: ");
+            return Inject(active, trigger: "by hand: ");
         }
 
         _forcedFirings++;
         Simulator.Faults.Refresh(this);
-        ApplyToOpenStreams(() => _forcedFirings > 0);
-        ApplyToRunningTasks(() => _forcedFirings > 0);
+        ApplyToOpenStreams(shouldContinue: () => _forcedFirings > 0);
+        ApplyToRunningTasks(shouldContinue: () => _forcedFirings > 0);
         return 0;
     }
 
@@ -195,7 +197,9 @@ internal sealed class FaultRule
         return _successors.Include(task) || NextLaunches.Include(task);
     }
 
-    public bool Fires(in FaultSubject subject)
+    /// <summary>Counts an opportunity, and fires the rule if its options allow that.</summary>
+    /// <returns>Whether the fault is to act on the subject; false in a dry run.</returns>
+    public bool TryFire(in FaultSubject subject)
     {
         var isListening = State == FaultState.Armed || _forcedFirings > 0;
         if (!isListening || !Concerns(subject))
@@ -214,18 +218,23 @@ internal sealed class FaultRule
             return false;
         }
 
-        var isReal = RecordFiring(subject.Text);
-        if (isReal && subject.Framework is { } framework)
+        RecordFiring(subject.Text);
+        if (Options.DryRun)
+        {
+            return false;
+        }
+
+        if (subject.Framework is { } framework)
         {
             NoteHit(framework);
         }
 
-        if (isReal && Fault is ITaskStageFault && subject.Task is { } task)
+        if (Fault is ITaskStageFault && subject.Task is { } task)
         {
             _held.Add(task);
         }
 
-        return isReal;
+        return true;
     }
 
     /// <summary>A keyed random draw: a number in [0, 1), another one for each call.</summary>
@@ -317,6 +326,7 @@ internal sealed class FaultRule
             return draw < percent / 100.0;
         }
 
+        // The modes "all" and "one" do not limit a passive fault.
         if (_mode.Count is null or 1)
         {
             return true;
@@ -339,11 +349,11 @@ internal sealed class FaultRule
         }
 
         var names = string.Join(", ", targets.Select(target => target.Text));
-        var isReal = RecordFiring(trigger + names);
+        RecordFiring(trigger + names);
         foreach (var target in targets)
         {
             // An action on one target may change whether the next one is valid.
-            if (isReal && active.CanAct(target))
+            if (!Options.DryRun && active.CanAct(target))
             {
                 active.Act(target);
             }
@@ -365,8 +375,7 @@ internal sealed class FaultRule
             candidates, subject => $"{Key}.{subject.Key}", Simulator.Random, occurrence);
     }
 
-    /// <returns>Whether it is a real firing and not a dry run.</returns>
-    private bool RecordFiring(string subject)
+    private void RecordFiring(string subject)
     {
         Fired++;
         LastFiredAt = Simulator.Now;
@@ -389,8 +398,6 @@ internal sealed class FaultRule
         {
             StopFiring();
         }
-
-        return !Options.DryRun;
     }
 
     /// <summary>Offers the streams that are open already to the fault.</summary>

@@ -106,16 +106,17 @@ internal sealed class FaultRules(Simulator simulator)
         _rules.Add(rule);
         if (_rules.Count > ListedMax)
         {
-            _rules.RemoveAt(_rules.FindIndex(listed => listed.IsOver));
+            var oldestHealed = _rules.FindIndex(listed => listed.IsOver);
+            _rules.RemoveAt(oldestHealed);
         }
 
-        if (rule.Definition.FindMissingRequirement(simulator.Options) is { } lack
-            && options.Probability > 0)
+        var canFire = options.Probability > 0;
+        if (canFire && definition.FindMissingRequirement(simulator.Options) is { } lack)
         {
             simulator.Warn($"Fault {rule.Number}: {lack}");
         }
 
-        if (rule.Definition.NeedsFiniteCapacity is { } part && options.Probability > 0)
+        if (canFire && definition.NeedsFiniteCapacity is { } part)
         {
             simulator.WarnOfInfiniteCapacity($"Fault {rule.Number}: {part}");
         }
@@ -147,15 +148,15 @@ internal sealed class FaultRules(Simulator simulator)
     /// <summary>Updates the lists of the injection points that a rule belongs to.</summary>
     public void Refresh(FaultRule changed)
     {
-        Calls = Alive(Calls, changed);
-        Events = Alive(Events, changed);
-        Launches = Alive(Launches, changed);
-        Kills = Alive(Kills, changed);
-        TaskStages = Alive(TaskStages, changed);
-        Offers = Alive(Offers, changed);
-        Streams = Alive(Streams, changed);
+        Calls = RefreshList(Calls, changed);
+        Events = RefreshList(Events, changed);
+        Launches = RefreshList(Launches, changed);
+        Kills = RefreshList(Kills, changed);
+        TaskStages = RefreshList(TaskStages, changed);
+        Offers = RefreshList(Offers, changed);
+        Streams = RefreshList(Streams, changed);
         var hadSubscribes = Subscribes is not null;
-        Subscribes = Alive(Subscribes, changed);
+        Subscribes = RefreshList(Subscribes, changed);
         var hasSubscribes = Subscribes is not null;
         if (hasSubscribes != hadSubscribes)
         {
@@ -163,7 +164,7 @@ internal sealed class FaultRules(Simulator simulator)
         }
 
         var hadReads = Reads is not null;
-        Reads = Alive(Reads, changed);
+        Reads = RefreshList(Reads, changed);
         var hasReads = Reads is not null;
         if (hasReads != hadReads)
         {
@@ -204,7 +205,7 @@ internal sealed class FaultRules(Simulator simulator)
         return withOtherParameters == other && left.Parameters.SequenceEqual(other.Parameters);
     }
 
-    private T[]? Alive<T>(T[]? before, FaultRule changed)
+    private T[]? RefreshList<T>(T[]? before, FaultRule changed)
         where T : class
     {
         if (changed.Fault is not T fault)

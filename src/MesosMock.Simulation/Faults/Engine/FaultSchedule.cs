@@ -1,8 +1,8 @@
 namespace MesosMock.Simulation.Faults;
 
 /// <summary>
-/// The times of a rule. A fault that acts by itself acts at them. One that intercepts is open from
-/// its first time on; with a period it is open for one firing in each.
+/// The times of a rule. An active fault acts at these times. A passive fault may fire from the
+/// first of them on; if the rule has a period, it may fire once in each period.
 /// </summary>
 internal sealed class FaultSchedule(FaultRule rule)
 {

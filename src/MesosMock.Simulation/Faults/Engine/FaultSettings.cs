@@ -108,21 +108,21 @@ internal abstract record FaultSetting(ActionParameter Parameter)
 
     private object? Parse(string text) => Parameter.Type switch
     {
-        ParameterType.Number => Parse(TextTypes.Ratio, text),
+        ParameterType.Number => ReadOrNull(TextTypes.Ratio, text),
 
-        // An option that can have no limit does not allow 0, which would mean never.
+        // A limit is switched off with "never", not with 0.
         ParameterType.Integer when Parameter.TakesNever =>
-            Parse(TextTypes.Integer(1, int.MaxValue), text),
-        ParameterType.Integer => Parse(TextTypes.Integer(0, int.MaxValue), text),
-        ParameterType.Duration => Parse(TextTypes.Duration, text),
-        ParameterType.Distribution => Parse(TextTypes.Distribution, text),
-        ParameterType.Flag => Parse(TextTypes.Boolean, text),
+            ReadOrNull(TextTypes.Integer(1, int.MaxValue), text),
+        ParameterType.Integer => ReadOrNull(TextTypes.Integer(0, int.MaxValue), text),
+        ParameterType.Duration => ReadOrNull(TextTypes.Duration, text),
+        ParameterType.Distribution => ReadOrNull(TextTypes.Distribution, text),
+        ParameterType.Flag => ReadOrNull(TextTypes.Boolean, text),
 
         // The catalogue checks selectors and modes, and reports errors in them.
         _ => text,
     };
 
-    private static object? Parse<T>(TextType<T> type, string text)
+    private static object? ReadOrNull<T>(TextType<T> type, string text)
     {
         var error = type.Read(text, out var value);
         return error is null ? value : null;

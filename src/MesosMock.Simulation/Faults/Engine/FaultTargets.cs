@@ -178,8 +178,8 @@ internal sealed class ReplacementTasks
             [.. followed.Where(IsNamed).Select(KeyOf)];
         foreach (var framework in followed.Select(task => task.Framework).Distinct())
         {
-            keys.ExceptWith(
-                framework.Tasks.Where(task => !followed.Contains(task)).Select(KeyOf));
+            var otherTasks = framework.Tasks.Where(task => !followed.Contains(task));
+            keys.ExceptWith(otherTasks.Select(KeyOf));
         }
 
         Lines = Lines.Union(keys);

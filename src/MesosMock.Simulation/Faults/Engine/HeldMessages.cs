@@ -97,7 +97,9 @@ internal sealed class HeldMessages(Simulator simulator)
         var sent = 0;
         foreach (var held in _held.ToArray())
         {
-            if (held.PageSlot.IsTaken && (holder is null || held.Holder == holder))
+            var isStillHeld = held.PageSlot.IsTaken;
+            var isSelected = holder is null || held.Holder == holder;
+            if (isStillHeld && isSelected)
             {
                 Send(held);
                 sent++;
@@ -172,7 +174,7 @@ internal static class ChangedMessage
 
         if (held.IsCall)
         {
-            if (Read<Call>(json, out var call) is { } wrong)
+            if (ReadJson<Call>(json, out var call) is { } wrong)
             {
                 return wrong;
             }
@@ -181,12 +183,16 @@ internal static class ChangedMessage
             return Refuse(call!, held.FrameworkId);
         }
 
-        var refusal = Read<Event>(json, out var read);
-        message = read is null ? null : new TrafficMessage.ToScheduler(read);
-        return refusal ?? Refuse(read!); // not refused, so read
+        if (ReadJson<Event>(json, out var changedEvent) is { } refusal)
+        {
+            return refusal;
+        }
+
+        message = new TrafficMessage.ToScheduler(changedEvent!); // not refused, so read
+        return Refuse(changedEvent!);
     }
 
-    private static ActionRefusal? Read<T>(string json, out T? message)
+    private static ActionRefusal? ReadJson<T>(string json, out T? message)
         where T : class, IWireMessage<T>
     {
         message = null;
@@ -232,21 +238,21 @@ internal static class ChangedMessage
             return ActionRefusal.Bad("Expecting 'type' to be present");
         }
 
-        object? body = type switch
+        var hasBody = type switch
         {
-            EventType.Subscribed => message.Subscribed,
-            EventType.Offers => message.Offers,
-            EventType.InverseOffers => message.InverseOffers,
-            EventType.Rescind => message.Rescind,
-            EventType.RescindInverseOffer => message.RescindInverseOffer,
-            EventType.Update => message.Update,
-            EventType.UpdateOperationStatus => message.UpdateOperationStatus,
-            EventType.Message => message.Message,
-            EventType.Failure => message.Failure,
-            EventType.Error => message.Error,
-            _ => message,
+            EventType.Subscribed => message.Subscribed is not null,
+            EventType.Offers => message.Offers is not null,
+            EventType.InverseOffers => message.InverseOffers is not null,
+            EventType.Rescind => message.Rescind is not null,
+            EventType.RescindInverseOffer => message.RescindInverseOffer is not null,
+            EventType.Update => message.Update is not null,
+            EventType.UpdateOperationStatus => message.UpdateOperationStatus is not null,
+            EventType.Message => message.Message is not null,
+            EventType.Failure => message.Failure is not null,
+            EventType.Error => message.Error is not null,
+            _ => true, // The other types need no body.
         };
-        if (body is null)
+        if (!hasBody)
         {
             var fieldName = EnumNames<EventType>.Name(type).ToLowerInvariant();
             return ActionRefusal.Bad($"Expecting '{fieldName}' to be present");

@@ -21,11 +21,12 @@ internal abstract class MasterFault : Fault, IActiveFault
 
     protected virtual bool CanBegin => true;
 
+    private bool MeetsRequirements =>
+        Rule.Definition.FindMissingRequirement(Simulator.Options) is null;
+
     public override void Heal() => End();
 
-    public bool CanAct(in FaultSubject target) =>
-        _undo is null && Rule.Definition.FindMissingRequirement(Simulator.Options) is null
-            && CanBegin;
+    public bool CanAct(in FaultSubject target) => !IsActing && MeetsRequirements && CanBegin;
 
     public void Act(in FaultSubject target)
     {

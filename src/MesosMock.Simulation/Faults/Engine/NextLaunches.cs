@@ -30,7 +30,13 @@ internal sealed class NextLaunches
     /// <summary>A task starts, and may take the place of one that is over.</summary>
     public void OnStarting(ClusterTask task)
     {
-        if (_newest.Count == 0 || Include(task) || !_byKey.TryGetValue(KeyOf(task), out var tasks))
+        var mayBeReplacement = _newest.Count > 0 && !_newest.Contains(task);
+        if (!mayBeReplacement)
+        {
+            return;
+        }
+
+        if (!_byKey.TryGetValue(KeyOf(task), out var tasks))
         {
             return;
         }
@@ -53,6 +59,7 @@ internal sealed class NextLaunches
     private static (FrameworkId, string, string?) KeyOf(ClusterTask task)
     {
         var stem = WorkKey.ById(task).Text;
-        return (task.Framework.Id, task.Info.Name, stem == task.Id.Value ? null : stem);
+        var hasStem = stem != task.Id.Value;
+        return (task.Framework.Id, task.Info.Name, hasStem ? stem : null);
     }
 }

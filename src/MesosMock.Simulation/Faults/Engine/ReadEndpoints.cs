@@ -86,7 +86,8 @@ public static class ReadEndpoints
     {
         var name = text.TrimStart('/');
         var parts = name.Split('/', 2);
-        if (parts.Length == 2 && parts[0] is Master or WireNames.AgentProcess)
+        var startsWithProcess = parts[0] is Master or WireNames.AgentProcess;
+        if (startsWithProcess && parts.Length == 2)
         {
             name = parts[1];
         }

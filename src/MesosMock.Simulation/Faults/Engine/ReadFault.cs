@@ -15,7 +15,7 @@ internal abstract class ReadFault : Fault, IReadFault
     {
         var subject = FaultSubject.OfRead(endpoint, agent);
         var isAffected = AppliesTo(endpoint, agent) && Includes(EndpointsParameter, endpoint);
-        return isAffected && Fires(subject) ? Answer(subject) : null;
+        return isAffected && TryFire(subject) ? Answer(subject) : null;
     }
 
     /// <summary>Whether the fault applies to an endpoint at all.</summary>
