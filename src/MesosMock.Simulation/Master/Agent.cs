@@ -135,7 +135,7 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
         {
             Set(ref field, value);
             HasGpus = value.Scalar("gpus") > 0;
-            Free = default;
+            FreeCache = default;
         }
     } = total;
 
@@ -152,9 +152,10 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     } = total;
 
     /// <summary>
-    /// What the allocator found to be free, for <see cref="Unallocated"/> as it was then.
+    /// The allocator's cache of the free resources, with the value of <see cref="Unallocated"/>
+    /// from which it computed them.
     /// </summary>
-    public (ResourceSet? Unallocated, ResourceSet Resources) Free { get; set; }
+    public (ResourceSet? Unallocated, ResourceSet Resources) FreeCache { get; set; }
 
     /// <summary>Whether an operator deactivated it.</summary>
     public bool IsDeactivated
@@ -263,8 +264,7 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// Whether the agent's process runs and can be reached by others than the master: not while it
     /// is down, nor after it was told to shut down.
     /// </summary>
-    public bool IsRunning => IsPresent && !IsReplaced
-        && Outage?.Kind is null or AgentOutageKind.Partitioned;
+    public bool IsRunning => IsPresent && !IsReplaced && !IsStoppedByOutage;
 
     /// <summary>The counters of the agent's process; null if the agent does not listen.</summary>
     public AgentCounters? Counters { get; set; }
@@ -292,6 +292,8 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
 
     /// <summary>The id of the agent's process, as in log lines and operation errors.</summary>
     public string ProcessId => $"{WireNames.AgentProcess}@{Ip}:{Port}";
+
+    private bool IsStoppedByOutage => Outage is { Kind: not AgentOutageKind.Partitioned };
 
     public void Track(ClusterTask task)
     {
@@ -344,7 +346,8 @@ internal sealed class AgentTable(IdGenerator ids)
     public void Add(Agent agent)
     {
         _agents.Add(agent);
-        if (!ids.TryReadAgentNumber(agent.Id, out _))
+        var hasInheritedId = !ids.TryReadAgentNumber(agent.Id, out _);
+        if (hasInheritedId)
         {
             _inherited.TryAdd(agent.Id, agent);
         }
@@ -354,20 +357,22 @@ internal sealed class AgentTable(IdGenerator ids)
 
     public bool TryFind(AgentId? id, [NotNullWhen(true)] out Agent? agent)
     {
+        if (id is not { } given)
+        {
+            agent = null;
+            return false;
+        }
+
         // The number in an agent's id is its index: both start at 0, and no agent is ever removed
         // from the list.
-        if (id is { } given
-            && ids.TryReadAgentNumber(given, out var number)
-            && number < _agents.Count)
+        if (ids.TryReadAgentNumber(given, out var number) && number < _agents.Count)
         {
             agent = _agents[(int)number];
             return true;
         }
 
         agent = null;
-        return _inherited.Count > 0
-            && id is { } other
-            && _inherited.TryGetValue(other, out agent);
+        return _inherited.Count > 0 && _inherited.TryGetValue(given, out agent);
     }
 
     /// <summary>Finds an agent that the master lists as registered.</summary>

@@ -20,8 +20,11 @@ internal sealed class AgentRegistration(Simulator simulator)
     }
 
     /// <summary>An agent that lost its id registers again with the same settings.</summary>
-    public Agent Replace(Agent former) => Replace(
-        former, AgentRecovery.Of(former, AgentStart.WithoutId, simulator.Allocator));
+    public Agent Replace(Agent former)
+    {
+        var recovery = AgentRecovery.Of(former, AgentStart.WithoutId, simulator.Allocator);
+        return Replace(former, recovery);
+    }
 
     /// <summary>
     /// An agent that lost its id registers as a new one. The old agent on the same host is removed
@@ -64,8 +67,8 @@ internal sealed class AgentRegistration(Simulator simulator)
 
     /// <summary>
     /// A configured agent registers for the first time, if the ACLs let it; it has no principal
-    /// (src/master/authorization.cpp, ActionObject::agentRegistration). They never change, so an
-    /// agent is not asked again.
+    /// (src/master/authorization.cpp, ActionObject::agentRegistration). The ACLs never change, so
+    /// later registrations are not checked.
     /// </summary>
     public void Arrive(Agent agent)
     {
@@ -105,7 +108,7 @@ internal sealed class AgentRegistration(Simulator simulator)
     {
         simulator.AgentTable.Add(agent);
         agent.Processes?.Touch();
-        if (!simulator.Maintenance.Admit(agent))
+        if (!simulator.Maintenance.TryAdmit(agent))
         {
             agent.Status = AgentStatus.Removed;
             return;
@@ -178,10 +181,13 @@ internal sealed class AgentRegistration(Simulator simulator)
     /// </summary>
     public void CheckDrain(Agent agent)
     {
-        if (agent.Drain is not { IsComplete: false } drain
-            || !agent.IsRegistered
-            || agent.Tasks.Count > 0
-            || agent.Operations.Count > 0)
+        if (agent.Drain is not { IsComplete: false } drain)
+        {
+            return;
+        }
+
+        var isDrained = agent.IsRegistered && agent.Tasks.Count == 0 && agent.Operations.Count == 0;
+        if (!isDrained)
         {
             return;
         }
@@ -230,13 +236,13 @@ internal sealed class AgentRegistration(Simulator simulator)
         switch (agent.Status)
         {
             case AgentStatus.Registered when wasPartitioned:
-                Resume(agent, repeats: 0);
+                Resume(agent, knownFrameworks: 0);
                 break;
             case AgentStatus.Disconnected:
                 Reconnect(agent);
                 break;
             case AgentStatus.Unreachable or AgentStatus.Awaited:
-                if (simulator.Maintenance.Admit(agent))
+                if (simulator.Maintenance.TryAdmit(agent))
                 {
                     Readmit(agent);
                 }
@@ -252,15 +258,18 @@ internal sealed class AgentRegistration(Simulator simulator)
     private void Reconnect(Agent agent)
     {
         agent.Status = AgentStatus.Registered;
-        CountReturn(agent);
+        RecordReregistration(agent);
         simulator.Note(agent, AgentChange.BackInTime);
         simulator.ForcedStates.FindLostByMaster(agent);
         Resume(agent, CountKnownFrameworks(agent));
         simulator.Allocator.Reconsider(agent);
     }
 
-    /// <summary>Both sides send what waited, the removal of frameworks first.</summary>
-    private void Resume(Agent agent, int repeats)
+    /// <summary>
+    /// Master and agent exchange the messages that waited, starting with removals of frameworks.
+    /// The agent repeats its updates once for each known framework that the master sends it.
+    /// </summary>
+    private void Resume(Agent agent, int knownFrameworks)
     {
         var orphans = agent.Tasks.Where(task => task.Framework.UnregisteredAt is not null);
         foreach (var task in orphans.ToArray())
@@ -269,7 +278,7 @@ internal sealed class AgentRegistration(Simulator simulator)
         }
 
         simulator.StatusUpdateManager.ResendAll(agent);
-        simulator.StatusUpdateManager.Repeat(agent, repeats);
+        simulator.StatusUpdateManager.Repeat(agent, knownFrameworks);
         simulator.Operations.ResendAll(agent);
         foreach (var task in agent.Tasks.Where(task => task.IsUndelivered).ToArray())
         {
@@ -288,15 +297,16 @@ internal sealed class AgentRegistration(Simulator simulator)
 
     /// <summary>
     /// Re-registers after the master marked it unreachable: its tasks are still running, and each
-    /// is reported in its current state. A new master learns of them and reports nothing. To both
-    /// it is a new agent, registered since now (src/master/master.cpp, Master::__reregisterSlave).
+    /// is reported in its current state. A new master learns of them and reports nothing. In both
+    /// cases the agent counts as newly registered (src/master/master.cpp,
+    /// Master::__reregisterSlave).
     /// </summary>
     private void Readmit(Agent agent)
     {
         var wasUnreachable = agent.Status == AgentStatus.Unreachable;
         agent.Status = AgentStatus.Registered;
         agent.RegisteredAt = simulator.Now;
-        CountReturn(agent);
+        RecordReregistration(agent);
         simulator.Note(agent, AgentChange.Back);
         agent.UnreachableAt = null;
         simulator.Allocator.Add(agent);
@@ -306,7 +316,7 @@ internal sealed class AgentRegistration(Simulator simulator)
             PublishAdded(agent);
         }
 
-        var repeats = CountKnownFrameworks(agent);
+        var knownFrameworks = CountKnownFrameworks(agent);
         foreach (var framework in agent.Frameworks.Distinct().ToArray())
         {
             simulator.Frameworks.Recover(framework.Id);
@@ -343,7 +353,7 @@ internal sealed class AgentRegistration(Simulator simulator)
         }
 
         simulator.StatusUpdateManager.ResendAll(agent);
-        simulator.StatusUpdateManager.Repeat(agent, repeats);
+        simulator.StatusUpdateManager.Repeat(agent, knownFrameworks);
         simulator.Operations.ResendAll(agent);
         ContinueDrain(agent);
         simulator.Allocator.RunFor(agent);
@@ -352,7 +362,7 @@ internal sealed class AgentRegistration(Simulator simulator)
     private int CountKnownFrameworks(Agent agent) => agent.Frameworks.Distinct()
         .Count(framework => simulator.FrameworkTable.Known.Contains(framework.Id));
 
-    private void CountReturn(Agent agent)
+    private void RecordReregistration(Agent agent)
     {
         agent.ReregisteredAt = simulator.Now;
         simulator.Metrics.Count(MasterCounter.MessagesReregisterAgent);
@@ -465,14 +475,14 @@ internal static class AgentArrivals
 {
     public static void AddGroups(IReadOnlyList<AgentGroupOptions> groups, Simulator simulator)
     {
-        var total = 0;
+        var nextNumber = 0;
         foreach (var group in groups)
         {
-            var factory = new AgentFactory(simulator, group, total);
+            var factory = new AgentFactory(simulator, group, nextNumber);
             for (var i = 0; i < group.Count; i++)
             {
-                Join(factory, total, simulator);
-                total++;
+                Join(factory, nextNumber, simulator);
+                nextNumber++;
             }
         }
     }

@@ -129,7 +129,7 @@ internal sealed class AgentRemoval(Simulator simulator)
                 agent, OperationState.GoneByOperator, TaskStatusFactory.AgentMarkedGone);
             foreach (var task in TrackedTasks(agent))
             {
-                ReportGoneByOperator(task, TaskPlace.Unreachable);
+                ReportGoneByOperator(task, placeOfLost: TaskPlace.Unreachable);
             }
 
             ReleaseAllResources(agent);
@@ -140,7 +140,7 @@ internal sealed class AgentRemoval(Simulator simulator)
             foreach (var task in UnreachableTasks(agent))
             {
                 TaskTable.Forget(task);
-                ReportGoneByOperator(task, TaskPlace.Completed);
+                ReportGoneByOperator(task, placeOfLost: TaskPlace.Completed);
             }
         }
 
@@ -190,6 +190,10 @@ internal sealed class AgentRemoval(Simulator simulator)
         simulator.Executors.OnTaskEnded(task);
     }
 
+    /// <summary>
+    /// With PARTITION_AWARE the task completes as TASK_GONE_BY_OPERATOR. Without it, the task
+    /// becomes TASK_LOST and moves to <paramref name="placeOfLost"/>.
+    /// </summary>
     private void ReportGoneByOperator(ClusterTask task, TaskPlace placeOfLost)
     {
         var isAware = task.Framework.Has(Capabilities.PartitionAware);

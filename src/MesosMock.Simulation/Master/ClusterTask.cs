@@ -168,7 +168,7 @@ internal sealed class ClusterTask
     /// <summary>How often its id was used before; each use gets new random draws.</summary>
     public required long IdUse { get; set; }
 
-    /// <summary>Numbers its uuids.</summary>
+    /// <summary>How many updates were made; the next uuid is derived from it.</summary>
     public long UpdatesMade { get; set; }
 
     public TaskStage Stage { get; set; }
@@ -295,7 +295,8 @@ internal sealed class TaskList : IEnumerable<ClusterTask>
 
     public void Remove(ClusterTask task)
     {
-        Invariant.Holds(_byId.Remove(task.Id));
+        var wasRemoved = _byId.Remove(task.Id);
+        Invariant.Holds(wasRemoved);
         _order.Remove(task.PageSlot);
         task.PageSlot = default;
     }
@@ -378,8 +379,8 @@ internal sealed class TaskOutcomeCounts
     {
         if (from != into)
         {
-            Count(from, -1);
-            Count(into, 1);
+            Count(from, sign: -1);
+            Count(into, sign: 1);
         }
     }
 

@@ -161,7 +161,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     /// <summary>
     /// A new master knows neither ended tasks nor frameworks. It recovers those that an agent runs.
     /// </summary>
-    public void ForgetRecord(Framework framework, bool isRun)
+    public void ForgetRecord(Framework framework, bool runsOnAgent)
     {
         var endedTasks = framework.UnreachableTasks.Concat(framework.CompletedTasks)
             .Where(task => task.Stage != TaskStage.TemporarilyLost)
@@ -177,7 +177,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
             return;
         }
 
-        if (isRun)
+        if (runsOnAgent)
         {
             simulator.FrameworkTable.Await(framework);
             return;
@@ -301,6 +301,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         var info = subscribe.FrameworkInfo with { Id = id };
         var framework = new Framework(id, info, registeredAt: default)
         {
+            // Operators first see an adopted framework as recovered, and without times.
             IsRecovered = adopted is not null,
         };
         simulator.FrameworkTable.Add(framework);
@@ -399,7 +400,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
 
         // The RESCINDs go to a closed stream, but they are counted.
         framework.Metrics.OffersRescinded += framework.Offers.Count;
-        simulator.FrameworkTable.Bind(framework, streamId: null);
+        simulator.FrameworkTable.Unbind(framework);
         simulator.Messages.OnDisconnected(framework);
         framework.DisconnectedAt = simulator.Now;
         simulator.PendingStatuses.RemoveAll(framework.Tasks, framework.Operations);

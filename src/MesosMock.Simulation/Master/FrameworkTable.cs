@@ -40,24 +40,27 @@ internal sealed class FrameworkTable(int completedMax)
         Seen++;
     }
 
-    public void Bind(Framework framework, string? streamId)
+    public void Bind(Framework framework, string streamId)
+    {
+        Unbind(framework);
+        framework.StreamId = streamId;
+        _byStream.Add(streamId, framework);
+    }
+
+    public void Unbind(Framework framework)
     {
         if (framework.StreamId is { } old)
         {
             _byStream.Remove(old);
         }
 
-        framework.StreamId = streamId;
-        if (streamId is not null)
-        {
-            _byStream.Add(streamId, framework);
-        }
+        framework.StreamId = null;
     }
 
     /// <summary>Forgets a framework that a new master will never recover.</summary>
     public void Forget(Framework framework)
     {
-        Bind(framework, streamId: null);
+        Unbind(framework);
         Known.Remove(framework.Id);
         _unrecovered.Remove(framework.Id);
     }
@@ -89,7 +92,7 @@ internal sealed class FrameworkTable(int completedMax)
 
     public void Complete(Framework framework)
     {
-        Bind(framework, streamId: null);
+        Unbind(framework);
         Known.Remove(framework.Id);
         if (completedMax == 0)
         {

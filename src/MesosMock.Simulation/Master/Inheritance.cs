@@ -119,7 +119,7 @@ internal sealed class Inheritance(Simulator simulator)
         }
 
         var executor = record.ExecutorId is { Value.Length: > 0 } executorId
-            ? ExecutorOf(framework, agent, executorId, role)
+            ? GetOrAddExecutor(framework, agent, executorId, role)
             : null;
         var task = new ClusterTask
         {
@@ -137,7 +137,8 @@ internal sealed class Inheritance(Simulator simulator)
         simulator.TaskLifecycle.Inherit(task, lastStatus);
         if (executor is { IsDefault: true })
         {
-            // A saved state has no task groups, and few default executors run several.
+            // A saved state does not record task groups. Most default executors run only one, so
+            // all tasks of the executor are taken for one group.
             ClusterTask[] group = [.. executor.LiveTasks];
             foreach (var member in group)
             {
@@ -159,7 +160,7 @@ internal sealed class Inheritance(Simulator simulator)
     private static Repeated<Resource> ToRefinedWire(ResourceSet resources, string role) =>
         resources.ToWire(new ResourceFormat(role, HasRefinement: true));
 
-    private Executor ExecutorOf(Framework framework, Agent agent, ExecutorId id, string role)
+    private Executor GetOrAddExecutor(Framework framework, Agent agent, ExecutorId id, string role)
     {
         if (framework.Executors.TryGet((agent.Id, id), out var running))
         {
@@ -192,47 +193,62 @@ internal sealed class Inheritance(Simulator simulator)
         var found = ResourceSet.Empty;
         foreach (var resource in wanted)
         {
-            var given = ResourceSet.FromWire([resource]);
-            var reserved = ResourceSet.FromWire([resource with { Role = role, Reservations = [] }]);
-            if (simulator.Allocator.IsFree(agent, found.Add(given)))
-            {
-                found = found.Add(given);
-            }
-            else if (simulator.Allocator.IsFree(agent, found.Add(reserved)))
-            {
-                found = found.Add(reserved);
-            }
-            else if (given.Items is [{ Key.IsUnreserved: true } sum]
-                && Gather(sum, agent.Unallocated.Subtract(found).AllocatableTo(role)) is { } parts)
-            {
-                found = found.Add(parts);
-            }
-            else
+            if (FindNextFree(resource, found, role, agent) is not { } next)
             {
                 return null;
             }
+
+            found = found.Add(next);
         }
 
         return found;
+    }
+
+    /// <summary>Finds one more free resource besides those found; null if there is none.</summary>
+    private ResourceSet? FindNextFree(Resource wanted, ResourceSet found, string role, Agent agent)
+    {
+        var given = ResourceSet.FromWire([wanted]);
+        if (simulator.Allocator.IsFree(agent, found.Add(given)))
+        {
+            return given;
+        }
+
+        var reserved = ResourceSet.FromWire([wanted with { Role = role, Reservations = [] }]);
+        if (simulator.Allocator.IsFree(agent, found.Add(reserved)))
+        {
+            return reserved;
+        }
+
+        if (given.Items is [var sum] && sum.Key.IsUnreserved)
+        {
+            var freeForRole = agent.Unallocated.Subtract(found).AllocatableTo(role);
+            return Gather(sum, freeForRole);
+        }
+
+        return null;
     }
 
     /// <summary>Takes a sum from several reservations; null if they do not have enough.</summary>
     private static ResourceSet? Gather(ResourceItem sum, ResourceSet free)
     {
         List<ResourceItem> parts = [];
-        foreach (var item in free.Reserved.Add(free.Unreserved).Named(sum.Key.Name).Items)
+        var missing = sum;
+        var reservedFirst = free.Reserved.Add(free.Unreserved);
+        foreach (var item in reservedFirst.Named(sum.Key.Name).Items)
         {
-            var wouldSplitExclusive = item.Key.IsExclusive && item.Amount > sum.Amount;
-            if (item.Key.Kind == sum.Key.Kind && !sum.IsEmpty && !wouldSplitExclusive)
+            var wouldSplitExclusive = item.Key.IsExclusive && item.Amount > missing.Amount;
+            if (missing.IsEmpty || item.Key.Kind != sum.Key.Kind || wouldSplitExclusive)
             {
-                var rest = sum.Subtract(item);
-                var part = rest.IsEmpty ? sum : sum.Subtract(rest);
-                parts.Add(part with { Key = item.Key });
-                sum = rest;
+                continue;
             }
+
+            var stillMissing = missing.Subtract(item);
+            var coveredByItem = stillMissing.IsEmpty ? missing : missing.Subtract(stillMissing);
+            parts.Add(coveredByItem with { Key = item.Key });
+            missing = stillMissing;
         }
 
-        return sum.IsEmpty ? ResourceSet.Of(parts) : null;
+        return missing.IsEmpty ? ResourceSet.Of(parts) : null;
     }
 
     private static TaskInfo InfoOf(

@@ -40,7 +40,7 @@ internal sealed class InverseOffers(Simulator simulator)
 
         foreach (var framework in simulator.FrameworkTable.Known.Where(known => known.IsConnected))
         {
-            Offer(framework);
+            OfferTo(framework);
         }
     }
 
@@ -84,18 +84,24 @@ internal sealed class InverseOffers(Simulator simulator)
         }
     }
 
-    private void Offer(Framework framework)
+    private void OfferTo(Framework framework)
     {
-        var offers = _unavailable
-            .Where(agent => agent.IsOfferable && NeedsInverseOffer(framework, agent))
-            .Select(agent => simulator.Offers.AddInverse(framework, agent).View.Record)
-            .ToArray();
-        if (offers.Length > 0)
+        var offers = new List<InverseOffer>();
+        foreach (var agent in _unavailable)
         {
+            if (agent.IsOfferable && NeedsInverseOffer(framework, agent))
+            {
+                offers.Add(simulator.Offers.AddInverse(framework, agent));
+            }
+        }
+
+        if (offers.Count > 0)
+        {
+            var records = offers.Select(offer => offer.View.Record);
             simulator.Send(framework, new()
             {
                 Type = EventType.InverseOffers,
-                InverseOffers = new() { InverseOffers = [.. offers] },
+                InverseOffers = new() { InverseOffers = [.. records] },
             });
         }
     }

@@ -57,7 +57,7 @@ internal sealed class LeaderElection(Simulator simulator)
     /// <param name="isUnnoticed">Whether followers go on to redirect to the old leader.</param>
     public void FailOver(StreamCut how, int next = 0, bool isUnnoticed = false)
     {
-        // The master that fails is the winner of the running election.
+        // If an election is still running, it ends first, and its winner is the master that fails.
         Group.Elect();
         Group.Leader.Note(Group.Leader.Deposed is null ? "fails" : "is deposed, and goes on");
         Term++;
@@ -104,7 +104,8 @@ internal sealed class LeaderElection(Simulator simulator)
     /// <summary>A scheduler's call that has reached a deposed master.</summary>
     public CallReply Handle(Command.AtDeposed command)
     {
-        if (Group.All.ElementAtOrDefault(command.Master - 1)?.Deposed is { } deposed)
+        var master = Group.All.ElementAtOrDefault(command.Master - 1);
+        if (master?.Deposed is { } deposed)
         {
             return deposed.Handle(command.Call, command.StreamId);
         }
@@ -176,10 +177,10 @@ internal sealed class LeaderElection(Simulator simulator)
             .ToHashSet();
         simulator.Maintenance.ForgetFormerMachines();
         simulator.FrameworkTable.ForgetCompleted();
-        foreach (var framework in simulator.FrameworkTable.Known
-            .Concat(simulator.FrameworkTable.Unrecovered).ToArray())
+        var table = simulator.FrameworkTable;
+        foreach (var framework in table.Known.Concat(table.Unrecovered).ToArray())
         {
-            simulator.Frameworks.ForgetRecord(framework, isRun: onAgents.Contains(framework));
+            simulator.Frameworks.ForgetRecord(framework, runsOnAgent: onAgents.Contains(framework));
         }
     }
 

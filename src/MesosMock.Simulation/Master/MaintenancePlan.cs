@@ -51,7 +51,8 @@ internal sealed class MaintenancePlan(Simulator simulator)
             foreach (var id in window.MachineIds)
             {
                 var key = MachineKey.Of(id);
-                var isDown = old.TryGetValue(key, out var known) && known.IsDown;
+                var known = old.GetValueOrDefault(key);
+                var isDown = known is { IsDown: true };
                 _machines.Add(key, new Machine(known?.Id ?? id, window.Unavailability, isDown));
                 _everScheduled.Add(key);
             }
@@ -127,7 +128,7 @@ internal sealed class MaintenancePlan(Simulator simulator)
     /// gets its maintenance window.
     /// </summary>
     /// <returns>Whether it may register.</returns>
-    public bool Admit(Agent agent)
+    public bool TryAdmit(Agent agent)
     {
         var machine = _machines.GetValueOrDefault(MachineKey.Of(agent));
         if (machine is { IsDown: true })

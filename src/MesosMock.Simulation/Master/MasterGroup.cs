@@ -44,15 +44,14 @@ internal sealed class MasterGroup
     public void Fail(int wanted, bool isUnnoticed)
     {
         var old = Leader;
-        var next = Candidates.FirstOrDefault(master => master.Number == wanted)
-            ?? Candidates.FirstOrDefault()
-            ?? _all.FirstOrDefault(master => master is { IsDown: true, IsLost: false })
-            ?? old;
+        var next = FindSuccessor(wanted) ?? old;
         _succession.Remove(old);
         old.IsDown = true;
         Restart(next);
         _succession.Remove(next);
         _succession.Insert(0, next);
+
+        // A master that succeeds itself needs no election.
         _failed = next == old ? null : old;
         _isFailureUnnoticed = isUnnoticed;
         _electedAt = _simulator.Now;
@@ -95,6 +94,15 @@ internal sealed class MasterGroup
     {
         All = [.. _all.Select(master => StatusOf(master, isRecovering))],
     };
+
+    /// <summary>The master to lead next; null if no other one can.</summary>
+    private MasterProcess? FindSuccessor(int wanted)
+    {
+        var wantedCandidate = Candidates.FirstOrDefault(master => master.Number == wanted);
+        var nextInLine = Candidates.FirstOrDefault();
+        var restartable = _all.FirstOrDefault(master => master.IsDown && !master.IsLost);
+        return wantedCandidate ?? nextInLine ?? restartable;
+    }
 
     /// <summary>A master's state, and the master that it takes for the leader, if any.</summary>
     private (MasterState State, MasterProcess? Leader) FindStateAndLeader(

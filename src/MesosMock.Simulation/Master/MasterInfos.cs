@@ -61,8 +61,9 @@ public static class MasterInfos
             return "127.0.0.1";
         }
 
-        var isAddress = PackedIp(host) != 0 || host.Contains(':');
-        return isAddress ? host : null;
+        var isIPv4 = PackedIp(host) != 0;
+        var isIPv6 = host.Contains(':');
+        return isIPv4 || isIPv6 ? host : null;
     }
 
     /// <summary>

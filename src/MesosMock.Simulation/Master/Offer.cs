@@ -81,7 +81,7 @@ internal sealed class InverseOffer(long number, OfferId id, Framework framework,
 
     public Agent Agent { get; } = agent;
 
-    // Other agents get no inverse offers.
+    // Not null: inverse offers are made only for agents with a maintenance window.
     public Unavailability Unavailability { get; } = agent.Unavailability!;
 
     public InverseOfferView View => field ??= new(this);

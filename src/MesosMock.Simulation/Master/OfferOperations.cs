@@ -77,7 +77,7 @@ internal sealed class OfferOperations(Simulator simulator)
 
     public void Acknowledge(ClusterOperation operation)
     {
-        Hold(operation);
+        StopResending(operation);
         Forget(operation);
         simulator.Agents.CheckDrain(operation.Agent);
     }
@@ -95,7 +95,7 @@ internal sealed class OfferOperations(Simulator simulator)
     {
         foreach (var operation in agent.Operations)
         {
-            Hold(operation);
+            StopResending(operation);
         }
     }
 
@@ -104,7 +104,7 @@ internal sealed class OfferOperations(Simulator simulator)
     {
         foreach (var operation in agent.Operations)
         {
-            Hold(operation);
+            StopResending(operation);
             Untrack(operation);
         }
     }
@@ -116,7 +116,7 @@ internal sealed class OfferOperations(Simulator simulator)
     {
         foreach (var operation in agent.Operations)
         {
-            Hold(operation);
+            StopResending(operation);
             Untrack(operation);
             simulator.Metrics.CountOperation(
                 operation.Info.Type ?? OfferOperationType.Unknown, state);
@@ -157,7 +157,7 @@ internal sealed class OfferOperations(Simulator simulator)
     {
         foreach (var operation in operations.ToArray())
         {
-            Hold(operation);
+            StopResending(operation);
             Forget(operation);
         }
     }
@@ -194,5 +194,5 @@ internal sealed class OfferOperations(Simulator simulator)
         operation.Resend.SendFirst(simulator);
     }
 
-    private void Hold(ClusterOperation operation) => operation.Resend?.Hold(simulator);
+    private void StopResending(ClusterOperation operation) => operation.Resend?.Hold(simulator);
 }

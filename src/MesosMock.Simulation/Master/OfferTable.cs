@@ -41,7 +41,8 @@ internal sealed class OfferTable(Simulator simulator)
     /// <summary>Removes an offer from the list; the caller handles its resources.</summary>
     public void Remove(Offer offer)
     {
-        Invariant.Holds(_offers.Remove(offer.Number));
+        var wasRemoved = _offers.Remove(offer.Number);
+        Invariant.Holds(wasRemoved);
         offer.Framework.Offers.Remove(offer.PageSlot);
         offer.Agent.Offers.Remove(offer);
         simulator.Metrics.Offer(offer.Role, offer.Resources, sign: -1);
@@ -78,7 +79,8 @@ internal sealed class OfferTable(Simulator simulator)
 
     public void RemoveInverse(InverseOffer offer)
     {
-        Invariant.Holds(_inverseOffers.Remove(offer.Number));
+        var wasRemoved = _inverseOffers.Remove(offer.Number);
+        Invariant.Holds(wasRemoved);
         offer.Framework.InverseOffers.Remove(offer.InFramework);
         offer.Agent.InverseOffers.Remove(offer.InAgent);
         OnChanged(offer.Framework, offer.Agent);

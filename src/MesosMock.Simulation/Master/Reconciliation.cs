@@ -82,11 +82,15 @@ internal sealed class Reconciliation(Simulator simulator)
             return (TaskState.Unknown, UnknownTask, null);
         }
 
-        var lostSince = agent.IsRegistered ? LostByDraw(framework, taskId, agent) : null;
-        var agentStatus = lostSince is null ? agent.Status : AgentStatus.Unreachable;
-        var (state, text) = AnswerFor(agentStatus);
+        if (agent.IsRegistered && LostByDraw(framework, taskId, agent) is { } taskLostAt)
+        {
+            var unreachable = AnswerFor(AgentStatus.Unreachable);
+            return (unreachable.State, unreachable.Text, taskLostAt);
+        }
+
+        var (state, text) = AnswerFor(agent.Status);
         var agentLostAt = state is TaskState.Unreachable ? agent.UnreachableAt : null;
-        return (state, text, lostSince ?? agentLostAt);
+        return (state, text, agentLostAt);
     }
 
     /// <summary>

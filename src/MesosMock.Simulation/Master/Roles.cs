@@ -152,17 +152,17 @@ internal sealed class RoleUsage(Simulator simulator, string role)
 
     private IEnumerable<ResourceSet> Consumed(Agent agent)
     {
-        var reserved = ReservedIn(agent.Total);
-        foreach (var (user, resources) in agent.UsedByRole)
+        var unusedReservations = ReservedIn(agent.Total);
+        foreach (var (allocatedRole, resources) in agent.UsedByRole)
         {
-            reserved = reserved.Subtract(ReservedIn(resources));
-            if (Includes(user))
+            unusedReservations = unusedReservations.Subtract(ReservedIn(resources));
+            if (Includes(allocatedRole))
             {
                 yield return resources;
             }
         }
 
-        yield return reserved;
+        yield return unusedReservations;
     }
 
     private ResourceSet ReservedIn(ResourceSet resources) => ResourceSet.Of(

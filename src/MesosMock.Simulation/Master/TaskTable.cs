@@ -18,7 +18,7 @@ internal sealed class TaskTable(Simulator simulator)
     /// <summary>A valid launch: the task is staging, and its scheduler gets no update.</summary>
     public void Add(ClusterTask task)
     {
-        Hold(task);
+        CountAsUsed(task);
         Track(task);
         Ends.Launched++;
         task.Agent.Launches++;
@@ -27,7 +27,7 @@ internal sealed class TaskTable(Simulator simulator)
         simulator.OperatorStreams?.Publish(OperatorEvents.TaskAdded(task), task);
     }
 
-    /// <summary>An agent reports a task of an earlier master to the first one.</summary>
+    /// <summary>Adds a task from a saved state, as if its agent had reported it.</summary>
     public void Inherit(ClusterTask task, TaskStatusInfo status)
     {
         task.LastReport = status;
@@ -229,7 +229,9 @@ internal sealed class TaskTable(Simulator simulator)
             task.Framework.TaskCounts.Count(task, sign: 1);
         }
 
-        if (KeepStatus(task, status))
+        var isNews = !RepeatsLastState(task, status) || IsCheckResult(status);
+        KeepStatus(task, status);
+        if (isNews)
         {
             simulator.OperatorStreams?.Publish(OperatorEvents.TaskUpdated(task, status), task);
         }
@@ -250,12 +252,12 @@ internal sealed class TaskTable(Simulator simulator)
         if (!task.HoldsResources)
         {
             Invariant.Holds(simulator.Allocator.IsFree(task.Agent, task.Resources));
-            Hold(task);
+            CountAsUsed(task);
             simulator.Allocator.Take(task.Framework, task.Role, task.Agent, task.Resources);
         }
     }
 
-    private void Hold(ClusterTask task)
+    private void CountAsUsed(ClusterTask task)
     {
         task.HoldsResources = true;
         simulator.Metrics.Use(task.Role, task.Resources, sign: 1);
@@ -295,14 +297,19 @@ internal sealed class TaskTable(Simulator simulator)
         }
     }
 
-    /// <summary>
-    /// Keeps a status; returns whether it is new: another state, or a check's result.
-    /// </summary>
-    private static bool KeepStatus(ClusterTask task, TaskStatusInfo status)
+    private static bool RepeatsLastState(ClusterTask task, TaskStatusInfo status) =>
+        task.Statuses.Count > 0 && task.Statuses[^1].State == status.State;
+
+    private static bool IsCheckResult(TaskStatusInfo status) =>
+        status.Reason is TaskStatusReason.TaskCheckStatusUpdated
+            or TaskStatusReason.TaskHealthCheckStatusUpdated;
+
+    /// <summary>Appends a status, or replaces the last one if it has the same state.</summary>
+    private static void KeepStatus(ClusterTask task, TaskStatusInfo status)
     {
         status = WithoutData(status);
         var statuses = task.Statuses;
-        if (statuses.Count > 0 && statuses[^1].State == status.State)
+        if (RepeatsLastState(task, status))
         {
             if (statuses[^1].Timestamp != status.Timestamp)
             {
@@ -310,18 +317,15 @@ internal sealed class TaskTable(Simulator simulator)
             }
 
             task.Statuses = [.. statuses.AsSpan()[..^1], status];
-            return status.Reason is TaskStatusReason.TaskCheckStatusUpdated
-                or TaskStatusReason.TaskHealthCheckStatusUpdated;
+            return;
         }
 
-        var surplus = statuses.Count == StatusesMax ? 1 : 0;
-        task.Statuses = [.. statuses.AsSpan()[surplus..], status];
+        var oldestToDrop = statuses.Count == StatusesMax ? 1 : 0;
+        task.Statuses = [.. statuses.AsSpan()[oldestToDrop..], status];
         if (task.FirstTimes is { } times)
         {
-            task.FirstTimes = [.. times.AsSpan(surplus), status.Timestamp ?? 0];
+            task.FirstTimes = [.. times.AsSpan(oldestToDrop), status.Timestamp ?? 0];
         }
-
-        return true;
     }
 
     /// <summary>
@@ -337,7 +341,7 @@ internal sealed class TaskTable(Simulator simulator)
         }
 
         var known = task.Statuses;
-        if (known.Any(status => status.Uuid is null))
+        if (known.Any(IsFromMaster))
         {
             task.Earlier = [.. task.View.History.TakeLast(StatusesMax)];
         }
@@ -346,7 +350,7 @@ internal sealed class TaskTable(Simulator simulator)
         var times = new List<double>();
         for (var i = 0; i < known.Count; i++)
         {
-            if (known[i].Uuid is not null)
+            if (!IsFromMaster(known[i]))
             {
                 var firstTime = task.FirstTimes?[i] ?? known[i].Timestamp;
                 Keep(known[i], firstTime ?? 0);
@@ -377,6 +381,8 @@ internal sealed class TaskTable(Simulator simulator)
             }
         }
     }
+
+    private static bool IsFromMaster(TaskStatusInfo status) => status.Uuid is null;
 
     private static bool IsOver(TaskState state) =>
         state.IsTerminal() || state == TaskState.Unreachable;

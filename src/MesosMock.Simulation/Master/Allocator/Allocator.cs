@@ -99,9 +99,9 @@ internal abstract class Allocator(Simulator simulator)
     /// </summary>
     public abstract void Run();
 
-    /// <summary>Whether these resources are neither offered nor used, if they count.</summary>
+    /// <summary>Whether the exhaustible part of resources is neither offered nor used.</summary>
     public bool IsFree(Agent agent, ResourceSet resources) =>
-        agent.Unallocated.Contains(Counted(resources));
+        agent.Unallocated.Contains(Exhaustible(resources));
 
     /// <summary>Whether resources would be free if the agent's offers were rescinded.</summary>
     public bool IsObtainable(Agent agent, ResourceSet resources)
@@ -112,23 +112,23 @@ internal abstract class Allocator(Simulator simulator)
             obtainable = obtainable.Add(HeldBack(offer.Resources));
         }
 
-        return obtainable.Contains(Counted(resources));
+        return obtainable.Contains(Exhaustible(resources));
     }
 
     /// <summary>Resources of an agent are used outside an offer.</summary>
     public void Take(Framework framework, string role, Agent agent, ResourceSet resources)
     {
-        agent.Unallocated = agent.Unallocated.Subtract(Counted(resources));
+        agent.Unallocated = agent.Unallocated.Subtract(Exhaustible(resources));
         Charge(framework, role, resources);
     }
 
     /// <summary>Resources of an agent are no longer used. The next run offers them again.</summary>
     public void Release(Framework framework, string role, Agent agent, ResourceSet resources)
     {
-        var counted = Counted(resources);
-        if (!counted.IsEmpty)
+        var exhaustible = Exhaustible(resources);
+        if (!exhaustible.IsEmpty)
         {
-            agent.Unallocated = agent.Unallocated.Add(counted);
+            agent.Unallocated = agent.Unallocated.Add(exhaustible);
             Refund(framework, role, resources);
             Reconsider(agent);
         }
@@ -153,7 +153,7 @@ internal abstract class Allocator(Simulator simulator)
     {
         Convert(agent, consumed, converted);
         agent.Unallocated =
-            agent.Unallocated.Subtract(Counted(consumed)).Add(Counted(converted));
+            agent.Unallocated.Subtract(Exhaustible(consumed)).Add(Exhaustible(converted));
         Reconsider(agent);
     }
 
@@ -161,7 +161,7 @@ internal abstract class Allocator(Simulator simulator)
     public virtual void Shrink(Agent agent, ResourceSet lost)
     {
         agent.Total = agent.Total.Subtract(lost);
-        agent.Unallocated = agent.Unallocated.Subtract(Counted(lost));
+        agent.Unallocated = agent.Unallocated.Subtract(Exhaustible(lost));
         Reconsider(agent);
     }
 
@@ -171,7 +171,7 @@ internal abstract class Allocator(Simulator simulator)
         agent.Total = agent.Total.Add(found);
         if (agent.IsRegistered)
         {
-            agent.Unallocated = agent.Unallocated.Add(Counted(found));
+            agent.Unallocated = agent.Unallocated.Add(Exhaustible(found));
             Reconsider(agent);
         }
     }
@@ -185,12 +185,14 @@ internal abstract class Allocator(Simulator simulator)
         OnOfferEnded(offer);
         if (!unused.IsEmpty)
         {
-            var freed = offer.IsClaimed ? Counted(unused) : HeldBack(unused);
+            // An offer holds all its exhaustible resources only once it is claimed.
+            var freed = offer.IsClaimed ? Exhaustible(unused) : HeldBack(unused);
             offer.Agent.Unallocated = offer.Agent.Unallocated.Add(freed);
             Refund(offer.Framework, offer.Role, unused);
             if (refusal is { } duration && duration > TimeSpan.Zero)
             {
-                ExpiryOf(offer.Subscription, duration).Add(offer.Agent, Refused(offer, unused));
+                var expiry = GetOrStartExpiry(offer.Subscription, duration);
+                expiry.Add(offer.Agent, Refused(offer, unused));
             }
         }
 
@@ -198,12 +200,12 @@ internal abstract class Allocator(Simulator simulator)
     }
 
     /// <summary>
-    /// Whether somebody else has used something since it was offered. Then the offer counts as
-    /// rescinded for those who want the same.
+    /// The resources of an offer that others have used since it was made. An ACCEPT that needs
+    /// them is treated as if the offer had been rescinded.
     /// </summary>
     public virtual ResourceSet LostSince(Offer offer) => ResourceSet.Empty;
 
-    /// <summary>Something of an accepted offer is used, or made from it.</summary>
+    /// <summary>Records that an ACCEPT uses or converts resources of an offer.</summary>
     /// <param name="offer">The offer, already removed from the list.</param>
     /// <param name="offered">What was left of it when it was accepted.</param>
     /// <param name="used">What is used or made.</param>
@@ -228,7 +230,7 @@ internal abstract class Allocator(Simulator simulator)
     public abstract ResourceSet Owned(ResourceSet resources);
 
     /// <summary>The part that nobody else is offered as long as an offer holds it.</summary>
-    protected virtual ResourceSet HeldBack(ResourceSet offered) => Counted(offered);
+    protected virtual ResourceSet HeldBack(ResourceSet offered) => Exhaustible(offered);
 
     /// <summary>What a filter has to block if this part of an offer is not used.</summary>
     protected virtual ResourceSet Refused(Offer offer, ResourceSet unused) => unused;
@@ -287,9 +289,9 @@ internal abstract class Allocator(Simulator simulator)
     }
 
     /// <summary>The part that is not free once it is allocated: all but shared resources.</summary>
-    private ResourceSet Counted(ResourceSet resources) => Owned(resources).NonShared;
+    private ResourceSet Exhaustible(ResourceSet resources) => Owned(resources).NonShared;
 
-    private FilterExpiry ExpiryOf(RoleSubscription subscription, TimeSpan duration)
+    private FilterExpiry GetOrStartExpiry(RoleSubscription subscription, TimeSpan duration)
     {
         foreach (var (known, open) in _newExpiries)
         {

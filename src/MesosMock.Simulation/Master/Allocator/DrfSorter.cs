@@ -11,13 +11,14 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
     private readonly Totals _capacity = new();
     private readonly RoleNode _root = new(name: "", parent: null);
 
-    // Null after each change. To sort anew for each of 40,000 agents that none of 50 frameworks
-    // wanted stopped the simulator for 0.1 s.
+    // The cached order; null after each change. Without the cache, sorting 50 frameworks for each
+    // of 40,000 agents stopped the simulator for 0.1 s.
     private List<RoleSubscription>? _sorted;
 
-    public void AddCapacity(ResourceQuantities quantities) => ChangeCapacity(quantities, 1);
+    public void AddCapacity(ResourceQuantities quantities) => ChangeCapacity(quantities, sign: 1);
 
-    public void RemoveCapacity(ResourceQuantities quantities) => ChangeCapacity(quantities, -1);
+    public void RemoveCapacity(ResourceQuantities quantities) =>
+        ChangeCapacity(quantities, sign: -1);
 
     public void Add(RoleSubscription subscription) =>
         NodeToChange(subscription.Role).Clients.Add(new Client(subscription));
@@ -30,10 +31,10 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
     }
 
     public void Charge(Framework framework, string role, ResourceQuantities quantities) =>
-        ChangeAllocation(framework, role, quantities, 1);
+        ChangeAllocation(framework, role, quantities, sign: 1);
 
     public void Refund(Framework framework, string role, ResourceQuantities quantities) =>
-        ChangeAllocation(framework, role, quantities, -1);
+        ChangeAllocation(framework, role, quantities, sign: -1);
 
     /// <summary>The number of roles in use, with their parents; tests look for leaks.</summary>
     public int RoleCount => Count(_root);
@@ -106,7 +107,8 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
         var moves = 0;
         for (var index = 1; index < entries.Count; index++)
         {
-            if (moves > 2 * entries.Count)
+            var isFarFromSorted = moves > 2 * entries.Count;
+            if (isFarFromSorted)
             {
                 entries.Sort(Compare);
                 return;
@@ -151,22 +153,21 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
     /// </summary>
     private static void Prune(RoleNode node)
     {
-        while (node is { Parent: { } parent, Clients.Count: 0, Children.Count: 0 }
-            && node.Weight == RoleSettings.DefaultWeight
-            && node.Allocated.IsZero)
+        while (node.Parent is { } parent && node.IsUnused)
         {
             parent.Remove(node);
             node = parent;
         }
     }
 
+    /// <summary>Finds or adds the node of a role, and drops the cached order.</summary>
     private RoleNode NodeToChange(string role)
     {
         _sorted = null;
         var node = _root;
         foreach (var part in role.Split('/'))
         {
-            node = node.Child(part);
+            node = node.GetOrAddChild(part);
         }
 
         return node;
@@ -225,7 +226,13 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
 
         public List<Client> Clients { get; } = [];
 
-        public RoleNode Child(string part)
+        public bool IsUnused =>
+            Clients.Count == 0
+            && Children.Count == 0
+            && Weight == RoleSettings.DefaultWeight
+            && Allocated.IsZero;
+
+        public RoleNode GetOrAddChild(string part)
         {
             if (!_byName.TryGetValue(part, out var child))
             {

@@ -54,7 +54,7 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
             return;
         }
 
-        Consider(agent);
+        OfferByShare(agent);
         Batch.Send();
     }
 
@@ -107,7 +107,7 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
         Shuffle(agents);
         foreach (var agent in agents)
         {
-            Consider(agent);
+            OfferByShare(agent);
         }
 
         Batch.Send();
@@ -140,7 +140,7 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
         Batch.Send();
     }
 
-    private void Consider(Agent agent)
+    private void OfferByShare(Agent agent)
     {
         if (!Policy.MayOffer(agent) || agent.Unallocated.IsEmpty)
         {
@@ -149,7 +149,7 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
 
         foreach (var subscription in _shares.SmallestFirst())
         {
-            Consider(subscription, agent);
+            OfferIfEligible(subscription, agent);
             if (agent.Unallocated.IsEmpty)
             {
                 return;
@@ -157,7 +157,7 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
         }
     }
 
-    private void Consider(RoleSubscription subscription, Agent agent)
+    private void OfferIfEligible(RoleSubscription subscription, Agent agent)
     {
         if (Eligibility.IsOpen(subscription) && FindOfferable(subscription, agent) is { } resources)
         {
@@ -166,8 +166,9 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
         }
     }
 
-    /// <summary>A master visits agents in random order. Here an agent draws its place anew
-    /// after each launch on it. A draw for each run would depend on every REVIVE and DECLINE.
+    /// <summary>
+    /// A master visits agents in random order. Here an agent's random sort key changes only with a
+    /// launch on it, so that the order does not depend on the number of REVIVE and DECLINE calls.
     /// </summary>
     private void Shuffle(Agent[] agents)
     {

@@ -8,7 +8,7 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal sealed class InfiniteAllocator(Simulator simulator) : Allocator(simulator)
 {
-    private readonly List<int> _agents = [];
+    private readonly List<int> _candidateIndexes = [];
 
     public override void Add(Agent agent)
     {
@@ -25,7 +25,7 @@ internal sealed class InfiniteAllocator(Simulator simulator) : Allocator(simulat
             {
                 if (Eligibility.IsOpen(subscription))
                 {
-                    Consider(subscription, agent);
+                    OfferIfEligible(subscription, agent);
                 }
             }
         }
@@ -56,7 +56,7 @@ internal sealed class InfiniteAllocator(Simulator simulator) : Allocator(simulat
     {
         foreach (var framework in Simulator.FrameworkTable.Known)
         {
-            Consider(framework);
+            OfferCandidates(framework);
         }
 
         Batch.Send();
@@ -64,24 +64,24 @@ internal sealed class InfiniteAllocator(Simulator simulator) : Allocator(simulat
 
     public override void RunFor(Framework framework)
     {
-        Consider(framework);
+        OfferCandidates(framework);
         Batch.Send();
     }
 
     public override ResourceSet FreeOf(Agent agent)
     {
         // The result is cached, because offers that share a set object are encoded only once.
-        var (unallocated, free) = agent.Free;
-        if (!ReferenceEquals(unallocated, agent.Unallocated))
+        if (ReferenceEquals(agent.FreeCache.Unallocated, agent.Unallocated))
         {
-            unallocated = agent.Unallocated;
-            var order = agent.Total.InOfferOrder;
-            free = agent.Total.Limited.Equals(unallocated)
-                ? order
-                : unallocated.Add(agent.Total.Unlimited).InOrderOf(order);
-            agent.Free = (unallocated, free);
+            return agent.FreeCache.Resources;
         }
 
+        var total = agent.Total.InOfferOrder;
+        var isAllFree = agent.Total.Limited.Equals(agent.Unallocated);
+        var free = isAllFree
+            ? total
+            : agent.Unallocated.Add(agent.Total.Unlimited).InOrderOf(total);
+        agent.FreeCache = (agent.Unallocated, free);
         return free;
     }
 
@@ -98,7 +98,8 @@ internal sealed class InfiniteAllocator(Simulator simulator) : Allocator(simulat
             : limited.Subtract(offer.Agent.Unallocated);
     }
 
-    // Most tasks use only what is never used up: nothing is taken out and put back for them.
+    // The first use of a limited resource allocates all limited resources of the offer. Most tasks
+    // use only unlimited ones, and need no bookkeeping.
     public override void Claim(Offer offer, ResourceSet offered, ResourceSet used)
     {
         if (!offer.IsClaimed && !used.Limited.IsEmpty)
@@ -118,7 +119,7 @@ internal sealed class InfiniteAllocator(Simulator simulator) : Allocator(simulat
     protected override void OnOfferEnded(Offer offer) =>
         offer.Subscription.Slots.SetOffer(offer.Agent, hasOffer: false);
 
-    private void Consider(Framework framework)
+    private void OfferCandidates(Framework framework)
     {
         foreach (var subscription in framework.Roles)
         {
@@ -127,20 +128,23 @@ internal sealed class InfiniteAllocator(Simulator simulator) : Allocator(simulat
                 continue;
             }
 
-            _agents.Clear();
-            subscription.Slots.TakeCandidates(_agents);
-            foreach (var index in _agents)
+            _candidateIndexes.Clear();
+            subscription.Slots.TakeCandidates(_candidateIndexes);
+            foreach (var index in _candidateIndexes)
             {
-                Consider(subscription, Simulator.AgentTable[index]);
+                OfferIfEligible(subscription, Simulator.AgentTable[index]);
             }
         }
     }
 
-    private void Consider(RoleSubscription subscription, Agent agent)
+    private void OfferIfEligible(RoleSubscription subscription, Agent agent)
     {
-        if (Policy.MayOffer(agent)
-            && !subscription.Slots.HasOffer(agent)
-            && FindOfferable(subscription, agent) is { } resources)
+        if (!Policy.MayOffer(agent) || subscription.Slots.HasOffer(agent))
+        {
+            return;
+        }
+
+        if (FindOfferable(subscription, agent) is { } resources)
         {
             subscription.Slots.SetOffer(agent, hasOffer: true);
             agent.Unallocated = agent.Unallocated.Subtract(HeldBack(resources));

@@ -18,8 +18,10 @@ internal sealed class OfferPolicy(Simulator simulator)
 
     private readonly ResumeTimer _resume = new();
 
-    // Above 0 while a new leader makes no offers.
+    // How many more agents must re-register before a new leader makes offers.
     private int _missingAgents;
+
+    private bool IsAwaitingAgents => _missingAgents > 0;
 
     /// <summary>Reads the value of <c>--min_allocatable_resources</c>.</summary>
     /// <returns>The sets, of which an offer must hold one; null if the text is invalid.</returns>
@@ -31,9 +33,14 @@ internal sealed class OfferPolicy(Simulator simulator)
             List<ResourceQuantity> amounts = [];
             foreach (var item in Split(set, ';'))
             {
-                if (Split(item, ':') is not [var name, var number]
-                    || !double.TryParse(number, CultureInfo.InvariantCulture, out var amount)
-                    || amount is not (>= 0 and <= AmountMax))
+                if (Split(item, ':') is not [var name, var number])
+                {
+                    return null;
+                }
+
+                var isValid = double.TryParse(number, CultureInfo.InvariantCulture, out var amount)
+                    && amount is >= 0 and <= AmountMax;
+                if (!isValid)
                 {
                     return null;
                 }
@@ -48,7 +55,7 @@ internal sealed class OfferPolicy(Simulator simulator)
     }
 
     public bool MayOffer(Agent agent) =>
-        agent.IsOfferable && _missingAgents == 0 && IsWhitelisted(agent);
+        agent.IsOfferable && !IsAwaitingAgents && IsWhitelisted(agent);
 
     /// <summary>Whether resources are enough for an offer.</summary>
     public bool IsAllocatable(RoleSubscription subscription, ResourceSet resources)
@@ -67,7 +74,8 @@ internal sealed class OfferPolicy(Simulator simulator)
             }
         }
 
-        return alternatives.Count == 0;
+        var hasNoMinimum = alternatives.Count == 0;
+        return hasNoMinimum;
     }
 
     /// <summary>
@@ -88,7 +96,7 @@ internal sealed class OfferPolicy(Simulator simulator)
         var known = agents.Count(agent => agent.Status == AgentStatus.Awaited);
         var expected = (int)(known * options.AllocatorAgentRecoveryFactor);
         _missingAgents = Math.Max(expected - agents.Count(agent => agent.IsRegistered), 0);
-        if (_missingAgents > 0)
+        if (IsAwaitingAgents)
         {
             simulator.Timers.Set(_resume, simulator.Now + options.AllocatorRecoveryTimeout);
             simulator.Emit(new Effect.Note(
@@ -100,7 +108,7 @@ internal sealed class OfferPolicy(Simulator simulator)
 
     public void OnAdded()
     {
-        if (_missingAgents == 0)
+        if (!IsAwaitingAgents)
         {
             return;
         }
@@ -114,7 +122,7 @@ internal sealed class OfferPolicy(Simulator simulator)
 
     public void OnRemoved()
     {
-        if (_missingAgents > 0)
+        if (IsAwaitingAgents)
         {
             _missingAgents++;
         }

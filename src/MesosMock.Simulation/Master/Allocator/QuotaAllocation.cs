@@ -15,8 +15,8 @@ internal sealed class QuotaAllocation
         _grants = [];
 
     // What guarantees still need, and what is left for them.
-    private ResourceQuantities _required = ResourceQuantities.None;
-    private ResourceQuantities _available = ResourceQuantities.None;
+    private ResourceQuantities _requiredHeadroom = ResourceQuantities.None;
+    private ResourceQuantities _availableHeadroom = ResourceQuantities.None;
 
     public QuotaAllocation(Simulator simulator, DrfSorter shares)
     {
@@ -24,13 +24,13 @@ internal sealed class QuotaAllocation
         _shares = shares;
         foreach (var (role, quota) in simulator.Roles.Quotas.Where(entry => !entry.Value.IsDefault))
         {
-            _consumed[role] = ConsumedBy(role);
-            _required = _required.Add(quota.Guarantees.Subtract(_consumed[role]));
+            _consumed[role] = SumConsumption(role);
+            _requiredHeadroom = _requiredHeadroom.Add(quota.Guarantees.Subtract(_consumed[role]));
         }
 
         foreach (var agent in simulator.AgentTable.All.Where(agent => agent.IsRegistered))
         {
-            _available = _available.Add(Chargeable(agent.Unallocated).Quantities);
+            _availableHeadroom = _availableHeadroom.Add(Chargeable(agent.Unallocated).Quantities);
         }
     }
 
@@ -39,10 +39,10 @@ internal sealed class QuotaAllocation
         Grants => _grants;
 
     /// <summary>First stage: guaranteed resources that roles do not have yet.</summary>
-    public void Guarantee(IReadOnlyList<Agent> agents) => Visit(agents, Guarantee);
+    public void Guarantee(IReadOnlyList<Agent> agents) => Visit(agents, GrantGuarantee);
 
     /// <summary>Second stage: the rest.</summary>
-    public void Share(IReadOnlyList<Agent> agents) => Visit(agents, Share);
+    public void Share(IReadOnlyList<Agent> agents) => Visit(agents, GrantShare);
 
     private void Visit(IReadOnlyList<Agent> agents, Action<RoleSubscription, Agent> stage)
     {
@@ -55,7 +55,7 @@ internal sealed class QuotaAllocation
         }
     }
 
-    private void Guarantee(RoleSubscription subscription, Agent agent)
+    private void GrantGuarantee(RoleSubscription subscription, Agent agent)
     {
         var role = subscription.Role;
         var quota = _simulator.Roles.QuotaOf(role);
@@ -77,18 +77,18 @@ internal sealed class QuotaAllocation
         var withinLimits = chargeable.Subtract(guaranteed).ShrinkTo(allowed.Find);
         var extra = LeaveHeadroom(withinLimits);
         var uncharged = available.Subtract(chargeable).Items.ToArray();
-        var free = ResourceSet.Of(uncharged.Where(
+        var outsideQuota = ResourceSet.Of(uncharged.Where(
             item => item.Key.ReservationRole is null || item.Key.ReservationRole == role));
-        if (TryGrant(subscription, agent, guaranteed.Add(free).Add(extra)))
+        if (TryGrant(subscription, agent, guaranteed.Add(outsideQuota).Add(extra)))
         {
             var consumed = guaranteed.Add(extra).Quantities;
             _consumed[role] = Consumed(role).Add(consumed);
-            _required = _required.Subtract(guaranteed.Quantities);
-            _available = _available.Subtract(consumed);
+            _requiredHeadroom = _requiredHeadroom.Subtract(guaranteed.Quantities);
+            _availableHeadroom = _availableHeadroom.Subtract(consumed);
         }
     }
 
-    private void Share(RoleSubscription subscription, Agent agent)
+    private void GrantShare(RoleSubscription subscription, Agent agent)
     {
         var role = subscription.Role;
         var quota = _simulator.Roles.QuotaOf(role);
@@ -108,7 +108,7 @@ internal sealed class QuotaAllocation
                 _consumed[role] = Consumed(role).Add(extra.Quantities);
             }
 
-            _available = _available.Subtract(extra.Quantities);
+            _availableHeadroom = _availableHeadroom.Subtract(extra.Quantities);
         }
     }
 
@@ -130,12 +130,12 @@ internal sealed class QuotaAllocation
     /// <summary>The part that guarantees do not need.</summary>
     private ResourceSet LeaveHeadroom(ResourceSet resources)
     {
-        if (_required.IsEmpty || resources.IsEmpty)
+        if (_requiredHeadroom.IsEmpty || resources.IsEmpty)
         {
             return resources;
         }
 
-        var spare = _available.Subtract(_required);
+        var spare = _availableHeadroom.Subtract(_requiredHeadroom);
         return resources.ShrinkTo(name => spare[name]);
     }
 
@@ -149,15 +149,15 @@ internal sealed class QuotaAllocation
 
         _simulator.Allocator.Take(
             subscription.Framework, subscription.Role, agent, resources);
-        if (_grantIndexes.TryAdd((subscription, agent), _grants.Count))
+        if (_grantIndexes.TryGetValue((subscription, agent), out var index))
         {
-            _grants.Add((subscription, agent, resources));
+            var granted = _grants[index];
+            _grants[index] = granted with { Resources = granted.Resources.Add(resources) };
         }
         else
         {
-            var index = _grantIndexes[(subscription, agent)];
-            var granted = _grants[index];
-            _grants[index] = granted with { Resources = granted.Resources.Add(resources) };
+            _grantIndexes.Add((subscription, agent), _grants.Count);
+            _grants.Add((subscription, agent, resources));
         }
 
         return true;
@@ -167,7 +167,7 @@ internal sealed class QuotaAllocation
         _consumed.GetValueOrDefault(role, ResourceQuantities.None);
 
     /// <summary>A role's reservations, used or not, and all else that is used or offered.</summary>
-    private ResourceQuantities ConsumedBy(string role)
+    private ResourceQuantities SumConsumption(string role)
     {
         var usage = new RoleUsage(_simulator, role);
         var sum = ResourceQuantities.None;

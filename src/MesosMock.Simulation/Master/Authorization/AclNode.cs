@@ -42,11 +42,13 @@ internal sealed record AclNode(JsonTokenType Kind, int Line, string Name)
     {
         var bytes = Encoding.UTF8.GetBytes(text);
         var reader = new Utf8JsonReader(bytes);
+
+        // An artificial array holds the root value, so that every node has a parent.
         var top = new AclNode(JsonTokenType.StartArray, Line: 1, Name: "");
         var open = new Stack<AclNode>([top]);
         var line = 1;
         var countedBytes = 0;
-        var name = "";
+        var pendingKey = "";
         try
         {
             while (reader.Read())
@@ -54,7 +56,7 @@ internal sealed record AclNode(JsonTokenType Kind, int Line, string Name)
                 var tokenStart = (int)reader.TokenStartIndex;
                 line += bytes.AsSpan(countedBytes..tokenStart).Count((byte)'\n');
                 countedBytes = tokenStart;
-                name = ReadToken(ref reader, line, name, open);
+                pendingKey = ReadToken(ref reader, line, pendingKey, open);
             }
 
             return top.Children[0];
@@ -79,7 +81,7 @@ internal sealed record AclNode(JsonTokenType Kind, int Line, string Name)
         return null;
     }
 
-    /// <returns>The key of the value that comes next.</returns>
+    /// <returns>The key of the next value if the token is a key; otherwise empty.</returns>
     private static string ReadToken(
         ref Utf8JsonReader reader, int line, string name, Stack<AclNode> open)
     {

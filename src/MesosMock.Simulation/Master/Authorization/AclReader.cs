@@ -28,12 +28,12 @@ internal sealed class AclReader
     public AclReader(string text)
     {
         var root = AclNode.Parse(text.TrimStart(ByteOrderMark), Problems);
-        if (root is null || !IsObject(root, "the text"))
+        if (root is null || !ExpectObject(root, "the text"))
         {
             return;
         }
 
-        var members = MembersOf(root, "", [Permissive, .. AclKey.All.Select(key => key.Name)]);
+        var members = ReadMembers(root, "", [Permissive, .. AclKey.All.Select(key => key.Name)]);
         var isPermissive = ReadPermissive(members.GetValueOrDefault(Permissive));
         var rules = new Dictionary<AclAction, List<AclRule>>();
         foreach (var key in AclKey.All.Where(key => members.ContainsKey(key.Name)))
@@ -58,7 +58,7 @@ internal sealed class AclReader
 
     public List<AclRemark> Warnings { get; } = [];
 
-    private bool IsObject(AclNode node, string path)
+    private bool ExpectObject(AclNode node, string path)
     {
         if (node.Kind != JsonTokenType.StartObject)
         {
@@ -68,8 +68,8 @@ internal sealed class AclReader
         return node.Kind == JsonTokenType.StartObject;
     }
 
-    /// <summary>The known members that are set; of two with one name the last.</summary>
-    private Dictionary<string, AclNode> MembersOf(AclNode node, string prefix, string[] known)
+    /// <summary>Reads the known members that are set. If a name repeats, the last wins.</summary>
+    private Dictionary<string, AclNode> ReadMembers(AclNode node, string prefix, string[] known)
     {
         var members = new Dictionary<string, AclNode>();
         foreach (var member in node.Children)
@@ -111,12 +111,12 @@ internal sealed class AclReader
 
     private AclRule? ReadRule(AclNode node, string path, AclKey key)
     {
-        if (!IsObject(node, path))
+        if (!ExpectObject(node, path))
         {
             return null;
         }
 
-        var members = MembersOf(node, $"{path}.", [Principals, key.Objects]);
+        var members = ReadMembers(node, $"{path}.", [Principals, key.Objects]);
         var principals = ReadEntity(node, members, path, Principals);
         var objects = ReadEntity(node, members, path, key.Objects);
         if (objects is { Type: AclEntityType.Some })
@@ -133,20 +133,22 @@ internal sealed class AclReader
         var path = $"{rulePath}.{name}";
         if (!entities.TryGetValue(name, out var node))
         {
-            var others = rule.Children.Select(child => child.Name).Except(entities.Keys);
-            var hint = NearestName.Find(name, others.Except([name])) is { } given
+            var givenKeys = rule.Children.Select(child => child.Name);
+            var ignoredKeys = givenKeys.Except(entities.Keys).Except([name]);
+            var given = NearestName.Find(name, ignoredKeys);
+            var hint = given is not null
                 ? $"; did you mean it by \"{given}\"?"
                 : """; allowed: {"values": [...]}, {"type": "ANY"} or {"type": "NONE"}""";
             Refuse(rule, path, "is missing" + hint);
             return null;
         }
 
-        if (!IsObject(node, path))
+        if (!ExpectObject(node, path))
         {
             return null;
         }
 
-        var members = MembersOf(node, $"{path}.", [Type, Values]);
+        var members = ReadMembers(node, $"{path}.", [Type, Values]);
         var type = ReadType(members.GetValueOrDefault(Type), $"{path}.{Type}");
         var values = ReadValues(members.GetValueOrDefault(Values), $"{path}.{Values}");
         if (type != AclEntityType.Some && values.Length > 0)

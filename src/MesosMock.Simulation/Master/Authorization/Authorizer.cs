@@ -116,7 +116,7 @@ internal sealed record AclRule(AclEntity Principals, AclEntity Objects, int Line
 /// <summary>The principals or the objects of a rule.</summary>
 /// <param name="Type">Whether they are listed.</param>
 /// <param name="Values">The listed ones.</param>
-/// <param name="Prefixes">What roles begin with that are listed as <c>parent/%</c>.</param>
+/// <param name="Prefixes">For each listed role <c>parent/%</c>, the prefix <c>parent/</c>.</param>
 internal sealed record AclEntity(AclEntityType Type, string[] Values, string[] Prefixes)
 {
     /// <summary>ANY and NONE match everything; a list never matches a request for any.</summary>

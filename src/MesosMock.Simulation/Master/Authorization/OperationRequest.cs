@@ -19,16 +19,14 @@ internal sealed record OperationRequest(AclAction Action, string? Value, Resourc
             Move(move.Source[0], move.Resources[0]),
         { Type: OfferOperationType.Reserve, Reserve: { } reserve } =>
             reserve.Resources.Select(resource => ByRole(AclAction.ReserveResources, resource)),
-        { Type: OfferOperationType.Unreserve, Unreserve: { } unreserve } => unreserve.Resources
-            .Select(resource => Unreserve(ReservationsOf(resource)[^1], resource))
-            .OrderBy(request => request.Value is null), // those without a principal come last
+        { Type: OfferOperationType.Unreserve, Unreserve: { } unreserve } =>
+            UnreserveInnermost(unreserve.Resources),
         { Type: OfferOperationType.Create, Create: { } create } => create.Volumes
             .Select(volume => ByRole(AclAction.CreateVolumes, volume))
-            .DefaultIfEmpty(new(AclAction.CreateVolumes, Value: null, Resource: null)),
+            .DefaultIfEmpty(OnAnyObject(AclAction.CreateVolumes)),
         { Type: OfferOperationType.Destroy, Destroy: { } destroy } => destroy.Volumes
-            .Select(volume => new OperationRequest(
-                AclAction.DestroyVolumes, volume.Disk?.Persistence?.Principal ?? "", volume))
-            .DefaultIfEmpty(new(AclAction.DestroyVolumes, Value: null, Resource: null)),
+            .Select(DestroyVolume)
+            .DefaultIfEmpty(OnAnyObject(AclAction.DestroyVolumes)),
         { Type: OfferOperationType.GrowVolume, GrowVolume: { } grow } =>
             [ByRole(AclAction.ResizeVolumes, grow.Volume)],
         { Type: OfferOperationType.ShrinkVolume, ShrinkVolume: { } shrink } =>
@@ -70,8 +68,8 @@ internal sealed record OperationRequest(AclAction Action, string? Value, Resourc
     }
 
     /// <summary>
-    /// One step from reservation to reservation needs the rights to undo and to make all that
-    /// differ. All resources on one side have the same.
+    /// A change of reservations needs the rights to unreserve the removed ones and to reserve the
+    /// added ones. One resource stands for each side, since all of a side are reserved alike.
     /// </summary>
     private static IEnumerable<OperationRequest> Move(Resource source, Resource target)
     {
@@ -85,6 +83,17 @@ internal sealed record OperationRequest(AclAction Action, string? Value, Resourc
             new OperationRequest(AclAction.ReserveResources, reservation.Role, target));
         return unreserves.Concat(reserves);
     }
+
+    /// <summary>Requests for reservations without a principal come last.</summary>
+    private static IEnumerable<OperationRequest> UnreserveInnermost(Repeated<Resource> resources) =>
+        resources.Select(resource => Unreserve(ReservationsOf(resource)[^1], resource))
+            .OrderBy(request => request.Value is null);
+
+    private static OperationRequest DestroyVolume(Resource volume) =>
+        new(AclAction.DestroyVolumes, volume.Disk?.Persistence?.Principal ?? "", volume);
+
+    private static OperationRequest OnAnyObject(AclAction action) =>
+        new(action, Value: null, Resource: null);
 
     private static OperationRequest Unreserve(
         ResourceReservationInfo reservation, Resource resource) =>
@@ -112,8 +121,8 @@ internal sealed record OperationRequest(AclAction Action, string? Value, Resourc
     private static string NameOf(AclAction action)
     {
         var name = AclKey.Of(action).Name.ToUpperInvariant();
-        return action is AclAction.ReserveResources or AclAction.UnreserveResources
-            ? name
-            : name[..^1];
+        var singular = name[..^1];
+        var keepsPlural = action is AclAction.ReserveResources or AclAction.UnreserveResources;
+        return keepsPlural ? name : singular;
     }
 }

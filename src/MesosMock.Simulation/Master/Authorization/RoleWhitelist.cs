@@ -10,7 +10,8 @@ public static class RoleWhitelist
     public static bool Contains(ClusterOptions options, string role)
     {
         ArgumentNullException.ThrowIfNull(options);
-        return options.Roles.Count == 0 || role == RoleNames.Star || options.Roles.Contains(role);
+        var allowsAllRoles = options.Roles.Count == 0;
+        return allowsAllRoles || role == RoleNames.Star || options.Roles.Contains(role);
     }
 
     /// <exception cref="ArgumentException">A master would not start with these roles.</exception>

@@ -18,6 +18,8 @@ internal sealed class MasterMetrics
     private readonly Dictionary<(OfferOperationType, OperationState), long> _operations = [];
     private readonly long[] _calls = new long[Enum.GetValues<CallType>().Length + 1];
     private readonly long[] _events = new long[Enum.GetValues<EventType>().Length + 1];
+    private readonly ResourceTotals _offered = new();
+    private readonly RoleHoldings _roleHoldings = new();
 
     // The last run of equal offers, which is not in the totals yet.
     private (string Role, ResourceSet Resources, int Offers) _run = ("", ResourceSet.Empty, 0);
@@ -34,18 +36,18 @@ internal sealed class MasterMetrics
         get
         {
             FlushOffers();
-            return field;
+            return _offered;
         }
-    } = new();
+    }
 
     public RoleHoldings RoleHoldings
     {
         get
         {
             FlushOffers();
-            return field;
+            return _roleHoldings;
         }
-    } = new();
+    }
 
     /// <summary>A task or an executor starts (1) or stops (-1) using resources.</summary>
     public void Use(string role, ResourceSet resources, int sign)
@@ -142,18 +144,17 @@ internal sealed class MasterMetrics
 
     private void FlushOffers()
     {
-        if (_run is { Offers: not 0 } run)
+        if (_run.Offers != 0)
         {
-            // Reset first, because both properties below call this method again.
+            _offered.Add(_run.Resources, _run.Offers);
+            _roleHoldings.Offer(_run.Role, _run.Resources, _run.Offers);
             _run.Offers = 0;
-            Offered.Add(run.Resources, run.Offers);
-            RoleHoldings.Offer(run.Role, run.Resources, run.Offers);
         }
     }
 }
 
 /// <summary>
-/// Counters whose names in `/metrics/snapshot` are those here, written in Mesos's way.
+/// The counters of `/metrics/snapshot`. Their names there are derived from these member names.
 /// </summary>
 internal enum MasterCounter
 {

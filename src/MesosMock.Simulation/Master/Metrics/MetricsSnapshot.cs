@@ -72,6 +72,7 @@ internal static class MetricNames
 
     public static string OfMaster(string name) => Master + name;
 
+    /// <summary>A counter: `master/messages_kill_task`. A reason follows after a slash.</summary>
     public static string OfCounter(MasterCounter counter) =>
         Master + OldName(Snake(counter)).Replace("_reason_", "/reason_", StringComparison.Ordinal);
 
@@ -176,10 +177,11 @@ internal static class ConstantMetrics
         ["registrar/log/ensemble_size", "registrar/log/recovered"];
 
     public static IEnumerable<(string Name, double Value)> All =>
-        Zeros.Select(name => (name, 0.0))
-            .Concat(
-                from timer in Timers
-                from statistic in Statistics
-                select (timer + statistic, 0.0))
+        Zeros.Concat(TimerStatistics).Select(name => (name, 0.0))
             .Concat(Ones.Select(name => (name, 1.0)));
+
+    private static IEnumerable<string> TimerStatistics =>
+        from timer in Timers
+        from statistic in Statistics
+        select timer + statistic;
 }

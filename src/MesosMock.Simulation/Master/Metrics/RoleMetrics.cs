@@ -220,9 +220,12 @@ internal sealed class ResourceTotals
     {
         foreach (ref readonly var item in resources.Items)
         {
-            var index = item.Key.Kind == ValueKind.Scalar
-                ? Array.IndexOf(Names, item.Key.Name)
-                : -1;
+            if (item.Key.Kind != ValueKind.Scalar)
+            {
+                continue;
+            }
+
+            var index = Array.IndexOf(Names, item.Key.Name);
             if (index >= 0)
             {
                 var sums = item.Key.Details.IsRevocable ? _revocable : _plain;

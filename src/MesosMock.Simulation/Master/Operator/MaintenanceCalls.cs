@@ -8,7 +8,7 @@ namespace MesosMock.Simulation.Master;
 /// <summary>Operators' calls about maintenance (src/master/http.cpp).</summary>
 internal static class MaintenanceCalls
 {
-    /// <summary>Without the right the answer is the same as without a schedule.</summary>
+    /// <summary>An unauthorized caller gets an empty schedule.</summary>
     public static CallReply GetSchedule(Caller caller, MaintenancePlan plan) =>
         CallReply.Answer(new()
         {
@@ -31,7 +31,7 @@ internal static class MaintenanceCalls
 
     public static CallReply Start(Repeated<MachineId> machines, Caller caller, MaintenancePlan plan)
     {
-        if (Refuse(machines, caller, plan, isDown: false) is { } refusal)
+        if (Refuse(machines, caller, plan, mustBeDown: false) is { } refusal)
         {
             return refusal;
         }
@@ -42,7 +42,7 @@ internal static class MaintenanceCalls
 
     public static CallReply Stop(Repeated<MachineId> machines, Caller caller, MaintenancePlan plan)
     {
-        if (Refuse(machines, caller, plan, isDown: true) is { } refusal)
+        if (Refuse(machines, caller, plan, mustBeDown: true) is { } refusal)
         {
             return refusal;
         }
@@ -51,7 +51,7 @@ internal static class MaintenanceCalls
         return CallReply.Done;
     }
 
-    /// <summary>Mesos asks for each machine, so everybody may set an empty schedule.</summary>
+    /// <summary>Mesos authorizes per machine, so anybody may set an empty schedule.</summary>
     public static CallReply Update(Schedule schedule, Caller caller, MaintenancePlan plan)
     {
         if (MaintenanceValidation.Validate(schedule, plan.DownMachines) is { } problem)
@@ -70,7 +70,7 @@ internal static class MaintenanceCalls
 
     /// <summary>Each machine is checked and then authorized, one after the other.</summary>
     private static CallReply? Refuse(
-        Repeated<MachineId> machines, Caller caller, MaintenancePlan plan, bool isDown)
+        Repeated<MachineId> machines, Caller caller, MaintenancePlan plan, bool mustBeDown)
     {
         if (MaintenanceValidation.Validate(machines) is { } malformed)
         {
@@ -79,12 +79,12 @@ internal static class MaintenanceCalls
 
         foreach (var machine in machines)
         {
-            if (MaintenanceValidation.Validate(machine, plan, isDown) is { } problem)
+            if (MaintenanceValidation.Validate(machine, plan, mustBeDown) is { } problem)
             {
                 return CallReply.BadRequest(problem);
             }
 
-            if (!caller.May(isDown ? AclAction.StopMaintenances : AclAction.StartMaintenances))
+            if (!caller.May(mustBeDown ? AclAction.StopMaintenances : AclAction.StartMaintenances))
             {
                 return Authorizer.Forbidden;
             }

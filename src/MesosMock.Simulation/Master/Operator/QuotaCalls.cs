@@ -125,17 +125,17 @@ internal static class SetQuotaHandler
         var frameworks = simulator.FrameworkTable.Known.Count(
             framework => framework.IsConnected && framework.FindRole(role) is not null);
         var rescinded = ResourceSet.Empty;
-        var visited = 0;
+        var agentsRescinded = 0;
         foreach (var agent in simulator.AgentTable.All.Where(agent => agent.IsOfferable))
         {
-            if (rescinded.Contains(guarantee) && visited >= frameworks)
+            if (rescinded.Contains(guarantee) && agentsRescinded >= frameworks)
             {
                 return;
             }
 
             if (agent.Offers.Count > 0)
             {
-                visited++;
+                agentsRescinded++;
             }
 
             foreach (var offer in agent.Offers.ToArray())
@@ -233,16 +233,16 @@ internal static class UpdateQuotaHandler
     private static void Rescind(string role, Quota quota, Simulator simulator)
     {
         var usage = new RoleUsage(simulator, role);
-        var rescinded = RescindOverLimits(usage, quota.Limits, simulator);
-        foreach (var offer in Offers(simulator)
-            .Where(offer => !usage.Includes(offer.Role)))
+        var securedForRole = RescindOverLimits(usage, quota.Limits, simulator);
+        var offersOfOthers = Offers(simulator).Where(offer => !usage.Includes(offer.Role));
+        foreach (var offer in offersOfOthers)
         {
-            if (rescinded.Contains(quota.Guarantees))
+            if (securedForRole.Contains(quota.Guarantees))
             {
                 return;
             }
 
-            rescinded = rescinded.Add(ResourceQuantities.CountOf(offer.Resources));
+            securedForRole = securedForRole.Add(ResourceQuantities.CountOf(offer.Resources));
             simulator.Offers.Rescind(offer);
         }
     }

@@ -134,7 +134,8 @@ internal static class ResourceCalls
         foreach (var offer in agent.Offers.ToArray())
         {
             var rest = required.Subtract(offer.Resources);
-            if (rest.Equals(required))
+            var holdsNothingRequired = rest.Equals(required);
+            if (holdsNothingRequired)
             {
                 continue;
             }
@@ -142,7 +143,8 @@ internal static class ResourceCalls
             required = rest;
             recovered = recovered.Add(offer.Resources);
             simulator.Offers.Rescind(offer, RefusalPeriod.Of(filters: null));
-            if (ResourceConversions.Apply(recovered, operation, allocatedRole: null).Error is null)
+            var (_, missing) = ResourceConversions.Apply(recovered, operation, allocatedRole: null);
+            if (missing is null)
             {
                 break;
             }

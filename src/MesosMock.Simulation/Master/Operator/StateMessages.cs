@@ -225,12 +225,15 @@ internal static class RoleMessage
         Name = role.Name,
         Weight = role.Weight,
         Frameworks = [.. role.FrameworkIds],
-        Resources =
-        [
-            .. role.Used.Set.Add(role.Offered.Set).Quantities.Items
-                .Where(quantity => quantity.Name is ResourceKey.CpusName or ResourceKey.DiskName
-                    or ResourceKey.GpusName or ResourceKey.MemName)
-                .Select(quantity => WireResources.Scalar(quantity.Name, quantity.Thousandths)),
-        ],
+        Resources = [.. HeldScalars(role)],
     };
+
+    private static IEnumerable<Resource> HeldScalars(RoleView role)
+    {
+        var held = role.Used.Set.Add(role.Offered.Set);
+        return held.Quantities.Items
+            .Where(quantity => quantity.Name is ResourceKey.CpusName or ResourceKey.DiskName
+                or ResourceKey.GpusName or ResourceKey.MemName)
+            .Select(quantity => WireResources.Scalar(quantity.Name, quantity.Thousandths));
+    }
 }

@@ -14,7 +14,7 @@ internal static class AcceptHandler
     {
         CountLaunches(call.Operations, simulator);
         var offers = new List<Offer>(call.OfferIds.Count);
-        var invalid = OfferList.Read(call.OfferIds, framework, simulator, offers)
+        var invalid = OfferList.ReadInto(offers, call.OfferIds, framework, simulator)
             ?? OfferList.FindLost(call.Operations, offers, simulator);
         if (invalid is not null)
         {
@@ -103,7 +103,7 @@ internal static class AcceptHandler
             var reason = operation.Type == OfferOperationType.Launch
                 ? TaskStatusReason.TaskInvalid
                 : TaskStatusReason.TaskGroupInvalid;
-            TaskErrors.Send(tasks, reason, malformed, grant, simulator);
+            TaskErrors.SendAll(tasks, reason, malformed, grant, simulator);
         }
         else
         {
@@ -134,6 +134,7 @@ internal static class AcceptHandler
     private static void RecoverUnused(
         List<Offer> offers, OfferedResources grant, TimeSpan refusal, Simulator simulator)
     {
+        // The resources of all offers return with the first one; the other offers only end.
         simulator.Allocator.Recover(offers[0], grant.Converted);
         simulator.Allocator.Recover(offers[0], grant.Declined, refusal);
         foreach (var offer in offers.Skip(1))
@@ -152,8 +153,8 @@ internal static class AcceptHandler
 internal static class OfferList
 {
     /// <returns>Mesos's error message; null if the list is valid.</returns>
-    public static string? Read(
-        Repeated<OfferId> ids, Framework framework, Simulator simulator, List<Offer> offers)
+    public static string? ReadInto(
+        List<Offer> offers, Repeated<OfferId> ids, Framework framework, Simulator simulator)
     {
         if (ids.IsEmpty)
         {
@@ -161,15 +162,15 @@ internal static class OfferList
         }
 
         return ValidateUniqueIds(ids)
-            ?? Resolve(ids, simulator, offers)
+            ?? ResolveInto(offers, ids, simulator)
             ?? ValidateFramework(offers, framework)
             ?? ValidateSingleRole(offers)
             ?? ValidateSingleAgent(offers);
     }
 
     /// <summary>
-    /// With infinite capacity several frameworks are offered the same ports. Whoever comes too late
-    /// for one that he wants is told that the offer was rescinded meanwhile.
+    /// With infinite capacity several frameworks are offered the same ports. If another framework
+    /// has taken a port that the operations need, the offer is reported as no longer valid.
     /// </summary>
     /// <returns>Mesos's error message; null if all is still there.</returns>
     public static string? FindLost(
@@ -225,7 +226,8 @@ internal static class OfferList
         return null;
     }
 
-    private static string? Resolve(Repeated<OfferId> ids, Simulator simulator, List<Offer> offers)
+    private static string? ResolveInto(
+        List<Offer> offers, Repeated<OfferId> ids, Simulator simulator)
     {
         foreach (var id in ids)
         {
@@ -374,7 +376,7 @@ internal static class InvalidOffers
             case OfferOperationType.Launch or OfferOperationType.LaunchGroup:
                 foreach (var task in LaunchedTasks.Of(operation))
                 {
-                    TaskErrors.Send(
+                    TaskErrors.SendWithState(
                         task, framework.StateFor(TaskState.Dropped), TaskStatusReason.InvalidOffers,
                         $"Task launched with invalid offers: {invalid}", framework, simulator);
                 }

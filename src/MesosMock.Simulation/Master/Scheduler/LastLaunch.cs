@@ -15,8 +15,9 @@ internal sealed class LastLaunch
     /// <returns>An equal description, and its resources.</returns>
     public (TaskInfo Info, ResourcesView Resources) Deduplicate(TaskInfo info, Agent agent)
     {
+        // The first task has no predecessor, and is compared with itself.
         var last = _info ?? info;
-        var hasSameResources = _info?.Resources == info.Resources;
+        var hasSameResources = _info is not null && _info.Resources == info.Resources;
         if (hasSameResources)
         {
             _resources.IsShared = true;

@@ -34,7 +34,7 @@ internal static class LaunchOperation
         TaskErrors.NoteInvalid([task], invalid, simulator);
         var refusal = invalid?.Message
             ?? FaultInjector.Refuse(simulator.Faults.Launches, framework, task);
-        if (refusal is null && EmulatedErrors.IsDrawn(task, framework, simulator))
+        if (refusal is null && EmulatedErrors.Draw(task, framework, simulator))
         {
             refusal = "Emulated task error";
         }
@@ -56,7 +56,7 @@ internal static class LaunchOperation
         }
 
         var executor = task.Executor is { } info
-            ? TaskLauncher.ExecutorFor(info, grant, simulator)
+            ? TaskLauncher.GetOrAddExecutor(info, grant, simulator)
             : null;
         grant.Framework.Metrics.CountOperation(OfferOperationType.Launch);
         var launched = TaskLauncher.Launch(task, executor, grant, simulator);
@@ -78,11 +78,11 @@ internal static class LaunchOperation
         }
 
         return task.HealthCheck is { Type: null } check
-            ? task with { HealthCheck = WithDefaults(check) }
+            ? task with { HealthCheck = WithType(check) }
             : task;
     }
 
-    private static HealthCheck WithDefaults(HealthCheck check) => (check.Command, check.Http) switch
+    private static HealthCheck WithType(HealthCheck check) => (check.Command, check.Http) switch
     {
         (not null, null) => check with { Type = HealthCheckType.Command },
         (null, not null) => check with { Type = HealthCheckType.Http },
@@ -102,7 +102,7 @@ internal static class LaunchGroupOperation
         var caller = Caller.Of(grant.Framework, simulator);
         if (caller.RefuseLaunch(group.TaskGroup, grant.Framework) is { } unauthorized)
         {
-            TaskErrors.Send(
+            TaskErrors.SendAll(
                 group.TaskGroup.Tasks, TaskStatusReason.TaskGroupUnauthorized, unauthorized, grant,
                 simulator);
             return;
@@ -118,7 +118,7 @@ internal static class LaunchGroupOperation
         }
         else
         {
-            TaskErrors.Send(
+            TaskErrors.SendAll(
                 group.TaskGroup.Tasks, TaskStatusReason.TaskGroupInvalid, refusal, grant,
                 simulator);
         }
@@ -129,7 +129,7 @@ internal static class LaunchGroupOperation
     {
         foreach (var task in launch.TaskGroup.Tasks)
         {
-            if (EmulatedErrors.IsDrawn(task, grant.Framework, simulator))
+            if (EmulatedErrors.Draw(task, grant.Framework, simulator))
             {
                 return $"Task '{task.TaskId.Value}' is invalid: Emulated task error";
             }
@@ -146,7 +146,7 @@ internal static class LaunchGroupOperation
             return;
         }
 
-        var executor = TaskLauncher.ExecutorFor(launch.Executor, grant, simulator);
+        var executor = TaskLauncher.GetOrAddExecutor(launch.Executor, grant, simulator);
         var members = new List<ClusterTask>(launch.TaskGroup.Tasks.Count);
         grant.Framework.Metrics.CountOperation(OfferOperationType.LaunchGroup);
         foreach (var task in launch.TaskGroup.Tasks)
@@ -266,7 +266,7 @@ internal static class TaskLauncher
     }
 
     /// <summary>Finds the executor of a task, or starts it on the agent.</summary>
-    public static Executor ExecutorFor(
+    public static Executor GetOrAddExecutor(
         ExecutorInfo info, OfferedResources grant, Simulator simulator)
     {
         if (grant.Framework.Executors.TryGet((grant.Agent.Id, info.ExecutorId), out var running))
@@ -307,7 +307,7 @@ internal static class TaskLauncher
 /// <summary>TASK_ERROR for tasks that a master refuses to launch: it never tracks them.</summary>
 internal static class TaskErrors
 {
-    /// <summary>Tells the linter of a refusal that no fault and no draw has caused.</summary>
+    /// <summary>Reports a failed validation to the linter; does nothing if it passed.</summary>
     public static void NoteInvalid(
         ReadOnlySpan<TaskInfo> tasks, MasterRefusal? refusal, Simulator simulator)
     {
@@ -322,7 +322,7 @@ internal static class TaskErrors
         }
     }
 
-    public static void Send(
+    public static void SendAll(
         Repeated<TaskInfo> tasks,
         TaskStatusReason reason,
         string message,
@@ -340,10 +340,10 @@ internal static class TaskErrors
         Simulator simulator)
     {
         simulator.Tasks.Ends.Refused++;
-        Send(task, TaskState.Error, reason, message, framework, simulator);
+        SendWithState(task, TaskState.Error, reason, message, framework, simulator);
     }
 
-    public static void Send(
+    public static void SendWithState(
         TaskInfo task, TaskState state, TaskStatusReason reason, string message,
         Framework framework, Simulator simulator)
     {
@@ -357,7 +357,8 @@ internal static class TaskErrors
 /// <summary>Valid launches that are refused by a random draw.</summary>
 internal static class EmulatedErrors
 {
-    public static bool IsDrawn(TaskInfo task, Framework framework, Simulator simulator)
+    /// <summary>Counts a launch attempt, and draws whether it is refused.</summary>
+    public static bool Draw(TaskInfo task, Framework framework, Simulator simulator)
     {
         var ratio = simulator.Ratios.RatioTaskError;
         if (ratio <= 0)

@@ -72,9 +72,7 @@ internal static class TaskCalls
         }
 
         simulator.Metrics.Count(MasterCounter.ValidStatusUpdateAcknowledgements);
-        if (task is not null
-            && task.StatusUpdateState!.Value.IsTerminal() // set together with the uuid
-            && task.StatusUpdateUuid == call.Uuid)
+        if (task is not null && AcknowledgesTerminalUpdate(call, task))
         {
             simulator.Tasks.Complete(task);
         }
@@ -137,6 +135,10 @@ internal static class TaskCalls
             simulator.Executors.Shutdown(agent, framework.Id, call.ExecutorId);
         }
     }
+
+    private static bool AcknowledgesTerminalUpdate(AcknowledgeCall call, ClusterTask task) =>
+        task.StatusUpdateState!.Value.IsTerminal() // set together with the uuid
+        && task.StatusUpdateUuid == call.Uuid;
 
     private static void Drop(
         AcknowledgeCall call, Framework framework, string reason, Simulator simulator)

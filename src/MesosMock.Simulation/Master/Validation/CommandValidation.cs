@@ -17,11 +17,11 @@ internal static class CommandValidation
             return null;
         }
 
-        var error = Errors.First(environment.Variables, Validate);
+        var error = Errors.First(environment.Variables, ValidateVariable);
         return error is null ? null : $"{owner} `CommandInfo` is invalid: {error}";
     }
 
-    private static string? Validate(CommandEnvironmentVariable variable) => variable switch
+    private static string? ValidateVariable(CommandEnvironmentVariable variable) => variable switch
     {
         { Type: CommandEnvironmentVariableType.Secret, Secret: null } =>
             $"Environment variable '{variable.Name}' of type 'SECRET' must have a secret set",
@@ -40,7 +40,7 @@ internal static class CommandValidation
 
     private static string? ValidateSecretOf(string name, Secret secret)
     {
-        if (Validate(secret) is { } error)
+        if (ValidateSecretFields(secret) is { } error)
         {
             return $"Environment variable '{name}' specifies an invalid secret: {error}";
         }
@@ -51,7 +51,7 @@ internal static class CommandValidation
             : null;
     }
 
-    private static string? Validate(Secret secret) => secret.Type switch
+    private static string? ValidateSecretFields(Secret secret) => secret.Type switch
     {
         SecretType.Reference when secret.Reference is null =>
             "Secret of type REFERENCE must have the 'reference' field set",
@@ -79,7 +79,7 @@ internal static class CheckValidation
             null => "CheckInfo must specify 'type'",
             CheckInfoType.Command => check.Command is null
                 ? "Expecting 'command' to be set for COMMAND check"
-                : Validate(check.Command.Command, "Command check", "Check's"),
+                : ValidateCommand(check.Command.Command, "Command check", "Check's"),
             CheckInfoType.Http => check.Http is null
                 ? "Expecting 'http' to be set for HTTP check"
                 : ValidatePath(check.Http.Path, "HTTP check"),
@@ -101,10 +101,10 @@ internal static class CheckValidation
             null => "HealthCheck must specify 'type'",
             HealthCheckType.Command => check.Command is null
                 ? "Expecting 'command' to be set for COMMAND health check"
-                : Validate(check.Command, "Command health check", "Health check's"),
+                : ValidateCommand(check.Command, "Command health check", "Health check's"),
             HealthCheckType.Http => check.Http is null
                 ? "Expecting 'http' to be set for HTTP health check"
-                : Validate(check.Http),
+                : ValidateHttp(check.Http),
             HealthCheckType.Tcp => check.Tcp is null
                 ? "Expecting 'tcp' to be set for TCP health check"
                 : null,
@@ -117,7 +117,7 @@ internal static class CheckValidation
             ?? NonNegative(check.TimeoutSeconds, "timeout_seconds");
     }
 
-    private static string? Validate(CommandInfo command, string subject, string owner)
+    private static string? ValidateCommand(CommandInfo command, string subject, string owner)
     {
         if (command.Value is null)
         {
@@ -128,7 +128,7 @@ internal static class CheckValidation
         return CommandValidation.Validate(command, owner);
     }
 
-    private static string? Validate(HealthCheckHttpCheckInfo http) =>
+    private static string? ValidateHttp(HealthCheckHttpCheckInfo http) =>
         http.Scheme is null or "http" or "https"
             ? ValidatePath(http.Path, "HTTP health check")
             : $"Unsupported HTTP health check scheme: '{http.Scheme}'";
@@ -157,7 +157,7 @@ internal static class ContainerValidation
             return null;
         }
 
-        var volumeError = Errors.First(container.Volumes, Validate);
+        var volumeError = Errors.First(container.Volumes, ValidateVolume);
         var problem = volumeError is null
             ? ValidateDocker(container)
             : $"Invalid volume: {volumeError}";
@@ -173,7 +173,7 @@ internal static class ContainerValidation
         _ => null,
     };
 
-    private static string? Validate(Volume volume)
+    private static string? ValidateVolume(Volume volume)
     {
         object?[] origins = [volume.HostPath, volume.Image, volume.Source];
         if (origins.Count(origin => origin is not null) != 1)
@@ -181,10 +181,10 @@ internal static class ContainerValidation
             return "Only one of them should be set: 'host_path', 'image' and 'source'";
         }
 
-        return volume.Source is null ? null : Validate(volume.Source);
+        return volume.Source is null ? null : ValidateSource(volume.Source);
     }
 
-    private static string? Validate(VolumeSource source) => source.Type switch
+    private static string? ValidateSource(VolumeSource source) => source.Type switch
     {
         VolumeSourceType.DockerVolume => source.DockerVolume is null
             ? "'source.docker_volume' is not set for DOCKER_VOLUME volume"

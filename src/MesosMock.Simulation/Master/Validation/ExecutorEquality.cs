@@ -19,14 +19,14 @@ internal static class ExecutorEquality
         && left.ExecutorId == right.ExecutorId
         && (left.Data ?? default) == (right.Data ?? default)
         && ResourceSet.FromWire(left.Resources).Equals(ResourceSet.FromWire(right.Resources))
-        && AreSame(left.Command, right.Command)
+        && SameCommand(left.Command, right.Command)
         && OrEmpty(left.FrameworkId?.Value) == OrEmpty(right.FrameworkId?.Value)
         && OrEmpty(left.Name) == OrEmpty(right.Name)
         && OrEmpty(left.Source) == OrEmpty(right.Source)
-        && AreSame(left.Container, right.Container)
-        && AreSame(left.Discovery, right.Discovery);
+        && SameContainer(left.Container, right.Container)
+        && SameDiscovery(left.Discovery, right.Discovery);
 
-    private static bool AreSame(CommandInfo? left, CommandInfo? right) =>
+    private static bool SameCommand(CommandInfo? left, CommandInfo? right) =>
         HaveSame(left?.Uris, right?.Uris, static uri =>
             (uri.Value, uri.Executable ?? false, uri.Extract, OrEmpty(uri.OutputFile)))
         && (left?.Arguments ?? default) == (right?.Arguments ?? default)
@@ -37,14 +37,14 @@ internal static class ExecutorEquality
         && (left?.Shell ?? true) == (right?.Shell ?? true);
 
     /// <summary>Neither networks nor limits nor the Mesos containerizer's part count.</summary>
-    private static bool AreSame(ContainerInfo? left, ContainerInfo? right) =>
+    private static bool SameContainer(ContainerInfo? left, ContainerInfo? right) =>
         (left?.Type ?? ContainerInfoType.Docker) == (right?.Type ?? ContainerInfoType.Docker)
         && OrEmpty(left?.Hostname) == OrEmpty(right?.Hostname)
         && HaveSame(left?.Volumes, right?.Volumes, static volume =>
             (volume.ContainerPath, OrEmpty(volume.HostPath), volume.Mode))
-        && AreSame(left?.Docker, right?.Docker);
+        && SameDocker(left?.Docker, right?.Docker);
 
-    private static bool AreSame(ContainerInfoDockerInfo? left, ContainerInfoDockerInfo? right) =>
+    private static bool SameDocker(ContainerInfoDockerInfo? left, ContainerInfoDockerInfo? right) =>
         OrEmpty(left?.Image) == OrEmpty(right?.Image)
         && (left?.Network ?? ContainerInfoDockerInfoNetwork.Host)
             == (right?.Network ?? ContainerInfoDockerInfoNetwork.Host)
@@ -54,7 +54,7 @@ internal static class ExecutorEquality
             (mapping.HostPort, mapping.ContainerPort, OrEmpty(mapping.Protocol)))
         && HaveSame(left?.Parameters, right?.Parameters, static parameter => parameter);
 
-    private static bool AreSame(DiscoveryInfo? left, DiscoveryInfo? right) =>
+    private static bool SameDiscovery(DiscoveryInfo? left, DiscoveryInfo? right) =>
         (left?.Visibility ?? default) == (right?.Visibility ?? default)
         && OrEmpty(left?.Name) == OrEmpty(right?.Name)
         && OrEmpty(left?.Environment) == OrEmpty(right?.Environment)

@@ -28,7 +28,7 @@ internal static class MaintenanceValidation
                 return "Unavailability 'duration' is negative";
             }
 
-            if (Validate(window.MachineIds, seen) is { } problem)
+            if (ValidateAndCollect(window.MachineIds, seen) is { } problem)
             {
                 return problem;
             }
@@ -42,25 +42,25 @@ internal static class MaintenanceValidation
 
     /// <summary>Checks the form of a list of machines that are to go down or to come up.</summary>
     public static string? Validate(Repeated<MachineId> ids) =>
-        ids.IsEmpty ? "List of machines is empty" : Validate(ids, seen: []);
+        ids.IsEmpty ? "List of machines is empty" : ValidateAndCollect(ids, seen: []);
 
     /// <summary>Checks that a machine can go down, or come up if it is down.</summary>
-    public static string? Validate(MachineId id, MaintenancePlan plan, bool isDown)
+    public static string? Validate(MachineId id, MaintenancePlan plan, bool mustBeDown)
     {
         if (!plan.IsKnown(id))
         {
             return $"Machine '{WireCodec.ToJson(id)}' is not part of a maintenance schedule";
         }
 
-        var mode = isDown
+        var mode = mustBeDown
             ? "DOWN mode and cannot be brought up"
             : "DRAINING mode and cannot be brought down";
-        return plan.IsDown(id) == isDown
+        return plan.IsDown(id) == mustBeDown
             ? null
             : $"Machine '{WireCodec.ToJson(id)}' is not in {mode}";
     }
 
-    private static string? Validate(Repeated<MachineId> ids, HashSet<MachineKey> seen)
+    private static string? ValidateAndCollect(Repeated<MachineId> ids, HashSet<MachineKey> seen)
     {
         foreach (var id in ids)
         {
@@ -88,8 +88,10 @@ internal static class MaintenanceValidation
     private static bool IsAddress(string text)
     {
         var parts = text.Split('.');
-        return parts.Length == 4 && parts.All(part =>
-            byte.TryParse(part, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-            && part == number.ToString(CultureInfo.InvariantCulture));
+        return parts.Length == 4 && parts.All(IsOctet);
     }
+
+    private static bool IsOctet(string part) =>
+        byte.TryParse(part, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+        && part == number.ToString(CultureInfo.InvariantCulture);
 }

@@ -32,7 +32,7 @@ internal sealed class OfferConstraintsFilter
         OfferConstraints? constraints, int regexSizeMax = MasterConstants.RegexProgramSizeMax) =>
         Errors.First(
             constraints?.RoleConstraints ?? [],
-            entry => Validate(entry.Key, entry.Value, regexSizeMax));
+            entry => ValidateRole(entry.Key, entry.Value, regexSizeMax));
 
     public bool IsExcluded(string role, AgentInfo agent) =>
         groupsByRole.TryGetValue(role, out var groups)
@@ -54,7 +54,7 @@ internal sealed class OfferConstraintsFilter
         return true;
     }
 
-    private static string? Validate(
+    private static string? ValidateRole(
         string role, OfferConstraintsRoleConstraints constraints, int regexSizeMax)
     {
         if (constraints.Groups.IsEmpty)
@@ -64,11 +64,12 @@ internal sealed class OfferConstraintsFilter
         }
 
         return Errors.First(
-            constraints.Groups, group => Validate(role, group.AttributeConstraints, regexSizeMax));
+            constraints.Groups,
+            group => ValidateGroup(role, group.AttributeConstraints, regexSizeMax));
     }
 
     // The missing blank in the first text is Mesos's.
-    private static string? Validate(
+    private static string? ValidateGroup(
         string role, Repeated<AttributeConstraint> group, int regexSizeMax)
     {
         if (group.IsEmpty)
@@ -123,15 +124,15 @@ internal sealed class AttributeConstraintMatcher(AttributeConstraint constraint)
                 // The first attribute of the name decides.
                 if (attribute.Name == name)
                 {
-                    return Matches(attribute);
+                    return MatchesAttribute(attribute);
                 }
             }
 
-            return Matches(text: null);
+            return MatchesText(text: null);
         }
 
         var domain = agent.Domain?.FaultDomain;
-        return Matches(selector.PseudoattributeType switch
+        return MatchesText(selector.PseudoattributeType switch
         {
             AttributeConstraintSelectorPseudoattributeType.Hostname => agent.Hostname,
             AttributeConstraintSelectorPseudoattributeType.Region => domain?.Region.Name,
@@ -158,12 +159,12 @@ internal sealed class AttributeConstraintMatcher(AttributeConstraint constraint)
         || predicate.TextMatches is not null || predicate.TextNotMatches is not null;
 
     // Text predicates, even negated ones, hold for every attribute that is not a text.
-    private bool Matches(AgentAttribute attribute) => attribute.Type == ValueKind.Text
-        ? Matches(attribute.Text?.Value ?? "")
+    private bool MatchesAttribute(AgentAttribute attribute) => attribute.Type == ValueKind.Text
+        ? MatchesText(attribute.Text?.Value ?? "")
         : predicate.NotExists is null;
 
     // Null means that the agent has no such property.
-    private bool Matches(string? text) => predicate switch
+    private bool MatchesText(string? text) => predicate switch
     {
         { Exists: not null } => text is not null,
         { NotExists: not null } => text is null,
@@ -214,7 +215,7 @@ internal static class ConstraintRegex
         $@"\A(?:{Translate(pattern)})\z",
         RegexOptions.NonBacktracking | RegexOptions.CultureInvariant);
 
-    // RE2 writes named groups the Python way.
+    // RE2 writes a named group as (?P<name>x), and .NET as (?<name>x).
     private static string Translate(string pattern) =>
         pattern.Replace("(?P<", "(?<", StringComparison.Ordinal);
 
@@ -251,6 +252,10 @@ internal static class RegexProgramSize
 
     // More than any limit; stops nested repetitions from overflowing.
     private const int SizeMax = 1_000_000;
+    private const int RepetitionsMax = 250_000;
+
+    // One instruction opens a group, and one closes it.
+    private const int InstructionsPerGroup = 2;
 
     /// <summary>Estimates a pattern; it must be well-formed.</summary>
     public static int Estimate(string pattern)
@@ -279,7 +284,7 @@ internal static class RegexProgramSize
         {
             if (pattern[position] == '{')
             {
-                var repetitions = Repetitions(pattern, ref position);
+                var repetitions = ReadRepetitions(pattern, ref position);
                 size = Math.Min(size * repetitions, SizeMax);
             }
             else
@@ -300,7 +305,7 @@ internal static class RegexProgramSize
             case '(':
                 position++;
                 SkipGroupOptions(pattern, ref position);
-                return 2 + EstimateGroup(pattern, ref position);
+                return InstructionsPerGroup + EstimateGroup(pattern, ref position);
 
             case '[':
                 SkipClass(pattern, ref position);
@@ -352,7 +357,7 @@ internal static class RegexProgramSize
     }
 
     // The larger count of {n}, {n,} or {n,m}; 1 if it is not a repetition. Stops at the brace.
-    private static int Repetitions(string pattern, ref int position)
+    private static int ReadRepetitions(string pattern, ref int position)
     {
         var close = pattern.IndexOf('}', position);
         if (close < 0)
@@ -364,7 +369,7 @@ internal static class RegexProgramSize
         position = close;
         var largest = counts[^1].Length > 0 ? counts[^1] : counts[0];
         return int.TryParse(largest, NumberStyles.None, CultureInfo.InvariantCulture, out var count)
-            ? Math.Clamp(count, 1, SizeMax / Frame)
+            ? Math.Clamp(count, 1, RepetitionsMax)
             : 1;
     }
 }

@@ -92,14 +92,14 @@ internal static class OperationShapeValidation
     public static string? ValidateBody(OfferOperation operation) => operation.Type switch
     {
         OfferOperationType.Launch => operation.Launch is { } launch
-            ? Errors.First(launch.TaskInfos, Validate)
+            ? Errors.First(launch.TaskInfos, ValidateTask)
             : Missing("A LAUNCH offer", "launch"),
         OfferOperationType.LaunchGroup => operation.LaunchGroup is { } group
             ? ResourceValidation.Validate(group.Executor.Resources)
-                ?? Errors.First(group.TaskGroup.Tasks, Validate)
+                ?? Errors.First(group.TaskGroup.Tasks, ValidateTask)
             : Missing("A LAUNCH_GROUP offer", "launch_group"),
         OfferOperationType.Reserve => operation.Reserve is { } reserve
-            ? Validate(reserve)
+            ? ValidateReserve(reserve)
             : Missing("A RESERVE offer", "reserve"),
         OfferOperationType.Unreserve => operation.Unreserve is { } unreserve
             ? ResourceValidation.Validate(unreserve.Resources)
@@ -127,11 +127,11 @@ internal static class OperationShapeValidation
         _ => "Unknown offer operation",
     };
 
-    private static string? Validate(TaskInfo task) =>
+    private static string? ValidateTask(TaskInfo task) =>
         ResourceValidation.Validate(task.Resources)
         ?? ResourceValidation.Validate(task.Executor?.Resources ?? []);
 
-    private static string? Validate(OfferOperationReserve reserve) =>
+    private static string? ValidateReserve(OfferOperationReserve reserve) =>
         ResourceValidation.Validate(reserve.Resources)
         ?? ResourceValidation.Validate(reserve.Source);
 
@@ -151,12 +151,13 @@ internal static class OperationShapeValidation
 /// </summary>
 internal sealed class NeededResources(ITaskValidationContext context)
 {
-    private ResourceSet offered = ResourceSet.Empty;
+    private ResourceSet inOfferRole = ResourceSet.Empty;
 
     // Resources for other roles, ordered by role.
-    private readonly SortedDictionary<string, ResourceSet> foreign = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, ResourceSet> inOtherRoles =
+        new(StringComparer.Ordinal);
 
-    public bool IsAvailable => foreign.Count == 0 && context.Available.Contains(offered);
+    public bool IsAvailable => inOtherRoles.Count == 0 && context.Available.Contains(inOfferRole);
 
     public NeededResources Add(Repeated<Resource> resources)
     {
@@ -170,11 +171,11 @@ internal sealed class NeededResources(ITaskValidationContext context)
         var role = resources[0].AllocationInfo?.Role ?? context.Role;
         if (role == context.Role)
         {
-            offered = offered.Add(set);
+            inOfferRole = inOfferRole.Add(set);
         }
         else
         {
-            foreign[role] = foreign.GetValueOrDefault(role, ResourceSet.Empty).Add(set);
+            inOtherRoles[role] = inOtherRoles.GetValueOrDefault(role, ResourceSet.Empty).Add(set);
         }
 
         return this;
@@ -182,15 +183,15 @@ internal sealed class NeededResources(ITaskValidationContext context)
 
     public override string ToString()
     {
-        if (foreign.Count == 0)
+        if (inOtherRoles.Count == 0)
         {
-            return offered.Print(context.Role);
+            return inOfferRole.Print(context.Role);
         }
 
-        var parts = foreign.Select(pair => pair.Value.Print(pair.Key));
-        if (!offered.IsEmpty)
+        var parts = inOtherRoles.Select(pair => pair.Value.Print(pair.Key));
+        if (!inOfferRole.IsEmpty)
         {
-            parts = parts.Prepend(offered.Print(context.Role));
+            parts = parts.Prepend(inOfferRole.Print(context.Role));
         }
 
         return string.Join("; ", parts);

@@ -38,37 +38,36 @@ public static class OperatorCallValidation
         };
     }
 
-    private static string? ValidateBody(Call call, CallType type)
+    private static string? ValidateBody(Call call, CallType type) => type switch
     {
-        (object? Body, string Name) wanted = type switch
-        {
-            CallType.GetMetrics => (call.GetMetrics, "get_metrics"),
-            CallType.SetLoggingLevel => (call.SetLoggingLevel, "set_logging_level"),
-            CallType.ListFiles => (call.ListFiles, "list_files"),
-            CallType.ReadFile => (call.ReadFile, "read_file"),
-            CallType.UpdateWeights => (call.UpdateWeights, "update_weights"),
-            CallType.CreateVolumes => (call.CreateVolumes, "create_volumes"),
-            CallType.DestroyVolumes => (call.DestroyVolumes, "destroy_volumes"),
-            CallType.GrowVolume => (call.GrowVolume, "grow_volume"),
-            CallType.ShrinkVolume => (call.ShrinkVolume, "shrink_volume"),
-            CallType.UpdateMaintenanceSchedule =>
-                (call.UpdateMaintenanceSchedule, "update_maintenance_schedule"),
-            CallType.StartMaintenance => (call.StartMaintenance, "start_maintenance"),
-            CallType.StopMaintenance => (call.StopMaintenance, "stop_maintenance"),
-            CallType.DrainAgent => (call.DrainAgent, "drain_agent"),
-            CallType.DeactivateAgent => (call.DeactivateAgent, "deactivate_agent"),
-            CallType.ReactivateAgent => (call.ReactivateAgent, "reactivate_agent"),
-            CallType.UpdateQuota => (call.UpdateQuota, "update_quota"),
-            CallType.SetQuota => (call.SetQuota, "set_quota"),
-            CallType.RemoveQuota => (call.RemoveQuota, "remove_quota"),
-            CallType.Teardown => (call.Teardown, "teardown"),
-            CallType.MarkAgentGone => (call.MarkAgentGone, "mark_agent_gone"),
+        CallType.GetMetrics => Require(call.GetMetrics, "get_metrics"),
+        CallType.SetLoggingLevel => Require(call.SetLoggingLevel, "set_logging_level"),
+        CallType.ListFiles => Require(call.ListFiles, "list_files"),
+        CallType.ReadFile => Require(call.ReadFile, "read_file"),
+        CallType.UpdateWeights => Require(call.UpdateWeights, "update_weights"),
+        CallType.CreateVolumes => Require(call.CreateVolumes, "create_volumes"),
+        CallType.DestroyVolumes => Require(call.DestroyVolumes, "destroy_volumes"),
+        CallType.GrowVolume => Require(call.GrowVolume, "grow_volume"),
+        CallType.ShrinkVolume => Require(call.ShrinkVolume, "shrink_volume"),
+        CallType.UpdateMaintenanceSchedule =>
+            Require(call.UpdateMaintenanceSchedule, "update_maintenance_schedule"),
+        CallType.StartMaintenance => Require(call.StartMaintenance, "start_maintenance"),
+        CallType.StopMaintenance => Require(call.StopMaintenance, "stop_maintenance"),
+        CallType.DrainAgent => Require(call.DrainAgent, "drain_agent"),
+        CallType.DeactivateAgent => Require(call.DeactivateAgent, "deactivate_agent"),
+        CallType.ReactivateAgent => Require(call.ReactivateAgent, "reactivate_agent"),
+        CallType.UpdateQuota => Require(call.UpdateQuota, "update_quota"),
+        CallType.SetQuota => Require(call.SetQuota, "set_quota"),
+        CallType.RemoveQuota => Require(call.RemoveQuota, "remove_quota"),
+        CallType.Teardown => Require(call.Teardown, "teardown"),
+        CallType.MarkAgentGone => Require(call.MarkAgentGone, "mark_agent_gone"),
 
-            // The other calls need no body, so the call itself stands in for it.
-            _ => (call, ""),
-        };
-        return wanted.Body is null ? Missing(wanted.Name) : null;
-    }
+        // The other calls need no body.
+        _ => null,
+    };
+
+    private static string? Require(object? body, string field) =>
+        body is null ? Missing(field) : null;
 
     private static string Missing(string field) => $"Expecting '{field}' to be present";
 }

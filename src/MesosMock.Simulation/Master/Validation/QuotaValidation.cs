@@ -13,22 +13,22 @@ internal static class QuotaValidation
     /// <summary>Checks the newer form; its role is not nested.</summary>
     public static string? Validate(QuotaConfig config)
     {
-        if (RoleValidation.Validate(config.Role) is { } role)
+        if (RoleValidation.Validate(config.Role) is { } roleError)
         {
-            return $"Invalid 'QuotaConfig.role': {role}";
+            return $"Invalid 'QuotaConfig.role': {roleError}";
         }
 
         var guarantees = config.Guarantees.Select(entry => (entry.Key, entry.Value.Value))
             .ToArray();
         var limits = config.Limits.Select(entry => (entry.Key, entry.Value.Value)).ToArray();
-        if (Errors.First(guarantees, ValidateMagnitude) is { } guarantee)
+        if (Errors.First(guarantees, ValidateMagnitude) is { } guaranteeError)
         {
-            return $"Invalid 'QuotaConfig.guarantees': {guarantee}";
+            return $"Invalid 'QuotaConfig.guarantees': {guaranteeError}";
         }
 
-        if (Errors.First(limits, ValidateMagnitude) is { } limit)
+        if (Errors.First(limits, ValidateMagnitude) is { } limitError)
         {
-            return $"Invalid 'QuotaConfig.limits': {limit}";
+            return $"Invalid 'QuotaConfig.limits': {limitError}";
         }
 
         var problem = Errors.First(guarantees, amount => ValidateScalar("guarantee", amount))
@@ -80,7 +80,8 @@ internal static class QuotaValidation
     {
         var parts = role.Split('/');
         var parent = parts[^2];
-        var guaranteed = parts.Length == 2
+        var isParentTopLevel = parts.Length == 2;
+        var guaranteed = isParentTopLevel
             ? roles.QuotaOf(parent).Guarantees
             : ResourceQuantities.None;
         return guaranteed.Contains(guarantee)
@@ -113,18 +114,31 @@ internal static class QuotaValidation
     private static string? ValidateGuarantee(QuotaRequest request)
     {
         var names = new HashSet<string>();
-        return Errors.First(request.Guarantee, resource => resource switch
+        foreach (var resource in request.Guarantee)
         {
-            _ when !WireResources.Read(resource).Key.IsUnreserved =>
-                "QuotaInfo must not contain any ReservationInfo",
-            { Disk: not null } => "QuotaInfo must not contain DiskInfo",
-            { Revocable: not null } => "QuotaInfo must not contain RevocableInfo",
-            { Type: not ValueKind.Scalar } => "QuotaInfo must not include non-scalar resources",
-            _ when !names.Add(resource.Name) =>
-                $"QuotaInfo contains duplicate resource name '{resource.Name}'",
-            _ => null,
-        });
+            if (ValidatePlainScalar(resource) is { } error)
+            {
+                return error;
+            }
+
+            if (!names.Add(resource.Name))
+            {
+                return $"QuotaInfo contains duplicate resource name '{resource.Name}'";
+            }
+        }
+
+        return null;
     }
+
+    private static string? ValidatePlainScalar(Resource resource) => resource switch
+    {
+        _ when !WireResources.Read(resource).Key.IsUnreserved =>
+            "QuotaInfo must not contain any ReservationInfo",
+        { Disk: not null } => "QuotaInfo must not contain DiskInfo",
+        { Revocable: not null } => "QuotaInfo must not contain RevocableInfo",
+        { Type: not ValueKind.Scalar } => "QuotaInfo must not include non-scalar resources",
+        _ => null,
+    };
 
     private static string? ValidateMagnitude((string Name, double Value) amount)
     {

@@ -32,7 +32,7 @@ internal static class ResourceRules
         }
 
         var requested = RequestedResource.Read(resources, offerRole);
-        return Validate(requested, ResourceSet.FromWire(resources));
+        return ValidateContent(requested, ResourceSet.FromWire(resources));
     }
 
     /// <summary>The resources of a task or an executor by itself.</summary>
@@ -48,7 +48,7 @@ internal static class ResourceRules
 
         var requested = RequestedResource.Read(resources, role);
         var set = ResourceSet.FromWire(resources);
-        if (Validate(requested, set) is { } error)
+        if (ValidateContent(requested, set) is { } error)
         {
             return $"{user} uses invalid resources: {error}";
         }
@@ -112,7 +112,7 @@ internal static class ResourceRules
         string? mixed = null;
         foreach (ref readonly var item in resources.Revocable.Items)
         {
-            // The first in the alphabet, as Mesos walks the names.
+            // Mesos reports the mixed name that comes first in the alphabet.
             var name = item.Key.Name;
             var isFirst = mixed is null || string.CompareOrdinal(name, mixed) < 0;
             if (isFirst && !resources.NonRevocable.Named(name).IsEmpty)
@@ -195,7 +195,8 @@ internal static class ResourceRules
     }
 
     /// <summary>Gpus, disks and reservations of well-shaped resources.</summary>
-    private static string? Validate(IReadOnlyList<RequestedResource> resources, ResourceSet sum)
+    private static string? ValidateContent(
+        IReadOnlyList<RequestedResource> resources, ResourceSet sum)
     {
         var gpus = sum.Scalar(ResourceKey.GpusName);
         if (gpus is { } thousandths && thousandths % FixedPoint.One != 0)

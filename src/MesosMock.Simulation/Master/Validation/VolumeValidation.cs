@@ -51,14 +51,14 @@ internal static class VolumeValidation
         }
 
         var wanted = volumes.Select(volume => ResourceSet.Of(volume.Item)).ToList();
-        if (wanted.Any(volume => !IsProvided(volume) && !context.Checkpointed.Contains(volume)))
+        var ofAgent = wanted.Where(IsAgentVolume);
+        if (ofAgent.Any(volume => !context.Checkpointed.Contains(volume)))
         {
             return "Persistent volumes not found";
         }
 
-        return context.Used.Any(used => wanted.Any(used.Contains))
-            ? "Persistent volumes in use"
-            : null;
+        var isAnyInUse = context.Used.Any(used => wanted.Any(used.Contains));
+        return isAnyInUse ? "Persistent volumes in use" : null;
     }
 
     private static string? ValidateVolumes(
@@ -76,8 +76,8 @@ internal static class VolumeValidation
             : null;
     }
 
-    private static bool IsProvided(ResourceSet volume) =>
-        volume.IsEmpty || volume.Items[0].Key.Details.ProviderId is not null;
+    private static bool IsAgentVolume(ResourceSet volume) =>
+        !volume.IsEmpty && volume.Items[0].Key.Details.ProviderId is null;
 
     private static string? ValidateShared(RequestedResource volume, FrameworkInfo? framework)
     {
