@@ -23,7 +23,7 @@ internal static class CheckpointedResources
         return ResourceSet.Of(kept);
     }
 
-    /// <summary>Puts what was kept in the place of what it was made from.</summary>
+    /// <summary>Replaces plain resources with the reservations and volumes made of them.</summary>
     /// <param name="resources">The resources with which the agent was started.</param>
     /// <param name="kept">What it finds on its disk.</param>
     /// <param name="ownedOf">
@@ -36,7 +36,7 @@ internal static class CheckpointedResources
         var total = resources;
         foreach (ref readonly var item in kept.Items)
         {
-            var source = SourceOf(item);
+            var source = SourceOfItem(item);
             if (!total.Contains(source))
             {
                 return (resources, $"{total} does not contain {source}");
@@ -50,10 +50,10 @@ internal static class CheckpointedResources
 
     /// <summary>What the kept resources were made from.</summary>
     public static ResourceSet SourceOf(ResourceSet kept) =>
-        ResourceSet.Sum(kept.Items.ToArray().Select(item => SourceOf(item)));
+        ResourceSet.Sum(kept.Items.ToArray().Select(item => SourceOfItem(item)));
 
     /// <summary>An agent can be started with static reservations only.</summary>
-    private static ResourceSet SourceOf(in ResourceItem item)
+    private static ResourceSet SourceOfItem(in ResourceItem item)
     {
         var key = item.Key;
         if (key.IsDynamicallyReserved)

@@ -157,9 +157,11 @@ internal sealed class RangeSet : IEquatable<RangeSet>
         var wanted = other.Joined;
         for (var i = 0; i < wanted.RangeCount; i++)
         {
-            var mine = all.FindFrom(wanted.BeginOf(i));
-            if (mine == all.RangeCount || all.BeginOf(mine) > wanted.BeginOf(i)
-                || all.EndOf(mine) < wanted.EndOf(i))
+            var candidate = all.FindFrom(wanted.BeginOf(i));
+            var isCovered = candidate < all.RangeCount
+                && all.BeginOf(candidate) <= wanted.BeginOf(i)
+                && wanted.EndOf(i) <= all.EndOf(candidate);
+            if (!isCovered)
             {
                 return false;
             }

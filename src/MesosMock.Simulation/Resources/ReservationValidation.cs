@@ -17,7 +17,7 @@ internal static class ReservationValidation
                 ?? ValidateOldFormat(resource);
         }
 
-        var error = Errors.First(resource.Reservations, Validate)
+        var error = Errors.First(resource.Reservations, ValidateFields)
             ?? ValidateRefinement(resource.Reservations);
         if (error is not null)
         {
@@ -41,7 +41,7 @@ internal static class ReservationValidation
         _ => null,
     };
 
-    private static string? Validate(ResourceReservationInfo reservation) => reservation switch
+    private static string? ValidateFields(ResourceReservationInfo reservation) => reservation switch
     {
         { Type: null } =>
             "Invalid reservation: 'Resource.ReservationInfo.type' field must be set.",

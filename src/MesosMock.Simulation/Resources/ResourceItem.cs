@@ -158,7 +158,7 @@ internal sealed class ResourceKey : IEquatable<ResourceKey>
     /// <summary>Graphics processors; whole numbers.</summary>
     public const string GpusName = "gpus";
 
-    // Most resources have such a key, which is one object for all of them.
+    // Most resources are plain and have one of these names. They share one key object per name.
     private static readonly string[] WellKnownNames =
         [CpusName, MemName, DiskName, PortsName, GpusName];
 
@@ -333,10 +333,10 @@ internal static class ResourceIdentity
             text.Append('R').Append((int)(reservation.Type ?? 0));
             Append(text, reservation.Role);
             Append(text, reservation.Principal);
-            Append(text, reservation.Labels);
+            AppendLabels(text, reservation.Labels);
         }
 
-        Append(text, details.Disk);
+        AppendDisk(text, details.Disk);
         if (details.IsRevocable)
         {
             text.Append('V');
@@ -357,12 +357,12 @@ internal static class ResourceIdentity
     {
         var leftText = new StringBuilder();
         var rightText = new StringBuilder();
-        Append(leftText, left ?? new Labels());
-        Append(rightText, right ?? new Labels());
+        AppendLabels(leftText, left ?? new Labels());
+        AppendLabels(rightText, right ?? new Labels());
         return leftText.Equals(rightText);
     }
 
-    private static void Append(StringBuilder text, ResourceDiskInfo? disk)
+    private static void AppendDisk(StringBuilder text, ResourceDiskInfo? disk)
     {
         if (disk is null)
         {
@@ -386,11 +386,11 @@ internal static class ResourceIdentity
         Append(text, source.Vendor);
         Append(text, source.Id);
         Append(text, source.Profile);
-        Append(text, source.Metadata);
+        AppendLabels(text, source.Metadata);
     }
 
     // The order of labels means nothing (src/common/type_utils.cpp, operator== of Labels).
-    private static void Append(StringBuilder text, Labels? labels)
+    private static void AppendLabels(StringBuilder text, Labels? labels)
     {
         if (labels is null)
         {

@@ -63,7 +63,7 @@ internal static class ResourcePrinter
     public static string Print(Labels? labels)
     {
         var items = labels?.Items ?? [];
-        return "{" + string.Join(", ", items.Select(Print)) + "}";
+        return "{" + string.Join(", ", items.Select(PrintLabel)) + "}";
     }
 
     private static void AppendKey(StringBuilder text, ResourceKey key, string? allocatedRole)
@@ -77,13 +77,13 @@ internal static class ResourcePrinter
         if (!key.IsUnreserved)
         {
             text.Append("(reservations: [")
-                .AppendJoin(',', key.Reservations.Select(Print))
+                .AppendJoin(',', key.Reservations.Select(PrintReservation))
                 .Append("])");
         }
 
         if (key.Disk is not null)
         {
-            text.Append($"[{Print(key.Disk)}]");
+            text.Append($"[{PrintDisk(key.Disk)}]");
         }
 
         if (key.Details.IsRevocable)
@@ -105,7 +105,7 @@ internal static class ResourcePrinter
             _ => FixedPoint.Print(item.Amount),
         });
 
-    private static string Print(ResourceReservationInfo reservation)
+    private static string PrintReservation(ResourceReservationInfo reservation)
     {
         var type = (reservation.Type ?? 0).ToString().ToUpperInvariant();
         var text = new StringBuilder($"({type},{reservation.Role}");
@@ -122,18 +122,18 @@ internal static class ResourcePrinter
         return text.Append(')').ToString();
     }
 
-    private static string Print(Label label) =>
+    private static string PrintLabel(Label label) =>
         label.Value is null ? label.Key : $"{label.Key}: {label.Value}";
 
-    private static string Print(ResourceDiskInfo disk)
+    private static string PrintDisk(ResourceDiskInfo disk)
     {
-        var source = disk.Source is null ? "" : Print(disk.Source);
+        var source = disk.Source is null ? "" : PrintSource(disk.Source);
         var separator = disk.Source is null || disk.Persistence is null ? "" : ",";
-        var volume = disk.Volume is null ? "" : ":" + Print(disk.Volume);
+        var volume = disk.Volume is null ? "" : ":" + PrintVolume(disk.Volume);
         return source + separator + disk.Persistence?.Id + volume;
     }
 
-    private static string Print(ResourceDiskInfoSource source)
+    private static string PrintSource(ResourceDiskInfoSource source)
     {
         var type = source.Type.ToString().ToUpperInvariant();
         if (source.Id is not null || source.Profile is not null)
@@ -150,7 +150,7 @@ internal static class ResourcePrinter
         return root is null ? type : $"{type}:{root}";
     }
 
-    private static string Print(Volume volume) => volume.HostPath is null
+    private static string PrintVolume(Volume volume) => volume.HostPath is null
         ? volume.ContainerPath
         : $"{volume.HostPath}:{volume.ContainerPath}:{volume.Mode.ToString().ToLowerInvariant()}";
 }

@@ -16,7 +16,9 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
 {
     public static readonly ResourceSet Empty = new([]);
 
-    // With more items than this, a search for each makes the time grow with their square.
+    private const int NotFound = -1;
+
+    // Above this number of items, a linear search for each is too slow.
     private const int SearchedMax = 32;
 
     // Each addition copies the ranges so far, so more sets than this are summed in parts.
@@ -80,13 +82,13 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
         ResourceItem[] merged = [];
         var count = 0;
         var setsInPart = 0;
-        List<ResourceSet>? parts = null;
+        List<ResourceSet>? partialSums = null;
         foreach (var set in sets)
         {
             if (setsInPart == SummedAtOnceMax)
             {
-                parts ??= [];
-                parts.Add(new ResourceSet(merged[..count]));
+                partialSums ??= [];
+                partialSums.Add(new ResourceSet(merged[..count]));
                 count = 0;
                 setsInPart = 0;
             }
@@ -101,7 +103,13 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
         }
 
         var last = new ResourceSet(Trim(merged, count)).OrEmpty();
-        return parts is null ? last : Sum([.. parts, last]);
+        if (partialSums is null)
+        {
+            return last;
+        }
+
+        partialSums.Add(last);
+        return Sum(partialSums);
     }
 
     /// <summary>
@@ -193,7 +201,7 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
         foreach (ref readonly var item in other.Items)
         {
             var place = Find(kept.AsSpan(0, count), item, next);
-            if (place < 0)
+            if (place == NotFound)
             {
                 continue;
             }
@@ -276,14 +284,14 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
 
     /// <summary>Takes the innermost reservation off each item; unreserved items stay.</summary>
     public ResourceSet PopReservation() =>
-        Select(key => key.With([.. key.Reservations.SkipLast(1)]));
+        MapKeys(key => key.With([.. key.Reservations.SkipLast(1)]));
 
     public ResourceSet ToUnreserved() =>
-        Reserved.IsEmpty ? this : Select(key => key.With([]));
+        Reserved.IsEmpty ? this : MapKeys(key => key.With([]));
 
     /// <summary>All as resources that the agent may take back at any time.</summary>
     public ResourceSet ToRevocable() =>
-        Select(key => key.With(key.Details with { IsRevocable = true }));
+        MapKeys(key => key.With(key.Details with { IsRevocable = true }));
 
     /// <summary>The disks that the volumes were made from; everything else stays.</summary>
     public ResourceSet WithoutVolumes()
@@ -293,20 +301,20 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
             return this;
         }
 
-        return Select(key => key.IsPersistentVolume ? key.With(key.Details.WithoutVolume()) : key);
+        return MapKeys(key => key.IsPersistentVolume ? key.With(key.Details.WithoutVolume()) : key);
     }
 
     /// <summary>
     /// Limits each scalar to an amount; names without a limit stay as they are. Drops what is too
     /// large and cannot be divided (src/common/resources_utils.cpp, shrinkResources).
     /// </summary>
-    public ResourceSet ShrinkTo(Func<string, long?> most)
+    public ResourceSet ShrinkTo(Func<string, long?> limitOf)
     {
         var left = new Dictionary<string, long>(StringComparer.Ordinal);
         var kept = new List<ResourceItem>(items.Length);
         foreach (ref readonly var item in Items)
         {
-            if (most(item.Key.Name) is not { } limit)
+            if (limitOf(item.Key.Name) is not { } limit)
             {
                 kept.Add(item);
                 continue;
@@ -385,23 +393,34 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     }
 
     /// <summary>
-    /// Adds items to the first ones of a list (src/common/resources.cpp, <c>Resources::add</c>).
+    /// Merges items into a buffer that holds <paramref name="count"/> items so far
+    /// (src/common/resources.cpp, <c>Resources::add</c>).
     /// </summary>
     /// <returns>How many there are afterwards.</returns>
     private static int Append(ReadOnlySpan<ResourceItem> added, ResourceItem[] merged, int count)
     {
+        // For many items, an index of the keys saves the searches that cannot find anything.
+        HashSet<ResourceKey>? keyIndex = null;
+        if (added.Length > SearchedMax)
+        {
+            keyIndex = [.. merged.Take(count).Select(item => item.Key)];
+        }
+
         var next = 0;
-        var keys = added.Length > SearchedMax
-            ? merged.Take(count).Select(item => item.Key).ToHashSet()
-            : null;
         foreach (ref readonly var item in added)
         {
             var isAddable = !item.Key.IsExclusive || item.Key.Details.IsShared;
-            var isNew = keys is not null && keys.Add(item.Key);
-            var place = isAddable && !isNew ? Find(merged.AsSpan(0, count), item, next) : -1;
-            if (place < 0)
+            var mayBePresent = keyIndex is null || keyIndex.Contains(item.Key);
+            var place = NotFound;
+            if (isAddable && mayBePresent)
+            {
+                place = Find(merged.AsSpan(0, count), item, next);
+            }
+
+            if (place == NotFound)
             {
                 merged[count++] = item;
+                keyIndex?.Add(item.Key);
             }
             else
             {
@@ -414,8 +433,8 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     }
 
     /// <summary>
-    /// The place of a like item, or -1. The search begins where it is expected, since most sets
-    /// have the same order.
+    /// The place of a like item, or NotFound. The search begins where it is expected, since most
+    /// sets have the same order.
     /// </summary>
     private static int Find(ReadOnlySpan<ResourceItem> among, in ResourceItem wanted, int first)
     {
@@ -435,28 +454,28 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
             }
         }
 
-        return -1;
+        return NotFound;
     }
 
     // Whether each item of the other set has one of its own here that satisfies it.
     private bool Covers(ResourceSet other, ItemTest isEnough)
     {
-        // Only whole disks and volumes can be there twice.
+        // Equal whole disks or volumes may occur several times, and each needs its own match.
         HashSet<int>? taken = null;
         var next = 0;
         foreach (ref readonly var wanted in other.Items)
         {
             var place = Find(items, wanted, next);
-            if (place >= 0 && wanted.Key.IsExclusive)
+            if (place != NotFound && wanted.Key.IsExclusive)
             {
                 taken ??= [];
                 if (!taken.Add(place))
                 {
-                    place = FindOther(wanted, taken);
+                    place = TakeAnotherMatch(wanted, taken);
                 }
             }
 
-            if (place < 0 || !isEnough(items[place], wanted))
+            if (place == NotFound || !isEnough(items[place], wanted))
             {
                 return false;
             }
@@ -467,7 +486,7 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
         return true;
     }
 
-    private int FindOther(in ResourceItem wanted, HashSet<int> taken)
+    private int TakeAnotherMatch(in ResourceItem wanted, HashSet<int> taken)
     {
         for (var i = 0; i < items.Length; i++)
         {
@@ -477,7 +496,7 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
             }
         }
 
-        return -1;
+        return NotFound;
     }
 
     private bool IsOrderedAs(ResourceSet example)
@@ -504,9 +523,10 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     private static ResourceItem[] Trim(ResourceItem[] buffer, int count) =>
         count == buffer.Length ? buffer : buffer[..count];
 
-    private ResourceSet Select(Func<ResourceKey, ResourceKey> change) =>
+    private ResourceSet MapKeys(Func<ResourceKey, ResourceKey> change) =>
         Of(items.Select(item => item with { Key = change(item.Key) }));
 
+    // The predicate gets the argument as its second parameter, so that it needs no closure.
     private ResourceSet Where(Func<ResourceKey, string, bool> isWanted, string argument = "")
     {
         var count = 0;
@@ -543,15 +563,15 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
 
     private ResourceSet ToOfferOrder()
     {
-        var last = Where(static (key, _) => !IsFirst(key));
-        var ordered = Where(static (key, _) => IsFirst(key)).Add(last);
+        var last = Where(static (key, _) => !IsOfferedFirst(key));
+        var ordered = Where(static (key, _) => IsOfferedFirst(key)).Add(last);
         return ordered.IsOrderedAs(this) ? this : ordered;
     }
 
     private static bool IsLimited(ResourceKey key) =>
         key.Kind != ValueKind.Scalar || !key.IsUnreserved || key.IsExclusive;
 
-    private static bool IsFirst(ResourceKey key) =>
+    private static bool IsOfferedFirst(ResourceKey key) =>
         key.Kind != ValueKind.Scalar || !key.IsUnreserved || key.Details.IsRevocable;
 
     private ResourceSet OrEmpty() => IsEmpty ? Empty : this;

@@ -68,7 +68,7 @@ internal static class ResourceValidation
         // Mesos sees an overlap only if a later range begins inside an earlier one, and reports the
         // first range that is wrong. So this goes backwards, and keeps the last error.
         string? error = null;
-        var later = new SortedSet<ulong>();
+        var laterBegins = new SortedSet<ulong>();
         for (var i = ranges.Count - 1; i >= 0; i--)
         {
             var begin = ranges[i].Begin;
@@ -77,12 +77,12 @@ internal static class ResourceValidation
             {
                 error = "Invalid ranges resource: begin > end";
             }
-            else if (HasAny(later, begin, end))
+            else if (HasAny(laterBegins, begin, end))
             {
                 error = "Invalid ranges resource: overlapping ranges";
             }
 
-            later.Add(begin);
+            laterBegins.Add(begin);
         }
 
         return error;

@@ -147,7 +147,7 @@ internal static class ResourceSetText
 
     /// <summary>Parses all resources as a set.</summary>
     /// <param name="text">The text.</param>
-    /// <param name="defaultRole">Who has reserved what names no role.</param>
+    /// <param name="defaultRole">The role for resources that name none.</param>
     /// <returns>The resources and null, or nothing and the error.</returns>
     public static (ResourceSet Resources, string? Error) Parse(
         string text, string defaultRole = RoleNames.Star)
@@ -183,15 +183,18 @@ internal static class ResourceSetText
         var all = IsJson(text) ? ReadJson(text) : ReadPairs(text);
         foreach (var (resource, problem) in all)
         {
-            var error = resource is null
-                ? problem
-                : ResourceValidation.Validate(resource) ?? rules.Validate(resource);
+            if (resource is null)
+            {
+                return ([], problem);
+            }
+
+            var error = ResourceValidation.Validate(resource) ?? rules.Validate(resource);
             if (error is not null)
             {
                 return ([], error);
             }
 
-            parsed.Add(resource!); // not null without an error
+            parsed.Add(resource);
         }
 
         return (parsed, null);

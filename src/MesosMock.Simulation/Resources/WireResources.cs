@@ -43,7 +43,7 @@ internal static class WireResources
         {
             if (format.HasRefinement || item.Key.Reservations.Count <= 1)
             {
-                written.Add(Write(item, format) with { AllocationInfo = allocation });
+                written.Add(WriteItem(item, format) with { AllocationInfo = allocation });
             }
         }
 
@@ -59,7 +59,7 @@ internal static class WireResources
         var allocation = role is null ? null : new ResourceAllocationInfo { Role = role };
         foreach (var item in resources.Items.ToArray())
         {
-            var written = Write(item, ResourceFormat.Unallocated);
+            var written = WriteItem(item, ResourceFormat.Unallocated);
             var withRole = item.Key.Reservations.Count > 1 ? written : WriteRole(written, item.Key);
             yield return withRole with { AllocationInfo = allocation };
         }
@@ -112,12 +112,12 @@ internal static class WireResources
         GrowVolume = sent.GrowVolume is { } grow
             ? grow with
             {
-                Volume = Upgrade([grow.Volume], role)[0],
-                Addition = Upgrade([grow.Addition], role)[0],
+                Volume = UpgradeOne(grow.Volume, role),
+                Addition = UpgradeOne(grow.Addition, role),
             }
             : null,
         ShrinkVolume = sent.ShrinkVolume is { } shrink
-            ? shrink with { Volume = Upgrade([shrink.Volume], role)[0] }
+            ? shrink with { Volume = UpgradeOne(shrink.Volume, role) }
             : null,
     };
 
@@ -139,6 +139,8 @@ internal static class WireResources
         Scalar = new(FixedPoint.ToDouble(thousandths)),
     };
 
+    private static Resource UpgradeOne(Resource sent, string role) => Upgrade([sent], role)[0];
+
     /// <summary>The reservations of a resource in either format.</summary>
     private static Repeated<ResourceReservationInfo> ReservationsOf(Resource resource)
     {
@@ -159,7 +161,7 @@ internal static class WireResources
         return [reservation with { Type = type, Role = resource.Role }];
     }
 
-    private static Resource Write(in ResourceItem item, ResourceFormat format)
+    private static Resource WriteItem(in ResourceItem item, ResourceFormat format)
     {
         var key = item.Key;
         var resource = new Resource
