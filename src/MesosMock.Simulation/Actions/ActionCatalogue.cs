@@ -59,7 +59,8 @@ public static class ActionCatalogue
             return false;
         }
 
-        return parsed.Selectors.Count != 1 || !parsed.Selectors[0].NamesOne(kind);
+        var namesOneTarget = parsed.Selectors.Count == 1 && parsed.Selectors[0].NamesOne(kind);
+        return !namesOneTarget;
     }
 }
 
@@ -183,7 +184,8 @@ internal abstract class TargetedAction<T>(
     public Action<T, ActionContext> Act { get; init; } = (_, _) => { };
 
     /// <summary>
-    /// Acts on all targets, and returns what it did; null if it acts on one after the other.
+    /// Acts on all targets at once, and returns what it did. If set, it replaces
+    /// <see cref="Describe"/> and <see cref="Act"/>.
     /// </summary>
     public Func<IReadOnlyList<T>, ActionContext, string>? ActOnAll { get; init; }
 
@@ -211,7 +213,8 @@ internal abstract class TargetedAction<T>(
         var eligible = found.Where(target => Refuse(target, context) is null).ToArray();
         if (eligible.Length == 0)
         {
-            return ActionRefusal.Impossible(Refuse(found[0], context)!); // none fits: has a reason
+            var firstReason = Refuse(found[0], context)!; // every target was refused
+            return ActionRefusal.Impossible(firstReason);
         }
 
         var targets = context.Pick(eligible, DrawKeyOf);
@@ -248,7 +251,8 @@ internal abstract class TargetedAction<T>(
 
     public sealed override string? Foretell(ActionContext context)
     {
-        if (context.Find(Kind, out IReadOnlyList<T> found) is not null)
+        var missing = context.Find(Kind, out IReadOnlyList<T> found);
+        if (missing is not null)
         {
             return null;
         }
@@ -264,7 +268,7 @@ internal abstract class TargetedAction<T>(
     /// <summary>The target's name in lines of actions.</summary>
     protected virtual string SelectorNameOf(T target) => nameOf(target);
 
-    /// <summary>Whether the forecast for so many does not delay the cluster.</summary>
+    /// <summary>Whether the targets are few enough for a quick forecast.</summary>
     protected virtual bool CanForecast(IReadOnlyList<T> targets) => true;
 
     private string ActOnEach(IReadOnlyList<T> targets, ActionContext context)

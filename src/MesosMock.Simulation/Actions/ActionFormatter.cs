@@ -19,19 +19,19 @@ internal static class ActionFormatter
         }
 
         var positional = info.Parameters.Where(parameter => parameter.IsPositional);
-        Append(line, parsed, positional.Where(parameter => !parameter.IsRest));
+        AppendGiven(line, parsed, positional.Where(parameter => !parameter.IsRest));
         foreach (var (key, value) in parsed.Pairs)
         {
             line.Append(' ').Append(key).Append('=').Append(ActionLexer.Quote(value));
         }
 
         var named = info.Parameters.Where(parameter => !parameter.IsPositional);
-        Append(line, parsed, named.Append(ActionNames.Mode));
-        Append(line, parsed, info.Parameters.Where(parameter => parameter.IsRest));
+        AppendGiven(line, parsed, named.Append(ActionNames.Mode));
+        AppendGiven(line, parsed, info.Parameters.Where(parameter => parameter.IsRest));
         return line.ToString();
     }
 
-    private static void Append(
+    private static void AppendGiven(
         StringBuilder line, ParsedAction parsed, IEnumerable<ActionParameter> parameters)
     {
         foreach (var parameter in parameters)
@@ -43,12 +43,14 @@ internal static class ActionFormatter
         }
     }
 
+    private static string JoinLines(string text) =>
+        string.Concat(text.Split('\n').Select(line => line.Trim()));
+
     private static string Write(ActionParameter parameter, ActionArguments arguments)
     {
         var given = arguments.Required(parameter.Name);
-        var value = parameter.Type == ParameterType.Json && given.StartsWith('{')
-            ? string.Concat(given.Split('\n').Select(line => line.Trim()))
-            : ActionLexer.Quote(given);
+        var isJsonObject = parameter.Type == ParameterType.Json && given.StartsWith('{');
+        var value = isJsonObject ? JoinLines(given) : ActionLexer.Quote(given);
         if (parameter.IsPositional)
         {
             return value;

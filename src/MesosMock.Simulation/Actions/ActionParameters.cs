@@ -122,7 +122,8 @@ internal static class ParameterValues
     public static double Number(string text)
     {
         var digits = TrimSuffix(PerSecond, TrimSuffix(Times, text));
-        Invariant.Holds(RatioText.TryParseNumber(digits, out var number));
+        var isNumber = RatioText.TryParseNumber(digits, out var number);
+        Invariant.Holds(isNumber);
         return number;
     }
 
@@ -147,13 +148,15 @@ internal static class ParameterValues
             ParameterType.Rate => Rate,
             ParameterType.Flag => TextTypes.Boolean,
             ParameterType.Mode => TextTypes.Mode,
-            ParameterType.Word => TextTypes.Choice(
-                Array.ConvertAll(parameter.Range!.Split('|'), word => (word, word))),
+            ParameterType.Word => ChoiceOf(parameter.Range!.Split('|')),
             ParameterType.State => TextTypes.State,
             ParameterType.Reason => TextTypes.Reason,
             _ => parameter.Meaning ?? Text,
         };
     }
+
+    private static TextType<string> ChoiceOf(string[] words) =>
+        TextTypes.Choice(Array.ConvertAll(words, word => (word, word)));
 
     /// <summary>A number that may have a unit after it.</summary>
     private static TextType<double> WithUnit(string unit, TextType<double> type) => type with
@@ -210,7 +213,8 @@ internal sealed class ActionArguments
 
     private T Read<T>(TextType<T> type, string name)
     {
-        Invariant.Holds(type.Read(_values[name], out var value) is null);
+        var error = type.Read(_values[name], out var value);
+        Invariant.Holds(error is null);
         return value;
     }
 }

@@ -31,12 +31,12 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
             return ActionRefusal.Bad("a quote or a parenthesis is not closed");
         }
 
-        if (ActionNames.Find(words, out var action, out var used) is { } unknown)
+        if (ActionNames.Find(words, out var action, out var wordsInName) is { } unknown)
         {
             return unknown;
         }
 
-        var parser = new ActionLineParser(action!, words, used); // found, or refused above
+        var parser = new ActionLineParser(action!, words, wordsInName); // found, or refused above
         return parser.ReadWords() ?? parser.Complete(out parsed);
     }
 
@@ -64,7 +64,7 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
         }
 
         // "for 30s" needs no dashes.
-        if (Find(word) is { Name: "for" } && _position < words.Count)
+        if (FindParameter(word) is { Name: "for" } && _position < words.Count)
         {
             return Set(word, NextWord());
         }
@@ -78,7 +78,7 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
         if (equals > 0)
         {
             var name = word[..equals];
-            if (Info.TakesPairs || Find(name) is not null)
+            if (Info.TakesPairs || FindParameter(name) is not null)
             {
                 return Set(name, word[(equals + 1)..]);
             }
@@ -96,12 +96,12 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
             return Set(word[..equals], word[(equals + 1)..]);
         }
 
-        if (Find(word) is { Type: ParameterType.Flag })
+        if (FindParameter(word) is { Type: ParameterType.Flag })
         {
             return Set(word, "true");
         }
 
-        if (Find(word) is null && !Info.TakesPairs)
+        if (FindParameter(word) is null && !Info.TakesPairs)
         {
             return UnknownParameter(word);
         }
@@ -129,9 +129,8 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
             .FirstOrDefault(parameter => !_arguments.Has(parameter.Name));
         if (next is null)
         {
-            return equals < 0 || IsField(word[..equals])
-                ? Unexpected(word)
-                : UnknownParameter(word[..equals]);
+            var looksLikeParameter = equals >= 0 && !IsField(word[..equals]);
+            return looksLikeParameter ? UnknownParameter(word[..equals]) : Unexpected(word);
         }
 
         _positionals++;
@@ -140,7 +139,7 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
             return Set(next.Name, word);
         }
 
-        var rest = string.Join(' ', words.Skip(_position - 1));
+        var rest = string.Join(' ', words.Skip(_position).Prepend(word));
         _position = words.Count;
         return Set(next.Name, rest);
     }
@@ -166,13 +165,13 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
 
     private ActionRefusal? Set(string written, string raw)
     {
-        var parameter = Find(written);
-        var value = parameter?.Type == ParameterType.Json && raw.StartsWith('{')
-            ? raw
-            : ActionLexer.Unquote(raw);
+        var parameter = FindParameter(written);
+        var isJsonObject = parameter?.Type == ParameterType.Json && raw.StartsWith('{');
+        var value = isJsonObject ? raw : ActionLexer.Unquote(raw);
         if (parameter is null)
         {
-            if (!Info.TakesPairs || written.AsSpan().IndexOfAnyExcept(KeyCharacters) >= 0)
+            var isPair = Info.TakesPairs && !written.AsSpan().ContainsAnyExcept(KeyCharacters);
+            if (!isPair)
             {
                 return UnknownParameter(written);
             }
@@ -216,14 +215,15 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
         var mode = TargetMode.All;
         if (_arguments.Text(ActionNames.Mode.Name) is { } text)
         {
-            Invariant.Holds(TargetMode.TryParse(text, out mode)); // checked when it was read
+            var isValid = TargetMode.TryParse(text, out mode);
+            Invariant.Holds(isValid); // the text was checked when it was read
         }
 
         parsed = new(action, _selectors, mode, _arguments, _pairs);
         return null;
     }
 
-    private ActionParameter? Find(string written)
+    private ActionParameter? FindParameter(string written)
     {
         var name = written.Replace('_', '-');
         return Info.Targets is not null && name == ActionNames.Mode.Name
@@ -409,21 +409,22 @@ internal static class ActionNames
         };
 
     public static ActionRefusal? Find(
-        IReadOnlyList<string> words, out ClusterAction? action, out int used)
+        IReadOnlyList<string> words, out ClusterAction? action, out int wordsInName)
     {
         action = null;
-        used = 0;
+        wordsInName = 0;
         if (words.Count == 0)
         {
             return ActionRefusal.Bad("an action is missing; for example: agents kill agent(S2)");
         }
 
         // A name has two words or one, and the longer name wins.
-        for (used = Math.Min(2, words.Count); used > 0; used--)
+        for (var count = Math.Min(2, words.Count); count > 0; count--)
         {
-            if (ActionCatalogue.Find(string.Join(' ', words.Take(used))) is { } found)
+            if (ActionCatalogue.Find(string.Join(' ', words.Take(count))) is { } found)
             {
                 action = found;
+                wordsInName = count;
                 return null;
             }
         }

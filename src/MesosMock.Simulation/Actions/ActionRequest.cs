@@ -73,8 +73,13 @@ public static class ActionRequest
         var space = word.AsSpan().IndexOfAny(" \t");
         var beforeSpace = space < 0 ? word : word[..space];
         var equals = beforeSpace.IndexOf('=');
-        return equals < 0
-            ? ActionLexer.Quote(word)
-            : word[..(equals + 1)] + ActionLexer.Quote(word[(equals + 1)..]);
+        if (equals < 0)
+        {
+            return ActionLexer.Quote(word);
+        }
+
+        var name = word[..equals];
+        var value = word[(equals + 1)..];
+        return $"{name}={ActionLexer.Quote(value)}";
     }
 }

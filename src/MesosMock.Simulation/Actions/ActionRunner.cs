@@ -22,7 +22,7 @@ internal sealed class ActionRunner(Simulator simulator)
         line = ActionFormatter.Of(parsed!); // not refused, so parsed
         simulator.Observers.OnAction(parsed!.Action.Info);
         var sequence = simulator.Journal.Act(line);
-        var outcome = Run(parsed, sequence);
+        var outcome = Execute(parsed, sequence);
         if (outcome.Refusal is { } refusal)
         {
             simulator.Note(
@@ -62,10 +62,11 @@ internal sealed class ActionRunner(Simulator simulator)
         Ask(lines, static (action, context) => action.Foretell(context));
 
     /// <summary>Runs a line as a part of another action.</summary>
-    public ActionOutcome Run(string line, long sequence) =>
-        ActionLineParser.Parse(line, out var parsed) is { } invalid
-            ? invalid
-            : Run(parsed!, sequence); // not refused, so parsed
+    public ActionOutcome Run(string line, long sequence)
+    {
+        var refusal = ActionLineParser.Parse(line, out var parsed);
+        return refusal ?? Execute(parsed!, sequence); // not refused, so parsed
+    }
 
     private T?[] Ask<T>(IReadOnlyList<string> lines, Func<ClusterAction, ActionContext, T?> ask)
         where T : class
@@ -85,15 +86,14 @@ internal sealed class ActionRunner(Simulator simulator)
         return answers;
     }
 
-    private ActionOutcome Run(ParsedAction parsed, long sequence)
+    private ActionOutcome Execute(ParsedAction parsed, long sequence)
     {
         // Refusals do not count, since they depend on how far a framework has got.
         var name = parsed.Action.Info.Name;
         var count = _successes.GetValueOrDefault(name);
-        var outcome = parsed.Action.Run(new ActionContext(simulator, parsed, sequence)
-        {
-            Occurrence = (long)DeterministicRandom.Subject(name) ^ count,
-        });
+        var drawKey = (long)DeterministicRandom.Subject(name) ^ count;
+        var context = new ActionContext(simulator, parsed, sequence) { Occurrence = drawKey };
+        var outcome = parsed.Action.Run(context);
         if (outcome.Refusal is not null)
         {
             return outcome;
@@ -133,16 +133,16 @@ internal sealed class ActionContext(
         where T : class
     {
         var key = (kind, string.Join(' ', line.Selectors));
-        if (cache is null || !cache.TryGetValue(key, out var result))
+        if (cache is not null && cache.TryGetValue(key, out var cached))
         {
-            var targets = SelectTargets<T>(kind);
-            result.Found = targets;
-            result.Missing = targets.Count > 0 ? null : NothingFound(kind);
-            cache?.Add(key, result);
+            found = (IReadOnlyList<T>)cached.Found;
+            return cached.Missing;
         }
 
-        found = (IReadOnlyList<T>)result.Found;
-        return result.Missing;
+        found = SelectTargets<T>(kind);
+        var missing = found.Count > 0 ? null : NothingFound(kind);
+        cache?.Add(key, (found, missing));
+        return missing;
     }
 
     /// <summary>Reduces the found targets to as many as the line asks for.</summary>

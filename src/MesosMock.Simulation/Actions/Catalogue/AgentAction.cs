@@ -78,10 +78,7 @@ internal sealed class AgentAction(ActionInfo info)
         })
         {
             Refuse = (agent, _) => agent.IsReachable ? null : DescribeState(agent),
-            Forecast = (agents, context) =>
-                AgentParameters.DownOf(context) < context.Simulator.Options.AgentReregisterTimeout
-                    ? $"restarts {Names(agents)}: {AgentForecast.OfRestart(agents)}"
-                    : null,
+            Forecast = ForecastRestart,
             Describe = (agents, context) => "restarting, back in "
                 + $"{context.Arguments.Words(AgentParameters.Down.Name)}; {Affected(agents)}",
             Act = (agent, context) =>
@@ -168,7 +165,7 @@ internal sealed class AgentAction(ActionInfo info)
                 ? $"offers {Names(agents)} to nobody: {Offers(agents)} taken back, tasks run on"
                 : null,
             Describe = (agents, _) => $"deactivated; {Affected(agents)}",
-            Act = (agent, context) => context.Simulator.Agents.SetActive(agent, false),
+            Act = (agent, context) => context.Simulator.Agents.SetActive(agent, isActive: false),
             UndoneBy = _ => "agents reactivate",
         },
         new(new ActionInfo(
@@ -188,7 +185,7 @@ internal sealed class AgentAction(ActionInfo info)
                 ? $"offers {Names(agents)} again"
                 : null,
             Describe = (_, _) => "reactivated",
-            Act = (agent, context) => context.Simulator.Agents.SetActive(agent, true),
+            Act = (agent, context) => context.Simulator.Agents.SetActive(agent, isActive: true),
             UndoneBy = _ => "agents deactivate",
         },
         new(new ActionInfo(
@@ -233,8 +230,9 @@ internal sealed class AgentAction(ActionInfo info)
         Forecast = (agents, context) =>
         {
             var resources = RevocableOf(context);
-            var tasks = agents.Sum(
-                agent => Oversubscription.FindSurplus(agent, resources).Sum(Enumerable.Count));
+            var preemptedGroups =
+                agents.SelectMany(agent => Oversubscription.FindSurplus(agent, resources));
+            var tasks = preemptedGroups.Sum(Enumerable.Count);
             return $"gives {Names(agents)} other revocable resources: "
                 + $"{Counts.Of(tasks, "task")} preempted";
         },
@@ -371,6 +369,13 @@ internal sealed class AgentAction(ActionInfo info)
         }
 
         simulator.AgentOutages.Partition(agent, detection, duration);
+    }
+
+    private static string? ForecastRestart(IReadOnlyList<Agent> agents, ActionContext context)
+    {
+        var down = AgentParameters.DownOf(context);
+        var isBackInTime = down < context.Simulator.Options.AgentReregisterTimeout;
+        return isBackInTime ? $"restarts {Names(agents)}: {AgentForecast.OfRestart(agents)}" : null;
     }
 
     private static string? ForecastNewId(IReadOnlyList<Agent> agents, ActionContext context)

@@ -14,7 +14,7 @@ internal static class ClusterActions
     private const string Factor = "x";
 
     // At this quantile the last agent has usually re-registered, and the failover is over.
-    private const double LatestAgent = 0.9999;
+    private const double LastAgentQuantile = 0.9999;
     private static readonly TimeSpan FailoverMargin = TimeSpan.FromSeconds(1);
 
     public static readonly PlainAction FailOverMaster = new(new ActionInfo(
@@ -69,8 +69,7 @@ internal static class ClusterActions
             Danger = Danger.None,
         })
         {
-            Act = context =>
-                context.Simulator.RecordJournal(null) ?? ActionOutcome.Done("the record is over"),
+            Act = StopRecord,
         },
         new(new ActionInfo(
             "time pause", "pause", "Pauses simulated time, but not heartbeats or calls.")
@@ -155,7 +154,7 @@ internal static class ClusterActions
         var given = context.Arguments;
         var gap = given.Words(Gap);
         var back = given.Required(AgentsBack);
-        var lastAgent = given.OptionalDistribution(AgentsBack)?.Sample(LatestAgent);
+        var lastAgent = given.OptionalDistribution(AgentsBack)?.Sample(LastAgentQuantile);
         var ruleDuration = given.Duration(Gap) + FailoverMargin + lastAgent.GetValueOrDefault();
         var group = context.Simulator.Masters.Group;
         var next = given.Text(To);
@@ -169,7 +168,8 @@ internal static class ClusterActions
         var parameters = $"gap={gap} agents_back={ActionLexer.Quote(back)}";
         if (group.All.Count > 1)
         {
-            parameters += $" down={given.Words(Down)} to={next ?? "0"}";
+            const string AnyFollower = "0";
+            parameters += $" down={given.Words(Down)} to={next ?? AnyFollower}";
             if (given.Duration(Down) > ruleDuration)
             {
                 ruleDuration = given.Duration(Down);
@@ -207,6 +207,12 @@ internal static class ClusterActions
             UndoAction = "record stop",
             IsInEffect = () => simulator.JournalRecord == name,
         };
+    }
+
+    private static ActionOutcome StopRecord(ActionContext context)
+    {
+        var refusal = context.Simulator.RecordJournal(file: null);
+        return refusal ?? ActionOutcome.Done("the record is over");
     }
 
     private static string? WhyNoNextEvent(Simulator simulator)

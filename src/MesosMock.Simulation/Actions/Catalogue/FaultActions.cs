@@ -174,7 +174,7 @@ internal sealed class FaultShortcut(
     private const string Max = "max";
     private const string Next = "next";
 
-    private static readonly Dictionary<string, string> ByNext = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> FaultsByMessage = new(StringComparer.Ordinal)
     {
         ["launch"] = "launch.lost",
         ["kill"] = "kill.lost",
@@ -206,8 +206,10 @@ internal sealed class FaultShortcut(
             return refusal;
         }
 
-        var id = IdOf(context);
+        var id = FaultIdOf(context);
         var line = $"fault add {id} mode={context.Line.Mode}";
+
+        // The selector "all" has no kind. A rule without a target means the same.
         foreach (var selector in context.Line.Selectors.Where(subject => subject.Kind is not null))
         {
             line += $" target={ActionLexer.Quote(selector.ToString())}";
@@ -267,11 +269,11 @@ internal sealed class FaultShortcut(
                     new(Next, ParameterType.Word, "the message to drop")
                     {
                         Default = "launch",
-                        Range = string.Join('|', ByNext.Keys),
+                        Range = string.Join('|', FaultsByMessage.Keys),
                     },
                 ],
             },
-            ByNext["launch"]),
+            FaultsByMessage["launch"]),
         Create("tasks ignore-kill", "ignore KILL", TargetKind.Task, 'z', "kill.lost",
             "Drops the framework's KILL for the task."),
         Create("tasks hold", "hold back", TargetKind.Task, 'o', "update.reorder",
@@ -325,12 +327,13 @@ internal sealed class FaultShortcut(
             return null;
         }
 
-        if (context.Find(TargetKind.Task, out IReadOnlyList<ClusterTask> found) is not null)
+        var missing = context.Find(TargetKind.Task, out IReadOnlyList<ClusterTask> found);
+        if (missing is not null)
         {
             return null;
         }
 
-        var definition = FaultCatalogue.Find(IdOf(context))!; // every action here has a fault
+        var definition = FaultCatalogue.Find(FaultIdOf(context))!; // every action here has a fault
         if (found.Any(task => task.Stage == TaskStage.Ended || definition.CanStillAffect(task)))
         {
             return null;
@@ -350,15 +353,15 @@ internal sealed class FaultShortcut(
         return null;
     }
 
-    private string IdOf(ActionContext context) =>
-        context.Arguments.Text(Next) is { } next ? ByNext[next] : fault;
+    private string FaultIdOf(ActionContext context) =>
+        context.Arguments.Text(Next) is { } next ? FaultsByMessage[next] : fault;
 
     /// <summary>Whether <c>--next</c> chooses the action's fault.</summary>
     private static bool HasNext(ActionInfo info) =>
         info.Parameters.Any(parameter => parameter.Name == Next);
 
     private static string DescribeFaults(ActionInfo info, string fault) =>
-        HasNext(info) ? string.Join(" or ", ByNext.Values) : fault;
+        HasNext(info) ? string.Join(" or ", FaultsByMessage.Values) : fault;
 
     private static bool HasOwnDuration(string id) =>
         FaultCatalogue.Find(id) is { } definition

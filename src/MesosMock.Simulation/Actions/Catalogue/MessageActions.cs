@@ -88,10 +88,13 @@ internal static class MessageActions
     {
         var held = Find(context)!; // not refused
         TrafficMessage? changed = null;
-        if (context.Arguments.Text(Json) is { } json
-            && ChangedMessage.Read(held.View, json, out changed) is { } refusal)
+        if (context.Arguments.Text(Json) is { } json)
         {
-            return refusal;
+            var refusal = ChangedMessage.Read(held.View, json, out changed);
+            if (refusal is not null)
+            {
+                return refusal;
+            }
         }
 
         var reply = context.Simulator.Messages.Send(held, changed);

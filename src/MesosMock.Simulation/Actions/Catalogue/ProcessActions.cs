@@ -35,8 +35,11 @@ internal static class ProcessActions
         })
         {
             Refuse = (task, context) => RefuseUnlessRunning(task, context) ?? RefuseIfPaused(task),
-            ActOnAll = (tasks, context) => ForEach(tasks, context, "paused", (host, process) =>
-                host.Pause(process, context.Arguments.OptionalDuration(For))),
+            ActOnAll = (tasks, context) => ForEachProcess(
+                tasks,
+                context,
+                "paused",
+                (host, process) => host.Pause(process, context.Arguments.OptionalDuration(For))),
             UndoneBy = _ => "tasks resume",
         },
         new(new ActionInfo(
@@ -49,7 +52,7 @@ internal static class ProcessActions
             Refuse = (task, context) =>
                 RefuseUnlessRunning(task, context) ?? RefuseUnlessPaused(task),
             ActOnAll = (tasks, context) =>
-                ForEach(tasks, context, "resumed", (host, process) => host.Resume(process)),
+                ForEachProcess(tasks, context, "resumed", (host, process) => host.Resume(process)),
         },
         new(new ActionInfo(
             "tasks disconnect",
@@ -64,7 +67,7 @@ internal static class ProcessActions
         {
             Refuse = (task, context) =>
                 RefuseUnlessRunning(task, context) ?? RefuseUnlessSubscribed(task),
-            ActOnAll = (tasks, context) => ForEach(
+            ActOnAll = (tasks, context) => ForEachProcess(
                 tasks,
                 context,
                 "lost the executor's stream",
@@ -105,7 +108,7 @@ internal static class ProcessActions
         };
 
     /// <summary>Tasks of one executor share a process, which gets the action once.</summary>
-    private static string ForEach(
+    private static string ForEachProcess(
         IReadOnlyList<ClusterTask> tasks,
         ActionContext context,
         string effect,
@@ -136,8 +139,9 @@ internal static class ProcessActions
         }
         else
         {
-            simulator.TaskLifecycle.Finish(task, simulator.Statuses.Terminated(
-                task, Protocol.V1.TaskState.Failed, TaskStatusFactory.Killed));
+            var status = simulator.Statuses.Terminated(
+                task, Protocol.V1.TaskState.Failed, TaskStatusFactory.Killed);
+            simulator.TaskLifecycle.Finish(task, status);
         }
     }
 

@@ -95,7 +95,7 @@ internal sealed class SetRatios : ClusterAction
         var changes = new List<SettingValue>();
         foreach (var (written, text) in context.Line.Pairs)
         {
-            if (Read(written, text, changes) is { } refusal)
+            if (ParseAndAdd(written, text, changes) is { } refusal)
             {
                 return refusal;
             }
@@ -111,9 +111,9 @@ internal sealed class SetRatios : ClusterAction
 
         var keys = changes.ConvertAll(change => change.Key);
         var before = RatioLines.Of(keys, overrides.Active);
-        var former = Former(overrides.Lasting, changes, then);
+        var former = ValuesAfterUndo(overrides.Lasting, changes, then);
         var interrupted = span is null ? FindInterrupted(changes, context.Simulator) : null;
-        overrides.Set(then, null);
+        overrides.Set(then, span: null);
         overrides.Set(changes, span);
 
         var pairs = changes.Select(change => $"{change.Key.Name}={change.Value}");
@@ -134,8 +134,10 @@ internal sealed class SetRatios : ClusterAction
     private static bool HasValue(EmulationValues values, SettingValue setting) =>
         setting.Key.Read(values).Equals(setting.Value);
 
-    /// <summary>If a line only ends a temporary value, that value with the time that it had left;
-    /// else null.</summary>
+    /// <summary>
+    /// A line that sets a ratio to its permanent value only ends a temporary value. Returns the
+    /// arguments that restore that, such as <c>task_failed=0.5 for 12s</c>; null for other lines.
+    /// </summary>
     private static string? FindInterrupted(List<SettingValue> changes, Simulator simulator)
     {
         var overrides = simulator.SettingOverrides;
@@ -159,7 +161,7 @@ internal sealed class SetRatios : ClusterAction
     /// What an undo restores: the permanent values from before. If the line sets a value that is
     /// already permanent, to limit a trial in time, it restores the value after that time.
     /// </summary>
-    private static EmulationValues Former(
+    private static EmulationValues ValuesAfterUndo(
         EmulationValues lasting, List<SettingValue> changes, List<SettingValue> then)
     {
         var restored = new List<SettingValue>();
@@ -174,7 +176,7 @@ internal sealed class SetRatios : ClusterAction
         return lasting.With(restored);
     }
 
-    /// <summary>The value to return to; the current one may only be a trial.</summary>
+    /// <summary>Reads <c>then</c>, the value that each changed key gets after its time.</summary>
     private static ActionRefusal? ReadThen(
         ActionContext context, List<SettingValue> changes, out List<SettingValue> then)
     {
@@ -191,7 +193,7 @@ internal sealed class SetRatios : ClusterAction
 
         foreach (var (key, _) in changes)
         {
-            if (Read(key.Name, text, then) is { } refusal)
+            if (ParseAndAdd(key.Name, text, then) is { } refusal)
             {
                 return refusal;
             }
@@ -200,7 +202,8 @@ internal sealed class SetRatios : ClusterAction
         return Check(context.Simulator.SettingOverrides, then, span: null);
     }
 
-    private static ActionRefusal? Read(string written, string text, List<SettingValue> changes)
+    private static ActionRefusal? ParseAndAdd(
+        string written, string text, List<SettingValue> changes)
     {
         if (EmulationSettings.Find(written) is not { } key)
         {
@@ -236,7 +239,8 @@ internal sealed class SetRatios : ClusterAction
         }
 
         var preview = overrides.Active.With(changes);
-        var staysValid = span is not null || overrides.Lasting.With(changes).IsValid;
+        var isTemporary = span is not null;
+        var staysValid = isTemporary || overrides.Lasting.With(changes).IsValid;
         if (preview.IsValid && staysValid)
         {
             return null;

@@ -77,8 +77,10 @@ internal static class ReconfigureAgents
         }
 
         var keepsIds = recoveries[0].KeepsId;
-        if (down >= context.Simulator.Options.AgentReregisterTimeout
-            || recoveries.Any(other => other.Refusal is not null || other.KeepsId != keepsIds))
+        var isBackInTime = down < context.Simulator.Options.AgentReregisterTimeout;
+        var allStartAlike =
+            recoveries.All(other => other.Refusal is null && other.KeepsId == keepsIds);
+        if (!isBackInTime || !allStartAlike)
         {
             return null;
         }

@@ -60,7 +60,8 @@ internal sealed class TaskAction(ActionInfo info)
             Forecast = (tasks, _) => ForecastKill(tasks),
             Describe = (_, _) => "killed",
             Act = (task, context) => context.Simulator.TaskKills.KillWithin(
-                task, context.Arguments.OptionalDuration(Grace) ?? KillGrace.Of(task, null)),
+                task,
+                context.Arguments.OptionalDuration(Grace) ?? KillGrace.Of(task, policy: null)),
         },
         new(new ActionInfo(
             "tasks message",
@@ -102,7 +103,7 @@ internal sealed class TaskAction(ActionInfo info)
         }
 
         var verb = Counts.Verb(tasks, "is", "are");
-        var delay = comesFromAgent ? Delay(tasks) : "";
+        var delay = comesFromAgent ? DescribeDelay(tasks) : "";
         return $"tells that {Names(tasks)} {verb} {EnumNames<TaskState>.Name(state)}{delay}";
     }
 
@@ -157,7 +158,7 @@ internal sealed class TaskAction(ActionInfo info)
         }
 
         var text = $"ends {Names(tasks)} as {EnumNames<TaskState>.Name(TaskState.Killed)}";
-        var delay = Delay(tasks);
+        var delay = DescribeDelay(tasks);
         return delay.Length > 0 ? $"{text}, told{delay}" : text;
     }
 
@@ -189,7 +190,7 @@ internal sealed class TaskAction(ActionInfo info)
     /// What an agent has to wait for before it can send an update: its framework has not
     /// acknowledged the last one. Empty if there is nothing, or more than one task.
     /// </summary>
-    private static string Delay(IReadOnlyList<ClusterTask> tasks)
+    private static string DescribeDelay(IReadOnlyList<ClusterTask> tasks)
     {
         if (tasks is not [var task] || task.Updates?.InFlight is not { } pending)
         {
@@ -208,7 +209,8 @@ internal sealed class TaskAction(ActionInfo info)
 
         public override void Fire(Simulator simulator)
         {
-            if (_wasOver || !ForcedStates.IsOver(task))
+            var hasEndedMeanwhile = !_wasOver && ForcedStates.IsOver(task);
+            if (!hasEndedMeanwhile)
             {
                 simulator.ForcedStates.Force(task, state, reason, message);
             }

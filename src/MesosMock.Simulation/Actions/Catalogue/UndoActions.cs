@@ -34,8 +34,8 @@ internal sealed class UndoAction : ClusterAction
     {
         if (context.Arguments.Text(Number) is { } text)
         {
-            return Find(NumberIn(text), context, out var found)
-                ?? ActionRefusal.FromReason(Refuse(found!, context)); // not refused
+            var refusal = Find(NumberIn(text), context, out var found);
+            return refusal ?? ActionRefusal.FromReason(Refuse(found!, context)); // it was found
         }
 
         if (context.Arguments.Flag(IfLast))
@@ -95,7 +95,8 @@ internal sealed class UndoAction : ClusterAction
         string? firstRefusal = null;
         foreach (var past in context.Simulator.Actions.History.Undoable.ToArray())
         {
-            if (refused.Count > 0 && Refuse(past, context) is null)
+            var isUndoableAfterRefusals = refused.Count > 0 && Refuse(past, context) is null;
+            if (isUndoableAfterRefusals)
             {
                 refused.ForEach(action => action.IsSkipped = true);
                 return ActionRefusal.Impossible(
