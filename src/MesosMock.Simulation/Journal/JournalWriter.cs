@@ -9,7 +9,10 @@ namespace MesosMock.Simulation.Journal;
 /// </summary>
 internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
 {
-    private Timer? _fired;
+    private const long NoCause = 0;
+
+    // The timer that fires now, until its first effect puts it into the journal.
+    private Timer? _unrecordedTimer;
 
     private long Cause
     {
@@ -26,13 +29,13 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
     public void BeginTimer(Timer timer)
     {
         Cause = timer.Cause;
-        _fired = timer;
+        _unrecordedTimer = timer;
     }
 
     /// <summary>A command arrives; it is the cause of what follows.</summary>
     public void OnCommand(Command command)
     {
-        _fired = null;
+        _unrecordedTimer = null;
         Cause = CauseOf(command);
         if (journal is not null && command is not Command.Act && !command.OnlyReads())
         {
@@ -52,7 +55,8 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
     /// <summary>A line of the action language is run; returns the number of its entry.</summary>
     public long Act(string line)
     {
-        Cause = 0;
+        // The action's own entry has no cause, and is the cause of what follows.
+        Cause = NoCause;
         Cause = Add(new JournalEntry { Kind = JournalKind.Action, Type = "action", Detail = line });
         return Cause;
     }
@@ -147,7 +151,7 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
             return report.Cause;
         }
 
-        return simulator.RealTasks is { } real ? ProcessEntries.CauseOf(command, real) : 0;
+        return simulator.RealTasks is { } real ? ProcessEntries.CauseOf(command, real) : NoCause;
     }
 
     private void AddEvent(Event message, string streamId)
@@ -165,9 +169,9 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
 
     private long Add(in JournalEntry entry)
     {
-        if (_fired is { } timer)
+        if (_unrecordedTimer is { } timer)
         {
-            _fired = null;
+            _unrecordedTimer = null;
             Cause = Append(new JournalEntry
             {
                 Kind = JournalKind.Timer,

@@ -48,9 +48,11 @@ internal static partial class OlderMockText
         };
 
         // The mock writes task(web-*) as task:web-*.
-        string Respell(Match count) => expression.Contains(count.Value, StringComparison.Ordinal)
-            ? count.Value
-            : count.Result("count(${kind}(${matches}))");
+        string Respell(Match count)
+        {
+            var isAsUserWrote = expression.Contains(count.Value, StringComparison.Ordinal);
+            return isAsUserWrote ? count.Value : count.Result("count(${kind}(${matches}))");
+        }
     }
 
     /// <summary>Reads the facts that the export needs. Only the mock uses the others.</summary>
@@ -85,13 +87,16 @@ internal static partial class OlderMockText
         return match.Success ? match.Groups[1].Value : null;
     }
 
+    // Matches "count(task:web-*)" in "count(task:web-*) is 3, not == 6".
     [GeneratedRegex(@"^count\((?<kind>[a-z]+):(?<matches>.*)\)(?= is [0-9])")]
     private static partial Regex CountWithColon();
 
+    // Captures "time pause" in "undid time pause: time goes on".
     // The line ends at the first colon and space that are not in quotes.
     [GeneratedRegex("""^undid ((?:[^"]|"[^"]*")*?): """)]
     private static partial Regex UndoneLine();
 
+    // Captures the number in the last "fault 3 added: ".
     [GeneratedRegex(@"\bfault ([0-9]{1,9}) added: ", RegexOptions.RightToLeft)]
     private static partial Regex RuleAdded();
 

@@ -16,7 +16,7 @@ internal static class ProcessEntries
         Kind = JournalKind.Note,
         Type = Type,
         Framework = process?.First.Framework.Info.Name,
-        Task = process is { Connection: null } ? process.First.Id.Value : null,
+        Task = FindTaskId(process),
         Detail = text,
     };
 
@@ -52,6 +52,10 @@ internal static class ProcessEntries
             message.Launch?.Task.TaskId ?? message.Kill?.TaskId ?? message.Acknowledged?.TaskId;
         return taskId is { } id ? $"{text} {id.Value}" : text;
     }
+
+    /// <summary>A process with a connection is a custom executor, and not one task's.</summary>
+    private static string? FindTaskId(RealProcess? process) =>
+        process is { Connection: null } ? process.First.Id.Value : null;
 
     private static JournalEntry OfChange(RealProcess? process, string change)
     {

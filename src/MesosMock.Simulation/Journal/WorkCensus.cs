@@ -11,7 +11,7 @@ internal sealed class WorkCensus
 {
     public const string NumbersOnly = "numbers only";
 
-    private readonly Dictionary<WorkKey, bool> _keys = [];
+    private readonly Dictionary<WorkKey, bool> _isPieceByKey = [];
     private readonly List<Piece> _pieces = [];
     private readonly List<ClusterTask> _nameless = [];
     private readonly KnownWork? _known;
@@ -79,13 +79,14 @@ internal sealed class WorkCensus
         }
 
         var id = WorkKey.ById(task);
-        return known.Keys.GetValueOrDefault(id) ? id.Text : task.Info.Name;
+        var idIdentifiesWork = known.Keys.GetValueOrDefault(id);
+        return idIdentifiesWork ? id.Text : task.Info.Name;
     }
 
     /// <summary>What a later census is to take for granted.</summary>
-    public KnownWork Learn() => new(_keys, _nameless.Count(Runs));
+    public KnownWork Learn() => new(_isPieceByKey, _nameless.Count(Runs));
 
-    /// <summary>The ids of the most tasks that run for one piece of work.</summary>
+    /// <summary>The ids of the running tasks of the piece of work that has the most.</summary>
     public IReadOnlyList<string> FindCopies()
     {
         var groups = new List<IEnumerable<ClusterTask>>();
@@ -165,8 +166,10 @@ internal sealed class WorkCensus
     private IEnumerable<ClusterTask> FindNamelessCopies()
     {
         var running = _nameless.FindAll(Runs);
-        if (_known is null || running.Count <= _known.Nameless)
+        var hasSurplus = _known is not null && running.Count > _known.Nameless;
+        if (!hasSurplus)
         {
+            // Each task is the only copy of its work, so any one stands for all.
             return running.TakeLast(1);
         }
 
@@ -184,18 +187,24 @@ internal sealed class WorkCensus
 
     private bool TryAddPiece(IGrouping<WorkKey, ClusterTask> tasks)
     {
-        if (_known is null || !_known.Keys.TryGetValue(tasks.Key, out var isPiece))
-        {
-            isPiece = !RunConcurrently(tasks);
-        }
-
-        _keys[tasks.Key] = isPiece;
+        var isPiece = IsOnePiece(tasks);
+        _isPieceByKey[tasks.Key] = isPiece;
         if (isPiece)
         {
             _pieces.Add(new(tasks.Key, [.. tasks]));
         }
 
         return isPiece;
+    }
+
+    private bool IsOnePiece(IGrouping<WorkKey, ClusterTask> tasks)
+    {
+        if (_known is not null && _known.Keys.TryGetValue(tasks.Key, out var wasOnePiece))
+        {
+            return wasOnePiece;
+        }
+
+        return !RunConcurrently(tasks);
     }
 
     /// <summary>Whether a task was launched although the one before was known to run.</summary>

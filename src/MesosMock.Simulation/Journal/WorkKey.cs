@@ -27,7 +27,8 @@ internal sealed partial record WorkKey(string Framework, string Text, bool IsNam
     public static ReadOnlySpan<char> StemOf(string id)
     {
         var start = WithoutCounter(id);
-        if (start.Length < id.Length)
+        var hasCounter = start.Length < id.Length;
+        if (hasCounter)
         {
             return start;
         }
@@ -59,10 +60,12 @@ internal sealed partial record WorkKey(string Framework, string Text, bool IsNam
     }
 
     // A number, a hash or a UUID at the end, with the separator before it.
+    // For example ".17" in "web.17", or "-5f3a9c" in "web-5f3a9c".
     [GeneratedRegex($"([._:-]([0-9]+|[0-9a-fA-F]{{6,}})|(^|[._:-]){Uuid})$")]
     private static partial Regex Counter();
 
     // An id that is only a number, or a UUID or a hash at the start with the separator after it.
+    // For example all of "42", or "5f3a9c0d12e1." in "5f3a9c0d12e1.0.web".
     [GeneratedRegex($"^([0-9]+$|({Uuid}|[0-9a-fA-F]{{8,}})([._:-]|$))")]
     private static partial Regex UniquePrefix();
 }
