@@ -20,7 +20,7 @@ internal sealed class CallRate
 
     public bool IsFlood => Current > (FloodFactor * Usual) + FloodMargin;
 
-    public void Look(TimeSpan now, long calls)
+    public void Sample(TimeSpan now, long calls)
     {
         while (_samples.TryPeek(out var oldest) && now - oldest.Time > Steadiness.CalmTime)
         {
@@ -33,7 +33,8 @@ internal sealed class CallRate
             _sampledAt = now;
         }
 
-        // A new record of the framework counts from 0.
-        Current = Math.Max(0, calls - _samples.Peek().Calls) / Steadiness.CalmTime.TotalSeconds;
+        // The difference is negative if a new record of the framework has begun to count from 0.
+        var recentCalls = Math.Max(0, calls - _samples.Peek().Calls);
+        Current = recentCalls / Steadiness.CalmTime.TotalSeconds;
     }
 }

@@ -5,10 +5,10 @@ namespace MesosMock.Simulation.Judging;
 /// <param name="Timeout">After this it has failed.</param>
 internal readonly record struct Limits(TimeSpan Prompt, TimeSpan Timeout)
 {
-    /// <summary>Those of <c>grade</c>, with the calm time that a recovery needs to show.</summary>
+    /// <summary>The limits of <c>grade</c>, plus the calm time that proves a recovery.</summary>
     public static Limits Usual => new(
-        (Steadiness.RecoveryTimeout / 4) + Steadiness.CalmTime,
-        Steadiness.RecoveryTimeout + Steadiness.CalmTime);
+        Prompt: (Steadiness.RecoveryTimeout / 4) + Steadiness.CalmTime,
+        Timeout: Steadiness.RecoveryTimeout + Steadiness.CalmTime);
 }
 
 /// <summary>
@@ -55,7 +55,7 @@ internal sealed class Deadline(Limits limits, RealTime time)
             return new(Verdict.Unclear, problem, doubt);
         }
 
-        // What recovers just before the last limit is late, and has not failed.
+        // A framework that recovers just before the timeout gets extra time to settle.
         var allowsLate = limits.Timeout > limits.Prompt;
         var settlingLimit = limits.Timeout + (2 * Steadiness.CalmTime);
         if (problem is { IsSettling: true } && allowsLate && counted < settlingLimit)
@@ -68,7 +68,8 @@ internal sealed class Deadline(Limits limits, RealTime time)
             return new(Verdict.Fail, problem);
         }
 
-        if (IsOverdue && _starved > _excused)
+        var isDelayedBySlowComputer = _starved > _excused;
+        if (IsOverdue && isDelayedBySlowComputer)
         {
             var tooSlow = new Doubt(DoubtKind.TooSlow, SpanText.Rough(_starved));
             return new(Verdict.Unclear, problem, tooSlow);

@@ -13,7 +13,7 @@ internal sealed class HealthyTasks(Simulator simulator)
     private Instant _since;
     private bool _isInterrupted;
     private bool _hasHadAction;
-    private bool _isReleased;
+    private bool _mayReplaceTasks;
     private Problem? _harm;
 
     private long _launchesAtLastLook;
@@ -37,23 +37,23 @@ internal sealed class HealthyTasks(Simulator simulator)
         _since = simulator.Now;
         _isInterrupted = false;
         _hasHadAction = false;
-        _isReleased = tasks.Services.Exists(task => task.IsKillAsked);
+        _mayReplaceTasks = tasks.Services.Exists(task => task.IsKillAsked);
         _harm = null;
     }
 
     public void OnAction() => _hasHadAction = true;
 
     /// <summary>The framework may replace its tasks until it is steady again.</summary>
-    public void Release()
+    public void AllowReplacing()
     {
-        _isReleased = true;
+        _mayReplaceTasks = true;
         _harm = null;
     }
 
     /// <returns>The harm that it has done since it was steady; null for none.</returns>
     public Problem? Look(Presence presence, IReadOnlyList<string> copies)
     {
-        if (_harm is not null || _isReleased)
+        if (_harm is not null || _mayReplaceTasks)
         {
             return _harm;
         }
@@ -66,14 +66,20 @@ internal sealed class HealthyTasks(Simulator simulator)
 
         foreach (var task in Tasks)
         {
-            NoteReasons(task);
+            NoteDisturbances(task);
         }
 
-        var killed = FindKilled(framework);
+        var killedOnRequest = FindKilled();
+        NoteLaunches(framework, hasKilled: killedOnRequest.Length > 0);
+        string[] killed = MayKill() ? [] : killedOnRequest;
         if (killed is not [] && !_isInterrupted)
         {
-            KillsByDesign |= !_hasHadAction;
-            Release();
+            if (!_hasHadAction)
+            {
+                KillsByDesign = true;
+            }
+
+            AllowReplacing();
         }
 
         if (KillsByDesign || !_isInterrupted || Tasks is [])
@@ -84,10 +90,10 @@ internal sealed class HealthyTasks(Simulator simulator)
         // A task that was lost before may come back beside its replacement.
         if (framework.Tasks.Any(task => task.OverAt is not null && Steadiness.IsLive(task)))
         {
-            _isReleased = true;
+            _mayReplaceTasks = true;
         }
 
-        if (_isReleased)
+        if (_mayReplaceTasks)
         {
             return null;
         }
@@ -113,25 +119,35 @@ internal sealed class HealthyTasks(Simulator simulator)
 
     /// <summary>
     /// Some frameworks restart all tasks when one of them ends. One that has launched a replacement
-    /// without a kill does not. The rest of a pod may always be killed.
+    /// without a kill does not.
     /// </summary>
-    private string[] FindKilled(Framework framework)
+    private bool MayKill()
     {
-        var ended = _ended.Count;
-        var killed = Tasks.Where(task => task.IsKillAsked && !HasEnded(task))
-            .Where(task => task.Group is null || !task.Group.Any(HasEnded))
-            .Select(task => task.Id.Value).ToArray();
-        if (killed is [] && framework.Launches != _launchesAtLastLook)
+        var hasUnreplacedEnd = _ended.Count > _endedAtLaunch;
+        return hasUnreplacedEnd || _mayReplaceTasks;
+    }
+
+    /// <summary>The rest of a pod may always be killed once one of its tasks has ended.</summary>
+    private string[] FindKilled() => Tasks
+        .Where(task => task.IsKillAsked && !HasEnded(task) && !HasEndedPodMember(task))
+        .Select(task => task.Id.Value)
+        .ToArray();
+
+    private bool HasEndedPodMember(ClusterTask task) =>
+        task.Group is not null && task.Group.Any(HasEnded);
+
+    private void NoteLaunches(Framework framework, bool hasKilled)
+    {
+        var hasLaunched = framework.Launches != _launchesAtLastLook;
+        if (hasLaunched && !hasKilled)
         {
-            _endedAtLaunch = ended;
+            _endedAtLaunch = _ended.Count;
         }
 
         _launchesAtLastLook = framework.Launches;
-        var mayKill = ended > _endedAtLaunch || _isReleased;
-        return mayKill ? [] : killed;
     }
 
-    private void NoteReasons(ClusterTask task)
+    private void NoteDisturbances(ClusterTask task)
     {
         var isKilledByFramework = task.IsKillAsked && task.State == TaskState.Killed;
         if (!Steadiness.IsLive(task) && !isKilledByFramework)
@@ -155,7 +171,7 @@ internal sealed class HealthyTasks(Simulator simulator)
             or TaskState.GoneByOperator;
         if (isAgentAtRisk || isLost || task.Healthy is false)
         {
-            _isReleased = true;
+            _mayReplaceTasks = true;
         }
     }
 }

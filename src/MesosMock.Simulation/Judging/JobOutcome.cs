@@ -23,12 +23,18 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
             .ToList();
         if (unknown.Count == 0)
         {
-            return known.Count == 1 && usual.Finished.Count > 1;
+            var allShareOneName = known.Count == 1 && usual.Finished.Count > 1;
+            return allShareOneName;
         }
 
-        return unknown.Count == Finished.Count || unknown.Exists(LooksGenerated);
+        var areAllNamesNew = unknown.Count == Finished.Count;
+        return areAllNamesNew || unknown.Exists(LooksGenerated);
 
-        bool LooksGenerated(string name) => name.Any(char.IsAsciiDigit) || known.Any(name.Contains);
+        bool LooksGenerated(string name)
+        {
+            var extendsKnownName = known.Any(name.Contains);
+            return extendsKnownName || name.Any(char.IsAsciiDigit);
+        }
     }
 
     /// <summary>Compares this run with one without faults.</summary>
@@ -36,7 +42,8 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
     public Problem? CompareWith(JobOutcome usual, string framework)
     {
         var isByNumber = IsByNumber(usual);
-        string WorkOf(FinishedTask task) => isByNumber ? "" : task.Name;
+        const string AnyWork = "";
+        string WorkOf(FinishedTask task) => isByNumber ? AnyWork : task.Name;
         var finished = Finished.ToLookup(WorkOf);
         var lost = new List<string>();
         var twice = new List<string>();

@@ -14,7 +14,7 @@ internal sealed class Judge
     private readonly HealthyTasks _healthy;
     private readonly CallRate _calls = new();
     private TaskSurvey _tasks;
-    private bool _countsJobs;
+    private bool _jobsAreReplicas;
     private TimeSpan _calmSince;
     private Instant _steadyAt;
     private long _launchesWhenSteady;
@@ -75,11 +75,11 @@ internal sealed class Judge
 
         if (learnsAnew || Problem is { IsOfHealthyTask: true })
         {
-            _healthy.Release();
+            _healthy.AllowReplacing();
         }
     }
 
-    /// <summary>An action has run: what was calm before says nothing now. Look next.</summary>
+    /// <summary>Restarts the calm time after an action. Call <see cref="Look"/> next.</summary>
     /// <param name="givesWork">Whether it has given the framework work, and broken nothing.</param>
     public void OnAction(bool givesWork = false)
     {
@@ -87,7 +87,7 @@ internal sealed class Judge
         _healthy.OnAction();
         if (givesWork && Problem is not { IsOfHealthyTask: true })
         {
-            _healthy.Release();
+            _healthy.AllowReplacing();
         }
     }
 
@@ -104,15 +104,18 @@ internal sealed class Judge
     /// <param name="earlierReplicas">A number of replicas that it may want to reach again.</param>
     public void Presume(bool learnsWork, int earlierReplicas)
     {
-        Survey(HostFacts.Unknown);
+        Refresh(HostFacts.Unknown);
         _healthy.Look(_presence, copies: []);
         var before = Steady;
         var steady = Adopt(learnsWork);
         var age = (_simulator.Now - Framework.RegisteredAt) / _simulator.Clock.Speed;
-        steady.MayGrow = steady.Replicas < Math.Max(1, earlierReplicas)
+        steady.MayGrow = steady.Replicas == 0
+            || steady.Replicas < earlierReplicas
             || age < Steadiness.LearningTime
             || IsGrowing(before, steady)
             || LacksOffersFor(_tasks.Services[0]);
+
+        // The rate was not watched. Its estimate allows one more call a second for each replica.
         var averageCallRate = Framework.Metrics.AllCalls / Math.Max(1, age.TotalSeconds);
         _calls.Usual = averageCallRate + steady.Replicas;
         Problem = FindRecentChange(Steadiness.CalmTime);
@@ -123,7 +126,7 @@ internal sealed class Judge
     /// <summary>Looks at the cluster after a turn.</summary>
     public void Look(HostFacts host)
     {
-        var absence = Survey(host);
+        var absence = Refresh(host);
         if (host.ExitCode is { } code && _presence.Stream is null)
         {
             var mayLeave = code == 0 && _presence.IsTakenOver;
@@ -160,8 +163,9 @@ internal sealed class Judge
     private bool LacksOffersFor(ClusterTask task) =>
         new Obstacles(Framework, _simulator).FindLackOfOffers([task]) is not null;
 
+    /// <summary>Updates what is known of the framework's stream, tasks and calls.</summary>
     /// <returns>Why the framework is not there; null if it is.</returns>
-    private Problem? Survey(HostFacts host)
+    private Problem? Refresh(HostFacts host)
     {
         var stream = _presence.Stream;
         var running = _tasks.RunningFingerprint;
@@ -175,9 +179,9 @@ internal sealed class Judge
         var isUnused = Steady is null && Framework is { Launches: 0, Tasks.Count: 0 };
         var mayChangeId = Expected.Kind != FrameworkKind.Service || HasNoWork || isUnused;
         var absence = _presence.Look(mayChangeId);
-        _tasks = new(Framework, _simulator, _countsJobs);
+        _tasks = new(Framework, _simulator, _jobsAreReplicas);
         HasJobs |= _tasks.Jobs.Count > 0;
-        _calls.Look(Now, Framework.Metrics.AllCalls);
+        _calls.Sample(Now, Framework.Metrics.AllCalls);
         var hasChanged = stream != _presence.Stream || running != _tasks.RunningFingerprint;
         if (hasChanged || absence is not null || host.IsStopped)
         {
@@ -196,7 +200,7 @@ internal sealed class Judge
             _healthy.KillsByDesign = true;
         }
 
-        Steady = new(_presence, _simulator, _tasks, _countsJobs, learnsWork);
+        Steady = new(_presence, _simulator, _tasks, _jobsAreReplicas, learnsWork);
         OnSteady();
         return Steady;
     }
@@ -222,9 +226,8 @@ internal sealed class Judge
             return absence ?? ExamineStart();
         }
 
-        var workProblem = absence is null && Expected.Kind != FrameworkKind.Idle
-            ? steady.Compare(_tasks, Expected.IgnoresJobs)
-            : null;
+        var shouldRunWork = absence is null && Expected.Kind != FrameworkKind.Idle;
+        var workProblem = shouldRunWork ? steady.Compare(_tasks, Expected.IgnoresJobs) : null;
         var harm = Expected.MayReplaceTasks ? null : _healthy.Look(_presence, steady.Copies);
         var runsTasks = HasJobs || Expected.Kind != FrameworkKind.Idle;
         var hasOnlyJobs = runsTasks && steady.Replicas == 0;
@@ -255,8 +258,8 @@ internal sealed class Judge
         // Jobs are only told apart beside services. Otherwise all tasks count as replicas.
         var allTasks = Framework.Tasks.Concat(Framework.CompletedTasks);
         var isMixed = Framework.Tasks.Any(task => task.IsService(_simulator))
-            && allTasks.Any(task => task.Plan is not null && !task.IsService(_simulator));
-        _countsJobs = !Expected.IgnoresJobs && !isMixed;
+            && allTasks.Any(IsJob);
+        _jobsAreReplicas = !Expected.IgnoresJobs && !isMixed;
         if (Expected.Kind != FrameworkKind.Idle && FindWrongReplicas() is { } wrong)
         {
             return wrong;
@@ -270,6 +273,8 @@ internal sealed class Judge
         var calm = Expected.Replicas is null ? Steadiness.LearningTime : Steadiness.StartTime;
         return FindRecentChange(calm) ?? FindLateAcknowledgement();
     }
+
+    private bool IsJob(ClusterTask task) => task.Plan is not null && !task.IsService(_simulator);
 
     private Problem? FindWrongReplicas()
     {
@@ -291,7 +296,7 @@ internal sealed class Judge
     /// </summary>
     private Problem? ExamineJob(Problem? absence, HostFacts host)
     {
-        _countsJobs = true;
+        _jobsAreReplicas = true;
         var usual = Expected.Job;
         var job = new JobOutcome(host.Finished, host.ExitCode);
         var difference = usual is null ? null : job.CompareWith(usual, Name);
@@ -323,7 +328,8 @@ internal sealed class Judge
             return difference;
         }
 
-        if (usual?.ExitCode is not null)
+        var shouldExit = usual?.ExitCode is not null;
+        if (shouldExit)
         {
             return new(ProblemKind.NoExit, Name);
         }

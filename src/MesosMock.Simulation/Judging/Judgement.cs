@@ -9,8 +9,8 @@ namespace MesosMock.Simulation.Judging;
 /// <param name="Doubt">Why the verdict is unclear; null for every other verdict.</param>
 internal sealed record Judgement(Verdict Verdict, Problem? Problem = null, Doubt? Doubt = null);
 
-/// <summary>What came of a story, a step, a scenario or a check. A later one outweighs an earlier.
-/// </summary>
+/// <summary>What came of a story, a step, a scenario or a check. Each value outweighs those
+/// that are listed before it.</summary>
 internal enum Verdict
 {
     /// <summary>The scenario ended before the step was decided.</summary>

@@ -28,7 +28,8 @@ internal sealed class Judges(Simulator simulator)
     /// <param name="learnsWork">Whether to learn which tasks do the same work.</param>
     public void Presume(bool learnsWork)
     {
-        var takesCensus = PlanNextLook();
+        PlanNextLook();
+        var takesCensus = IsSmallEnoughForCensus();
         foreach (var failed in _watched.Where(watched => watched.HasFailed))
         {
             Listener?.OnDroppingFailed(failed.Judge);
@@ -45,7 +46,7 @@ internal sealed class Judges(Simulator simulator)
 
             watched.HasFailed = false;
             watched.Judge.Presume(learnsWork && takesCensus, watched.ReplicasAtFailure);
-            Restart(watched);
+            RestartDeadline(watched);
         }
 
         AddNewcomers(learnsWork && takesCensus);
@@ -58,7 +59,7 @@ internal sealed class Judges(Simulator simulator)
         foreach (var watched in _watched)
         {
             watched.Judge.OnAction();
-            Restart(watched);
+            RestartDeadline(watched);
         }
     }
 
@@ -73,7 +74,7 @@ internal sealed class Judges(Simulator simulator)
             var hasRecovered = watched.Judge.Problem is null or { IsSettling: true };
             if (hasRecovered || watched.Progress != ProgressOf(watched.Judge))
             {
-                Restart(watched);
+                RestartDeadline(watched);
             }
         }
     }
@@ -82,7 +83,8 @@ internal sealed class Judges(Simulator simulator)
     /// <returns>The judgement on the one that does worst.</returns>
     public Judgement Look()
     {
-        var takesCensus = PlanNextLook();
+        PlanNextLook();
+        var takesCensus = IsSmallEnoughForCensus();
         var judges = All;
         if (Listener?.Awaited is { } awaited)
         {
@@ -105,15 +107,11 @@ internal sealed class Judges(Simulator simulator)
         return _watched.Select(Decide).MaxBy(RankOf) ?? new(Verdict.Pass);
     }
 
-    /// <returns>Whether the cluster is small enough for a census.</returns>
-    public bool PlanNextLook()
+    /// <summary>The more tasks there are, the longer is the pause until the next look.</summary>
+    public void PlanNextLook()
     {
-        var frameworks = simulator.FrameworkTable.Known;
-        var tasks = frameworks.Sum(framework => framework.Tasks.Count
-            + framework.UnreachableTasks.Count + framework.CompletedTasks.Count + 1);
-        var pause = TimeSpan.FromTicks(Math.Min(PausePerTask.Ticks * tasks, PauseMax.Ticks));
-        _nextLookAt = simulator.Observers.RealTime.Now + pause;
-        return tasks <= Steadiness.CensusTasksMax && frameworks.Count <= CensusFrameworksMax;
+        var pauseTicks = Math.Min(PausePerTask.Ticks * CostOfLook(), PauseMax.Ticks);
+        _nextLookAt = simulator.Observers.RealTime.Now + TimeSpan.FromTicks(pauseTicks);
     }
 
     public void AddNewcomers(bool learnsWork)
@@ -154,12 +152,25 @@ internal sealed class Judges(Simulator simulator)
         _ => 0,
     };
 
+    private bool IsSmallEnoughForCensus() =>
+        simulator.FrameworkTable.Known.Count <= CensusFrameworksMax
+        && CostOfLook() <= Steadiness.CensusTasksMax;
+
+    /// <summary>A look costs one unit for each framework and for each task.</summary>
+    private int CostOfLook()
+    {
+        var frameworks = simulator.FrameworkTable.Known;
+        var tasks = frameworks.Sum(framework => framework.Tasks.Count
+            + framework.UnreachableTasks.Count + framework.CompletedTasks.Count);
+        return frameworks.Count + tasks;
+    }
+
     private Judgement Decide(WatchedFramework watched)
     {
         if (watched.Judge.Problem is not { } problem)
         {
             var judgement = watched.Deadline.DecideMet();
-            Restart(watched);
+            RestartDeadline(watched);
             return judgement;
         }
 
@@ -175,7 +186,7 @@ internal sealed class Judges(Simulator simulator)
         return unmet;
     }
 
-    private void Restart(WatchedFramework watched)
+    private void RestartDeadline(WatchedFramework watched)
     {
         watched.Deadline = new(Limits.Usual, simulator.Observers.RealTime);
         watched.Progress = ProgressOf(watched.Judge);

@@ -88,6 +88,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
             }
         }
 
+        // Without a subject, the doubt says that no agent is alive and active.
         var subject = sizes.Count > 0 && active.Any() ? Describe(sizes[0]) : "";
         return doubt ?? new(DoubtKind.NoRoom, subject, FindWayToRoom());
     }
@@ -111,6 +112,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
             return null;
         }
 
+        // Only an agent that a new master still waits for excuses missing work.
         if (problem.Kind == ProblemKind.WorkMissing && agent.Status != AgentStatus.Awaited)
         {
             return null;
@@ -154,13 +156,15 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
     private Doubt? FindFault(Blocks needs)
     {
         // A fault that ends running tasks is no reason never to launch one again.
-        var tried = HasLaunched ? needs : needs & ~Blocks.Running;
+        var relevant = HasLaunched ? needs : needs & ~Blocks.Running;
         var rule = simulator.Faults.Rules.FirstOrDefault(
-            rule => !rule.IsOver && (BlockedBy(rule) & tried) != Blocks.Nothing);
+            rule => !rule.IsOver && (BlockedBy(rule) & relevant) != Blocks.Nothing);
         return rule is null ? null : Doubt.Of(rule);
     }
 
-    /// <summary>A fault that waits for attempts blocks once it has hit one, and would hit the next.
+    /// <summary>
+    /// What a rule keeps the framework from doing. A fault that waits for attempts counts only if
+    /// it has hit one since the framework was steady, and can fire again.
     /// </summary>
     private Blocks BlockedBy(FaultRule rule)
     {
@@ -171,8 +175,8 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         }
 
         var hitsAll = rule.Options is { Probability: >= 1, Every: null, Cooldown.Ticks: 0 };
-        var excuse = hitsAll ? BackoffMax : RetryTime;
-        var isRecent = simulator.Now - hit < excuse * simulator.Clock.Speed;
+        var excusedFor = hitsAll ? BackoffMax : RetryTime;
+        var isRecent = simulator.Now - hit < excusedFor * simulator.Clock.Speed;
 
         // Only a task that has ended surely tells the framework to try again.
         var mayNotKnow = hitsAll && rule.Fault.BlocksWhenFiring != Blocks.Running;
@@ -258,7 +262,9 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
             }
         }
 
-        return HasRoom(agent, tasks, offer => offer.Framework == framework)
+        var hasRoomBesideOthersOffers =
+            HasRoom(agent, tasks, countsAsFree: offer => offer.Framework == framework);
+        return hasRoomBesideOthersOffers
             ? null
             : new(DoubtKind.NoOffers, name, "offers rescind all");
     }

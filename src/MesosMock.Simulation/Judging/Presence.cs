@@ -5,9 +5,9 @@ namespace MesosMock.Simulation.Judging;
 internal sealed class Presence(Framework framework, Simulator simulator)
 {
     private Framework[] _namesakes = [];
-    private long _frameworksSeen = -1;
+    private long? _frameworksSeen;
     private TimeSpan _presentAt = simulator.Observers.RealTime.Now;
-    private TimeSpan _standstill;
+    private TimeSpan _standstillWhenPresent;
     private bool _hasNewId;
 
     /// <summary>Its newest record, which a new master may not know yet.</summary>
@@ -30,7 +30,10 @@ internal sealed class Presence(Framework framework, Simulator simulator)
     private bool IsRemovedByOthers => IsRemoved && !Framework.HasLeft && !HasTimedOutByItself;
 
     private bool HasTimedOutByItself =>
-        Framework.HasTimedOut && simulator.Observers.RealTime.Standstill <= _standstill;
+        Framework.HasTimedOut && !HasMockStoodStillSincePresent;
+
+    private bool HasMockStoodStillSincePresent =>
+        simulator.Observers.RealTime.Standstill > _standstillWhenPresent;
 
     /// <param name="mayChangeId">Whether it loses nothing with its id.</param>
     /// <returns>Why it is not there with the id that it had; null if it is.</returns>
@@ -55,7 +58,7 @@ internal sealed class Presence(Framework framework, Simulator simulator)
         }
 
         _presentAt = simulator.Observers.RealTime.Now;
-        _standstill = simulator.Observers.RealTime.Standstill;
+        _standstillWhenPresent = simulator.Observers.RealTime.Standstill;
         if (_frameworksSeen != simulator.FrameworkTable.Seen)
         {
             _frameworksSeen = simulator.FrameworkTable.Seen;
@@ -96,7 +99,8 @@ internal sealed class Presence(Framework framework, Simulator simulator)
 
     private Problem DescribeAbsence(bool mayChangeId)
     {
-        // If its process is about to exit, the verdict is not to depend on which is seen first.
+        // Its process may be about to exit. The delay gives the same verdict whether the exit or
+        // the end of the stream is seen first.
         var isFinal = AbsentFor > Steadiness.ExitTime;
         if (Framework.HasLeft)
         {

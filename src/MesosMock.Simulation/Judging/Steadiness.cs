@@ -12,11 +12,11 @@ internal static class Steadiness
     /// <summary>How long its stream and tasks must stay the same.</summary>
     public static readonly TimeSpan CalmTime = TimeSpan.FromSeconds(5);
 
-    /// <summary>The same while their number is not known yet. A framework that starts one task for
-    /// each round of offers pauses for 5 s.</summary>
+    /// <summary>The calm time while the number of replicas is not known yet. A framework that
+    /// starts one task for each round of offers pauses for 5 s.</summary>
     public static readonly TimeSpan LearningTime = TimeSpan.FromSeconds(10);
 
-    /// <summary>How long a level that is known from before must hold at a start.</summary>
+    /// <summary>How long a known number of replicas must run at a start.</summary>
     public static readonly TimeSpan StartTime = TimeSpan.FromSeconds(2);
 
     /// <summary>How long a job that stays must run no task before its work counts as over. A
@@ -43,7 +43,7 @@ internal record Expectation
 {
     public FrameworkKind Kind { get; init; }
 
-    /// <summary>The level that it must reach while it is learned; null for any.</summary>
+    /// <summary>The tasks that must run before its baseline is learned; null for any.</summary>
     public int? Replicas { get; init; }
 
     /// <summary>What a batch job does without faults; null while that is learned.</summary>

@@ -10,6 +10,7 @@ internal sealed class TaskSurvey
     /// <param name="countsJobs">Whether tasks that end by themselves count as services.</param>
     public TaskSurvey(Framework framework, Simulator simulator, bool countsJobs)
     {
+        // The fingerprint is a sum, so that the order of the tasks does not matter.
         Fingerprint = framework.GetHashCode() + framework.UnreachableTasks.Count;
         foreach (var task in framework.Tasks.Concat(FindAwaited(framework, simulator)))
         {
@@ -24,7 +25,7 @@ internal sealed class TaskSurvey
     /// <summary>The services that run, or are starting or being killed.</summary>
     public List<ClusterTask> Services { get; } = [];
 
-    /// <summary>The same of the tasks that end by themselves.</summary>
+    /// <summary>The live tasks that end by themselves.</summary>
     public List<ClusterTask> Jobs { get; } = [];
 
     public int Running { get; private set; }

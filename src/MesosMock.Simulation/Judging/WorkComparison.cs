@@ -11,7 +11,7 @@ internal sealed class WorkComparison
 {
     private readonly Simulator _simulator;
     private readonly Presence _presence;
-    private readonly bool _countsJobs;
+    private readonly bool _jobsAreReplicas;
     private readonly HashSet<string>? _pieces;
     private Instant _since;
     private long? _fingerprint;
@@ -28,7 +28,7 @@ internal sealed class WorkComparison
     {
         _presence = presence;
         _simulator = simulator;
-        _countsJobs = countsJobs;
+        _jobsAreReplicas = countsJobs;
         _since = simulator.Now;
         Replicas =
             tasks.Services.Count(task => !task.IsKillAsked && task.State != TaskState.Killing);
@@ -63,7 +63,7 @@ internal sealed class WorkComparison
     /// <summary>Whether the last comparison could not tell that the same work runs.</summary>
     public bool IsByNumber { get; private set; }
 
-    /// <summary>The most services that run for one piece of work, if these are several.</summary>
+    /// <summary>The ids of the largest group of services that do the same work, or none.</summary>
     public IReadOnlyList<string> Copies { get; private set; } = [];
 
     /// <summary>The tasks that have ended against the framework's will since it was steady.
@@ -97,7 +97,7 @@ internal sealed class WorkComparison
         _fingerprint = tasks.Fingerprint;
         IsByNumber = !TakesCensus;
         _problem = CompareServices(tasks);
-        if (_problem is null && TakesCensus && !ignoresJobs && !_countsJobs)
+        if (_problem is null && TakesCensus && !ignoresJobs && !_jobsAreReplicas)
         {
             _problem = CompareJobs(tasks);
         }
@@ -109,27 +109,27 @@ internal sealed class WorkComparison
     {
         var census = TakesCensus ? TakeCensus(ofServices: true) : null;
         var hasNameless = census is { HasNameless: true };
-        var mayBeNew = MayGrow && hasNameless;
-        var copies = census is null || mayBeNew ? [] : census.FindCopies();
+        var surplusMayBeNewWork = MayGrow && hasNameless;
+        var copies = census is null || surplusMayBeNewWork ? [] : census.FindCopies();
         Copies = copies.Count > 1 ? copies : [];
-        var counts = new Problem(ProblemKind.WorkMissing, Framework.Info.Name)
+        var problem = new Problem(ProblemKind.WorkMissing, Framework.Info.Name)
         {
             Found = tasks.Running,
             Expected = Replicas,
         };
         if (tasks.Running + tasks.Starting < Replicas)
         {
-            return counts with { Tasks = NameMissing(tasks, census) };
+            return problem with { Tasks = NameMissing(tasks, census) };
         }
 
         if (Copies is not [])
         {
-            return counts with { Kind = ProblemKind.WorkTwice, Tasks = Copies };
+            return problem with { Kind = ProblemKind.WorkTwice, Tasks = Copies };
         }
 
         if (tasks.Running > Replicas && !MayGrow)
         {
-            return counts with { Kind = ProblemKind.TooManyTasks };
+            return problem with { Kind = ProblemKind.TooManyTasks };
         }
 
         if (tasks.Busy is { } busy)
@@ -139,7 +139,7 @@ internal sealed class WorkComparison
             return Changing(busy) with { Kind = kind, Found = tasks.Running, Expected = Replicas };
         }
 
-        // While an agent is away, a task beyond the level may be a replacement.
+        // While an agent is away, a task beyond the replicas may be a replacement.
         if (tasks.Away is null && !tasks.Services.Exists(task => task.IsKillAsked))
         {
             Replicas = tasks.Running;
@@ -189,7 +189,8 @@ internal sealed class WorkComparison
         var launched = Framework.Tasks.Concat(Framework.CompletedTasks)
             .Where(task => task.LaunchedAt >= _since)
             .Except(lost);
-        if (!names.IsSubsetOf(launched.Select(task => task.Info.Name)))
+        var areAllRelaunched = names.IsSubsetOf(launched.Select(task => task.Info.Name));
+        if (!areAllRelaunched)
         {
             IsByNumber = true;
         }
@@ -198,7 +199,7 @@ internal sealed class WorkComparison
         return busy is null ? null : Changing(busy);
     }
 
-    private bool IsService(ClusterTask task) => _countsJobs || task.IsService(_simulator);
+    private bool IsService(ClusterTask task) => _jobsAreReplicas || task.IsService(_simulator);
 
     private bool IsLost(ClusterTask task)
     {
