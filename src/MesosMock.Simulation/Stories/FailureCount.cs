@@ -21,10 +21,15 @@ internal sealed class FailureCount
         get
         {
             var counts = $"{Counts.Of(Count, "failure")}, {_mended:N0} mended";
-            string[] times = [Seconds(_shortest), Seconds(_longest)];
-            return _mended == 0
-                ? counts
-                : $"{counts}, after {string.Join(" to ", times.Distinct())} s";
+            if (_mended == 0)
+            {
+                return counts;
+            }
+
+            var shortest = Seconds(_shortest);
+            var longest = Seconds(_longest);
+            var range = shortest == longest ? shortest : $"{shortest} to {longest}";
+            return $"{counts}, after {range} s";
         }
     }
 
@@ -63,12 +68,12 @@ internal sealed class FailureCount
         if (_open.Count > 0 && entry.Kind == JournalKind.Event && isBack)
         {
             var back = new Failure(entry.Framework, entry.Task, entry.Time);
-            Mend(_open.FindIndex(back.IsSame), entry.Time);
+            MendIfFound(_open.FindIndex(back.IsSame), entry.Time);
         }
     }
 
-    /// <summary>A launch mends a failure of its piece of work. A service without one mends any.
-    /// </summary>
+    /// <summary>A launch mends a failure of its piece of work. A service whose id does not show its
+    /// work mends the oldest failure of a task of its framework.</summary>
     public void OnLaunch(ClusterTask task, bool isService)
     {
         if (_open.Count == 0)
@@ -79,18 +84,19 @@ internal sealed class FailureCount
         var name = task.Framework.Info.Name;
         var stem = WorkKey.StemOf(task.Id.Value).ToString();
         var index = _open.FindIndex(open => open.Framework == name && open.Stem == stem);
-        if (index < 0 && isService && stem == task.Id.Value)
+        var hasIdOfUnknownForm = stem == task.Id.Value;
+        if (index < 0 && isService && hasIdOfUnknownForm)
         {
             index = _open.FindIndex(open => open.Framework == name && open.Task is not null);
         }
 
-        Mend(index, task.LaunchedAt);
+        MendIfFound(index, task.LaunchedAt);
     }
 
     private static string Seconds(TimeSpan span) =>
         span.TotalSeconds.ToString("0.0", CultureInfo.InvariantCulture);
 
-    private void Mend(int index, Instant time)
+    private void MendIfFound(int index, Instant time)
     {
         if (index < 0)
         {

@@ -12,6 +12,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     // A snapshot has no more names of a problem's tasks.
     private const int NamesMax = 20;
 
+    // While a story is followed, every later entry may belong to it.
+    private const long OpenEnded = long.MaxValue;
+
     private readonly Dictionary<string, string?> _states = [];
     private readonly SortedSet<long> _overlaps = [];
     private readonly HashSet<string> _lintRules = [];
@@ -43,7 +46,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     {
         IsFollowed = true;
         LastEffect = simulator.Observers.RealTime.Now;
-        LastEntry = long.MaxValue;
+        LastEntry = OpenEnded;
     }
 
     public void StopFollowing()
@@ -104,6 +107,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         return knownStems.Contains(WorkCensus.WithoutCounter(task.Id.Value));
     }
 
+    /// <summary>Makes a task known without a state, so that its next update is a change.</summary>
+    public void AwaitUpdateOf(string task) => TryChange(task, state: null);
+
     /// <summary>Remembers the state of a task; false if that is the one it had.</summary>
     public bool TryChange(string task, string? state)
     {
@@ -128,9 +134,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     public void OnJudgement(
         Judgement judgement, Instant changedAt, string? running, IEnumerable<StoryDraft> followed)
     {
-        var recovery = End.FirmRecovery;
+        var recoveryBefore = End.FirmRecovery;
         End.OnJudgement(judgement, changedAt, running);
-        if (recovery is { } time && End.FirmRecovery is null)
+        if (recoveryBefore is { } time && End.FirmRecovery is null)
         {
             // A new problem has ended the recovery, which stays in the story as a step.
             var step = new StepText(StoryStepKind.Recovered, $"recovered{End.Running}");
@@ -156,7 +162,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
         var ofJudge = End.Conclude(IsFollowed);
         var line = WithMistake(ofJudge) ?? WithOwed(ofJudge, owed);
-        var hasNoEffect = cause.Ratios.Count > 0 ? delay is not null : _states.Count == 0;
+        var isStillWaiting = delay is not null;
+        var knowsNoTask = _states.Count == 0;
+        var hasNoEffect = cause.Ratios.Count > 0 ? isStillWaiting : knowsNoTask;
         var story = head with
         {
             Steps = Steps.ToList(),

@@ -80,7 +80,11 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
         _isHarmed = false;
         _blamedSince = null;
-        _isRecoveryFirm |= judgement.Problem is null;
+        if (judgement.Problem is null)
+        {
+            _isRecoveryFirm = true;
+        }
+
         Running = running;
     }
 
@@ -98,12 +102,12 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         }
 
         var lasting = cause.FindLasting();
-        var isLasting = _blamedFor >= LastingProblem.LengthMin;
-        var staysDead = isDead && isLasting;
+        var isProblemLasting = _blamedFor >= LastingProblem.LengthMin;
+        var staysDead = isDead && isProblemLasting;
         var hasFailed = Judgement.Verdict == Verdict.Fail || staysDead;
         if (lasting is not null && Failures.Count > 0 && !hasFailed)
         {
-            return DescribeFailures(lasting, isLasting);
+            return DescribeFailures(lasting, isProblemLasting);
         }
 
         if (Problem is { } problem)
@@ -164,6 +168,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             return null;
         }
 
+        // A final problem counts as lasting at once, so it gets the minimum length on top.
         var length = problem.IsFinal ? LastingProblem.LengthMin + _blamedFor : _blamedFor;
         return new(since.At - start, length * simulator.Clock.Speed, JudgementText.Still(problem));
     }
@@ -177,6 +182,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             return new(StoryOutcome.Open, $"{Failures.Text}; {still}", Judgement);
         }
 
+        // A lack of room or offers explains more than the lasting cause does.
         var doubt = Judgement.Doubt is { Kind: DoubtKind.NoRoom or DoubtKind.NoOffers } other
             ? other
             : lasting;
@@ -219,18 +225,19 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             return new(StoryOutcome.Recovering, text, open);
         }
 
-        var isCounted = cause.MayRepeat && Failures.Count > 1;
-        var first = _firstRecovery is { } time && !isCounted ? $"{After(time)}, and again " : "";
+        var showsCount = cause.MayRepeat && Failures.Count > 1;
+        var first = _firstRecovery is { } time && !showsCount ? $"{After(time)}, and again " : "";
         var end = $"recovered {first}{After(recovery)}{Running}";
 
-        // The next action may have ended what the framework had left as it was.
-        if (Unmended is { } left && left.Length >= Limits.Usual.Prompt * simulator.Clock.Speed)
+        // If a problem had lasted long, the next action may have ended it, and not the framework.
+        var promptLimit = Limits.Usual.Prompt * simulator.Clock.Speed;
+        if (Unmended is { } left && left.Length >= promptLimit)
         {
             var unclear = Unclear(new Doubt(DoubtKind.OtherAction, "the next action"));
             return unclear with { Text = $"when the next action came, {left.Text}; {end}" };
         }
 
-        var note = isCounted ? Failures.Text : cause.FindPlannedEffect();
+        var note = showsCount ? Failures.Text : cause.FindPlannedEffect();
         return new(StoryOutcome.Recovered, note is null ? end : $"{end}; {note}", passed);
     }
 

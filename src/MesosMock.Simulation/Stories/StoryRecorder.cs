@@ -27,11 +27,13 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     private readonly Dictionary<long, long> _causes = [];
     private readonly Queue<long> _causeOrder = new();
     private readonly Dictionary<int, StoryDraft> _rules = [];
+
+    // The stories by the ids of launched tasks that their faults are going to fail.
     private readonly Dictionary<string, StoryDraft> _doomed = [];
     private readonly List<ClusterTask> _launches = [];
 
     // The entries of the action that runs now; its story begins when it has succeeded.
-    private List<JournalEntry>? _ofAction;
+    private List<JournalEntry>? _entriesOfRunningAction;
     private int _lastRule;
 
     private bool _hasChanged;
@@ -48,7 +50,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     public bool IsFollowing => _undecided.Count > 0;
 
     /// <summary>Whether the recorder needs the entries of the journal.</summary>
-    public bool IsOn => _stories.Count > 0 || _ofAction is not null;
+    public bool IsOn => _stories.Count > 0 || _entriesOfRunningAction is not null;
 
     /// <summary>The stories, the oldest first.</summary>
     public IReadOnlyList<ActionStory> Views
@@ -79,7 +81,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     {
         var failures =
             _stories.FindAll(story => story.Head.Sequence > entry && !story.Cause.IsRepair);
-        return _stories.Count < StoriesMax && failures is not []
+        var hasAllStories = _stories.Count < StoriesMax;
+        return hasAllStories && failures is not []
             && failures.TrueForAll(story => story.Cause.HasHitNothing);
     }
 
@@ -98,12 +101,12 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
 
         _undecided.FindAll(story => story.End.Judgement.Verdict == Verdict.Fail)
             .ForEach(StopFollowing);
-        if (!_followed.Exists(story => story.End.Problem is not null))
+        if (_followed.TrueForAll(story => story.End.Problem is null))
         {
             judges.Presume(learnsWork: true);
         }
 
-        _ofAction = [];
+        _entriesOfRunningAction = [];
         _lastRule = simulator.Faults.Rules is [.., var last] ? last.Number : 0;
     }
 
@@ -111,8 +114,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     /// <param name="result">What it did; null if it was refused.</param>
     public void AfterAction(ParsedAction action, ActionResult? result)
     {
-        var entries = _ofAction;
-        _ofAction = null;
+        var entries = _entriesOfRunningAction;
+        _entriesOfRunningAction = null;
         if (entries is null || result is null)
         {
             return;
@@ -145,9 +148,9 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
 
     public void Observe(in JournalEntry entry)
     {
-        if (_ofAction is not null)
+        if (_entriesOfRunningAction is not null)
         {
-            _ofAction.Add(entry);
+            _entriesOfRunningAction.Add(entry);
             return;
         }
 
@@ -161,7 +164,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         }
 
         WatchForLapses(entry);
-        var cause = FindCause(entry);
+        var cause = TakeDoomingStory(entry) ?? FindCause(entry);
         if (cause is not null && PassesCauseOn(entry))
         {
             Remember(entry.Sequence, cause);
@@ -355,18 +358,24 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         }
     }
 
+    /// <summary>If a doomed task has failed, forgets it and returns the story behind it.</summary>
+    private StoryDraft? TakeDoomingStory(in JournalEntry entry)
+    {
+        var isFailure = entry.State is "TASK_FAILED" or "TASK_GONE" or "TASK_LOST";
+        if (!isFailure || entry.Task is not { } task)
+        {
+            return null;
+        }
+
+        return _doomed.Remove(task, out var story) ? story : null;
+    }
+
     /// <summary>The action that the journal gives as an entry's cause; null for none.</summary>
     private StoryDraft? FindCause(in JournalEntry entry)
     {
         if (entry.Kind is JournalKind.Call or JournalKind.Lint)
         {
             return null;
-        }
-
-        var isFailure = entry.State is "TASK_FAILED" or "TASK_GONE" or "TASK_LOST";
-        if (isFailure && entry.Task is { } task && _doomed.Remove(task, out var story))
-        {
-            return story;
         }
 
         if (entry.Kind == JournalKind.Fault && !_causes.ContainsKey(entry.Cause))
@@ -377,8 +386,9 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
 
         if (entry.Kind == JournalKind.Draw && entry.State is { } state && state != "TASK_FINISHED")
         {
+            // A ratio has the name of the state that it draws, such as task_failed.
             return FindByRatio(key => key.Name.Equals(state, StringComparison.OrdinalIgnoreCase))
-                ?? FindCauseOf(entry.Cause);
+                ?? FindRememberedCause(entry.Cause);
         }
 
         if (entry is { Kind: JournalKind.Timer, Type: nameof(AgentEmulation) })
@@ -386,12 +396,11 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
             return FindByRatio(key => key.IsOfAgents);
         }
 
-        return FindCauseOf(entry.Cause);
+        return FindRememberedCause(entry.Cause);
     }
 
-    private StoryDraft? FindCauseOf(long entry) => _causes.TryGetValue(entry, out var action)
-        ? FindStory(action)
-        : null;
+    private StoryDraft? FindRememberedCause(long entry) =>
+        _causes.TryGetValue(entry, out var action) ? FindStory(action) : null;
 
     private StoryDraft? FindStory(long action) =>
         _stories.FindLast(story => story.Head.Sequence == action);
@@ -400,17 +409,21 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         _stories.FindLast(story => story.Cause.HasActiveRatio(isMeant));
 
     /// <summary>The action that caused an entry, else the newest that was followed then.</summary>
-    private StoryDraft? FindByEntry(long entry) => FindCauseOf(entry)
+    private StoryDraft? FindByEntry(long entry) => FindRememberedCause(entry)
         ?? _stories.FindLast(story => story.Head.Sequence <= entry && entry <= story.LastEntry);
 
     /// <summary>Rules out the usual life of tasks early, since that is most of the journal.
     /// </summary>
     private bool MayBeRelevant(in JournalEntry entry)
     {
+        if (entry is not { Kind: JournalKind.Event, Task: { } task })
+        {
+            return _followed.Count > 0;
+        }
+
         foreach (var story in _followed)
         {
-            if (entry is not { Kind: JournalKind.Event, Task: { } task }
-                || IsRelevant(entry, story.Knows(task)))
+            if (IsRelevant(entry, story.Knows(task)))
             {
                 return true;
             }
@@ -421,12 +434,15 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
 
     private StepText? StepOf(in JournalEntry entry)
     {
-        var name = entry.Framework;
-        var isSilent = entry.Kind == JournalKind.Event && !simulator.Faults.Shapes.IsEmpty
-            && simulator.FrameworkTable.Known.Any(
-                known => known.Info.Name == name
-                    && simulator.Faults.Shapes.IsSilent(known.StreamId));
+        var isSilent = entry.Kind == JournalKind.Event && HasSilentStream(entry.Framework);
         return StepText.Of(entry, arrives: !isSilent);
+    }
+
+    private bool HasSilentStream(string? frameworkName)
+    {
+        var shapes = simulator.Faults.Shapes;
+        return !shapes.IsEmpty && simulator.FrameworkTable.Known.Any(
+            known => known.Info.Name == frameworkName && shapes.IsSilent(known.StreamId));
     }
 
     private void AddCausedStep(in JournalEntry entry, StepText text, StoryDraft story)
@@ -469,7 +485,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
             story.Add(entry.Time, text, isCaused: false);
             if (entry is { Type: "KILL", Task: { } killed })
             {
-                story.TryChange(killed, state: null);
+                story.AwaitUpdateOf(killed);
             }
         }
     }
@@ -520,7 +536,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
                 story.End.Failures.OnLaunch(task, isService);
                 if (isService || story.MayBeReplacedBy(task))
                 {
-                    story.TryChange(task.Id.Value, state: null);
+                    story.AwaitUpdateOf(task.Id.Value);
                     story.Add(task.LaunchedAt, StepText.OfLaunch(task), isCaused: false);
                 }
             }
@@ -547,13 +563,14 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         _hasChanged = false;
         _lookedAt = Now;
 
-        var quiet = judgement switch
+        var followTimeAfterEffect = judgement switch
         {
             { Verdict: Verdict.Pass or Verdict.Weak or Verdict.Fail } => Steadiness.CalmTime,
             { Doubt.IsFinal: true } => Limits.Usual.Prompt,
             _ => TimeSpan.MaxValue,
         };
-        _undecided.FindAll(story => Now - story.LastEffect >= quiet).ForEach(StopFollowing);
+        var decided = _undecided.FindAll(story => Now - story.LastEffect >= followTimeAfterEffect);
+        decided.ForEach(StopFollowing);
         if (!IsFollowing)
         {
             judges.Presume(learnsWork: false);

@@ -38,12 +38,13 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         };
 
         var name = action.Action.Info.Name;
+        var setsNoRatioAboveZero = action.Action is SetRatios && ratios is [];
         var cause = new StoryCause(simulator)
         {
             Rules = rules,
             Ratios = ratios,
             Partitioned = name == "agents partition" ? agents.FirstOrDefault() : null,
-            IsRepair = Repairs.Contains(name) || (action.Action is SetRatios && ratios is []),
+            IsRepair = Repairs.Contains(name) || setsNoRatioAboveZero,
             NeedsTask = ratios is not [] || AgentFailures.Contains(name)
                 || rules.Any(rule => rule.Definition.Target == FaultTargetKind.Agent),
             HasReachedTask = rules is [] && agents.Exists(agent => agent.Tasks.Count > 0),
@@ -113,7 +114,9 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
     private Suggestion? SuggestForAgent(List<Agent> agents)
     {
         var name = action.Action.Info.Name;
-        if (!AgentFailures.Contains(name) || agents.Count != 1 || result.Facts.TasksHit != 0)
+        var hasFailedOneEmptyAgent =
+            AgentFailures.Contains(name) && agents.Count == 1 && result.Facts.TasksHit == 0;
+        if (!hasFailedOneEmptyAgent)
         {
             return null;
         }

@@ -16,7 +16,7 @@ internal sealed class StorySteps(Instant start)
     // A text may shrink much when its ids are shortened, so more of it is read than is shown.
     private const int ReadCharactersMax = 8 * CharactersMax;
 
-    private static readonly TimeSpan FoldTime = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan SameLineGapMax = TimeSpan.FromSeconds(3);
 
     // A line whose steps lie further apart says so.
     private static readonly TimeSpan LengthMin = TimeSpan.FromSeconds(1);
@@ -44,7 +44,7 @@ internal sealed class StorySteps(Instant start)
     {
         var line = _lines.FindLast(kept => kept.Text.EqualsExceptForName(text)
             && kept.IsCaused == isCaused
-            && time - kept.Last <= FoldTime);
+            && time - kept.Last <= SameLineGapMax);
         if (line is null)
         {
             line = new Line(time, text, isCaused);
@@ -135,12 +135,15 @@ internal sealed partial record StepText(
     public bool IsMinor => Kind switch
     {
         StoryStepKind.Cluster => true,
-        StoryStepKind.Event => After.Length == 0,
+        StoryStepKind.Event => !NamesTaskState,
         _ => IsReconciliation,
     };
 
     /// <summary>The words after several names.</summary>
     public string PluralAfter { get; private init; } = After;
+
+    /// <summary>Among events, only an update has words after the name: the task's state.</summary>
+    private bool NamesTaskState => After.Length > 0;
 
     private bool IsReconciliation { get; init; }
 
@@ -169,7 +172,7 @@ internal sealed partial record StepText(
                 new(StoryStepKind.Cluster, $"fault {entry.Count} {entry.Type} is over"),
             { Agent: { } agent, Content: AgentChange change } => OfAgent(agent, change),
             { Kind: JournalKind.Note, Type: JournalEntry.OfMaster, Detail: { } text } =>
-                new(StoryStepKind.Cluster, MasterId().Replace(text, "$1")),
+                new(StoryStepKind.Cluster, ShortenMasterIds(text)),
             _ => null,
         };
     }
@@ -201,6 +204,8 @@ internal sealed partial record StepText(
         {
             PluralAfter = change.PluralSummary,
         };
+
+    private static string ShortenMasterIds(string text) => MasterId().Replace(text, "$1");
 
     // A UUID, whose first part is kept as the master's short id.
     [GeneratedRegex("([0-9a-f]{8})(-[0-9a-f]{4}){3}-[0-9a-f]{12}")]
