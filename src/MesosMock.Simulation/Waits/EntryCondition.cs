@@ -26,7 +26,7 @@ internal sealed class EntryCondition(
     public static readonly string[] LintFields = ["framework", "detail"];
 
     private int _count;
-    private bool _hasMissed;
+    private bool _hasMissedEntries;
 
     // The entry that came closest to a match, and how many of its fields matched.
     private string? _nearestText;
@@ -59,13 +59,13 @@ internal sealed class EntryCondition(
         }
     }
 
-    public override void Miss() => _hasMissed = true;
+    public override void Miss() => _hasMissedEntries = true;
 
-    public override bool? IsMet(in WaitFacts facts) => IsMet();
+    public override bool? IsMet(in WaitFacts facts) => CompareCount();
 
     public override IEnumerable<Unmet> FindUnmet()
     {
-        var isMet = IsMet();
+        var isMet = CompareCount();
         if (isMet is null)
         {
             yield return new Unmet(
@@ -116,8 +116,8 @@ internal sealed class EntryCondition(
         return new Glob(type).Matches(entry.Type);
     }
 
-    private bool? IsMet() =>
-        _hasMissed ? comparison.HoldsFrom(_count) : comparison.Holds(_count);
+    private bool? CompareCount() =>
+        _hasMissedEntries ? comparison.HoldsFrom(_count) : comparison.Holds(_count);
 
     private static bool Matches(in JournalEntry entry, string field, Glob glob) => field switch
     {

@@ -84,8 +84,9 @@ internal sealed class InventoryCondition(
         var count = kind == Operation
             ? simulator.FrameworkTable.Known.Sum(framework => framework.Operations.Count(Matches))
             : simulator.AgentTable.All.Sum(CountOn);
-        WhyNot = comparison.Holds(count) ? null : $"count({text}) is {count}, not {comparison}";
-        return WhyNot is null;
+        var isMet = comparison.Holds(count);
+        WhyNot = isMet ? null : $"count({text}) is {count}, not {comparison}";
+        return isMet;
     }
 
     /// <summary>The fields of a kind. The first one is the default field.</summary>

@@ -23,6 +23,7 @@ internal sealed class WaitJudge(Simulator simulator, Judges judges) : IJudgesLis
     /// <param name="began">The real time at which the wait began.</param>
     public Judgement Decide(TimeSpan began)
     {
+        // The stories first catch up with what has happened in this turn.
         simulator.Observers.Stories.EndTurn();
 
         // While the stories follow an action, they make the judges look.
@@ -32,7 +33,7 @@ internal sealed class WaitJudge(Simulator simulator, Judges judges) : IJudgesLis
             Look();
         }
 
-        // The framework of the next test is no recovery of the one that this wait was about.
+        // A TEARDOWN during this wait fails it, even if the next test's framework is steady by now.
         if (_teardown is not null && began <= _teardownSeenAt)
         {
             return new(Verdict.Fail, _teardown);

@@ -73,15 +73,15 @@ internal sealed class AnyOf(WaitNode[] parts) : WaitNode(parts)
 /// <summary>A condition that must not hold.</summary>
 internal sealed class NotOf(WaitNode part, string text) : WaitNode(part)
 {
-    private bool? _holds = false;
+    private bool? _partHolds = false;
 
     public override bool? IsMet(in WaitFacts facts)
     {
-        _holds = Parts[0].IsMet(facts);
-        return !_holds;
+        _partHolds = Parts[0].IsMet(facts);
+        return !_partHolds;
     }
 
-    public override IEnumerable<Unmet> FindUnmet() => _holds switch
+    public override IEnumerable<Unmet> FindUnmet() => _partHolds switch
     {
         true => [new Unmet($"{text}: it does")],
         null => Parts[0].FindUnmet(),
@@ -96,17 +96,17 @@ internal sealed class NotOf(WaitNode part, string text) : WaitNode(part)
 internal sealed class CountCondition(Selector selector, Comparison comparison, string expression)
     : WaitNode
 {
-    private int _last;
+    private int _lastCount;
 
     public override bool? IsMet(in WaitFacts facts)
     {
-        _last = facts.Count(selector);
-        return comparison.Holds(_last);
+        _lastCount = facts.Count(selector);
+        return comparison.Holds(_lastCount);
     }
 
     public override IEnumerable<Unmet> FindUnmet()
     {
-        if (comparison.Holds(_last))
+        if (comparison.Holds(_lastCount))
         {
             return [];
         }
@@ -115,7 +115,7 @@ internal sealed class CountCondition(Selector selector, Comparison comparison, s
         var asWritten = expression.Contains(withColon, StringComparison.Ordinal)
             ? withColon
             : $"count({selector.ToStringWithParentheses()})";
-        var found = $"is {_last}, not {comparison}";
+        var found = $"is {_lastCount}, not {comparison}";
         return [new Unmet($"{withColon} {found}") { Seen = $"{asWritten} {found}" }];
     }
 }
@@ -144,7 +144,8 @@ internal readonly record struct Comparison(string Operator, int Number)
     public bool? HoldsFrom(int least)
     {
         // The result is certain if every higher count gives the same one.
-        var isCertain = Operator is ">=" or "<" ? least >= Number : least > Number;
+        var equalActsLikeGreater = Operator is ">=" or "<";
+        var isCertain = equalActsLikeGreater ? least >= Number : least > Number;
         return isCertain ? Holds(least) : null;
     }
 

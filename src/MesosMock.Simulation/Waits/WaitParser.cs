@@ -57,9 +57,8 @@ internal sealed class WaitParser(string text, bool isOfScenario)
 
         var node = ParseOr();
         SkipSpace();
-        return node is null || _position == text.Length
-            ? node
-            : Fail($"\"{text[_position..]}\" is not expected; {Form}");
+        var hasTrailingText = node is not null && _position < text.Length;
+        return hasTrailingText ? Fail($"\"{text[_position..]}\" is not expected; {Form}") : node;
     }
 
     private WaitNode? ParseOr() => ParseJoined("or", ParseAnd, parts => new AnyOf(parts));
@@ -171,7 +170,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
             return Fail(error);
         }
 
-        // Work is more than its tasks in one state or place: it would seem lost when it moves.
+        // A selector by state or agent is refused: work that moves on would seem to be lost.
         var isOfWork = selector!.Kind is TargetKind.Task or TargetKind.Framework
             && selector.Fields.All(term => term.Field is TargetField.Id or TargetField.Name
                 or TargetField.Framework or TargetField.Role or TargetField.Label);
@@ -269,7 +268,8 @@ internal sealed class WaitParser(string text, bool isOfScenario)
                     + NearestName.Suggest(written, TaskStates));
             }
 
-            // A never with a misspelt reason would pass. Other waits have always taken any.
+            // A scenario's "never" with a misspelt reason would always pass, so it is refused.
+            // Other waits accept any reason, as they did in earlier releases.
             if (isOfScenario && field == EntryCondition.Reason
                 && !Reasons.Any(reason => glob.Matches(reason, ignoreCase: true)))
             {
@@ -353,6 +353,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
         var depth = 1;
         while (_position < text.Length)
         {
+            // A value in quotes is skipped, since its parentheses do not count.
             var current = EndOfQuote(text, _position);
             _position = current + 1;
             if (text[current] == '(')
@@ -377,6 +378,8 @@ internal sealed class WaitParser(string text, bool isOfScenario)
     {
         var parts = new List<string>();
         var start = 0;
+
+        // Each step skips one character, or a whole value in quotes.
         for (var at = 0; at < arguments.Length; at = EndOfQuote(arguments, at) + 1)
         {
             if (arguments[at] == ',')
@@ -389,10 +392,13 @@ internal sealed class WaitParser(string text, bool isOfScenario)
         return [.. parts, arguments[start..].Trim()];
     }
 
-    private static string Unquote(string value) =>
-        value.Length > 1 && EndOfQuote(value, 0) == value.Length - 1
-            ? value[1..^1].Replace("\"\"", "\"", StringComparison.Ordinal)
+    private static string Unquote(string value)
+    {
+        var isWhollyQuoted = value.Length > 1 && EndOfQuote(value, 0) == value.Length - 1;
+        return isWhollyQuoted
+            ? value[1..^1].Replace(EscapedQuote, "\"", StringComparison.Ordinal)
             : value.Trim('"');
+    }
 
     /// <summary>Where a value in quotes ends; see <see cref="QuotedText"/>.</summary>
     /// <returns>

@@ -54,8 +54,9 @@ internal sealed class WorkCondition(string word, Selector selector, Comparison c
 
         var census = new WorkCensus(simulator, selector.Matches, facts.Scenario?.KnownWork);
         var names = word == Copies ? census.FindCopies() : census.FindMissing();
-        WhyNot = comparison.Holds(names.Count) ? null : Describe(names, census.Naming);
-        return WhyNot is null;
+        var isMet = comparison.Holds(names.Count);
+        WhyNot = isMet ? null : Describe(names, census.Naming);
+        return isMet;
     }
 
     private string Describe(IReadOnlyList<string> names, string? naming)
@@ -112,8 +113,14 @@ internal sealed class SteadyCondition : StateCondition
 
         // The client may just have done something to the framework that has not shown yet.
         var isEarly = simulator.Observers.RealTime.Now - _began < Steadiness.CalmTime;
-        WhyNot = isEarly ? $"steady needs a wait of {SpanText.Rough(Steadiness.CalmTime)}" : null;
-        return isEarly ? null : true;
+        if (isEarly)
+        {
+            WhyNot = $"steady needs a wait of {SpanText.Rough(Steadiness.CalmTime)}";
+            return null;
+        }
+
+        WhyNot = null;
+        return true;
     }
 }
 
@@ -128,8 +135,9 @@ internal sealed class ProcessCondition(bool isExit, int? code, Comparison compar
         // Only the expression of a scenario has this word.
         var scenario = facts.Scenario!;
         var count = HasHappened(scenario) ? 1 : 0;
-        WhyNot = comparison.Holds(count) ? null : DescribeProcess(scenario);
-        return WhyNot is null;
+        var isMet = comparison.Holds(count);
+        WhyNot = isMet ? null : DescribeProcess(scenario);
+        return isMet;
     }
 
     private bool HasHappened(IScenarioFacts scenario)
