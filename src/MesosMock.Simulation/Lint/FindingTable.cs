@@ -12,6 +12,8 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
     private const char TruncationMark = '…';
 
     private readonly Dictionary<(string Rule, string Owner, string Subject), Finding> _kept = [];
+
+    // The number of kept findings of each kind. A kind is one rule for one framework.
     private readonly Dictionary<(string Rule, string Owner), int> _kinds = [];
     private readonly List<LintNews> _news = [];
     private readonly (Glob Rule, Glob Framework)[] _ignored =
@@ -72,13 +74,20 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
 
         if (simulator.Observers.Stories.IsOn)
         {
-            var newestEvidence = claim.Evidence.Append(0).Max();
+            var newestEvidence = claim.Evidence.DefaultIfEmpty().Max();
             simulator.Observers.Stories.OnFinding(finding, newestEvidence);
         }
 
-        if (known is null && !MakeRoom(finding, (rule.Id, owner)))
+        if (known is null)
         {
-            return;
+            var kind = (rule.Id, owner);
+            if (!TryMakeRoom(finding, kind))
+            {
+                return;
+            }
+
+            _kinds[kind] = _kinds.GetValueOrDefault(kind) + 1;
+            _lowestRank = Math.Min(_lowestRank, RankOf(finding));
         }
 
         _kept[key] = finding;
@@ -150,25 +159,20 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
     /// A full table drops the newest of its least severe findings, which may be the new one. It
     /// keeps one finding for each rule and framework if it can, so that no broken rule looks clean.
     /// </summary>
-    private bool MakeRoom(Finding finding, (string Rule, string Owner) kind)
+    private bool TryMakeRoom(Finding finding, (string Rule, string Owner) kind)
     {
-        if (_kept.Count >= LintView.FindingsMax)
+        if (_kept.Count < LintView.FindingsMax)
         {
-            _dropped++;
-            var isFirstOfKind = !_kinds.ContainsKey(kind) && HasRepeatedKinds;
-            var isTooMild = !isFirstOfKind && RankOf(finding) <= _lowestRank;
-            if (isTooMild || !TryDrop(finding, isFirstOfKind))
-            {
-                return false;
-            }
+            return true;
         }
 
-        _kinds[kind] = _kinds.GetValueOrDefault(kind) + 1;
-        _lowestRank = Math.Min(_lowestRank, RankOf(finding));
-        return true;
+        _dropped++;
+        var mustBeKept = !_kinds.ContainsKey(kind) && HasRepeatedKinds;
+        var mayDisplace = mustBeKept || RankOf(finding) > _lowestRank;
+        return mayDisplace && TryDropMildestFor(finding, mustBeKept);
     }
 
-    private bool TryDrop(Finding finding, bool isFirstOfKind)
+    private bool TryDropMildestFor(Finding finding, bool mustBeKept)
     {
         var candidates = _kept.AsEnumerable();
         if (HasRepeatedKinds)
@@ -179,7 +183,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
         // The lowest rank is dropped first, and within a rank the highest number.
         var (key, mildest) = candidates.MinBy(entry => (RankOf(entry.Value), -entry.Value.Number));
         _lowestRank = RankOf(mildest);
-        if (!isFirstOfKind && RankOf(finding) <= _lowestRank)
+        if (!mustBeKept && RankOf(finding) <= _lowestRank)
         {
             return false;
         }
@@ -191,7 +195,8 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
             _kinds.Remove(kind);
         }
 
-        return _kept.Remove(key);
+        _kept.Remove(key);
+        return true;
     }
 }
 

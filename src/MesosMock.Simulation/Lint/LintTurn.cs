@@ -62,10 +62,10 @@ internal sealed class LintTurn(Linter linter)
                 _hasFaultFired = true;
                 break;
             case Effect.Send send:
-                _effects.Add((effect, LastEntry, IsGenuine(send.Event)));
+                RecordEvent(effect, send.Event);
                 break;
             case Effect.SendDamaged send:
-                _effects.Add((effect, LastEntry, IsGenuine(send.Event)));
+                RecordEvent(effect, send.Event);
                 break;
             case Effect.Shape or Effect.Cut or Effect.EndStream:
                 _effects.Add((effect, LastEntry, IsGenuine: false));
@@ -113,19 +113,24 @@ internal sealed class LintTurn(Linter linter)
         _isFaultTimer = false;
     }
 
-    /// <summary>
-    /// Whether an event is the master's own. An update is suspect if a fault fired in this turn,
-    /// since faults invent updates. But events about agents and offers are true even then.
-    /// </summary>
-    private bool IsGenuine(Event message)
+    private void RecordEvent(Effect effect, Event message)
     {
-        if (!ReferenceEquals(message, _original))
+        var isOriginal = ReferenceEquals(message, _original);
+        if (isOriginal)
         {
-            return false;
+            // A fault that repeats the event sends the same object, which is no original then.
+            _original = null;
         }
 
-        // A copy that a fault sends is the same object.
-        _original = null;
+        _effects.Add((effect, LastEntry, IsGenuine: isOriginal && IsTrustworthy(message)));
+    }
+
+    /// <summary>
+    /// An update is suspect if a fault fired in this turn, since faults invent updates. But events
+    /// about agents and offers are true even then.
+    /// </summary>
+    private bool IsTrustworthy(Event message)
+    {
         if (!_hasFaultFired && !_isFaultTimer)
         {
             return true;

@@ -43,7 +43,8 @@ public sealed class Linter
         set
         {
             field = value;
-            if (value - _lastTick > TickGapMax)
+            var wasProcessStalled = value - _lastTick > TickGapMax;
+            if (wasProcessStalled)
             {
                 _lastTick = value;
                 RestartLimits();
@@ -151,7 +152,8 @@ public sealed class Linter
     /// <summary>A SUBSCRIBE arrives, and the master has not acted on it yet.</summary>
     internal void OnSubscribe(string streamId, FrameworkInfo info, long entry)
     {
-        if (TrackName(info) is null)
+        var isJudged = TrackName(info) is not null;
+        if (!isJudged)
         {
             return;
         }
@@ -211,7 +213,7 @@ public sealed class Linter
         stream.Error = seen.Event.Error?.Message ?? stream.Error;
         if (stream.Framework is null)
         {
-            Open(stream, seen);
+            OnAnswerToSubscribe(stream, seen);
         }
 
         // A framework gets events even if a fault has dropped its SUBSCRIBED.
@@ -323,7 +325,7 @@ public sealed class Linter
         && IsClosedByClient is not null
         && IsClosedByClient(streamId);
 
-    private void Open(SeenStream stream, in SeenEvent seen)
+    private void OnAnswerToSubscribe(SeenStream stream, in SeenEvent seen)
     {
         var attempt = stream.Attempt with { AnswerEntry = seen.Entry };
         var record = Simulator.FrameworkTable.FindByStream(stream.Id);
@@ -336,9 +338,14 @@ public sealed class Linter
 
             TrackName(attempt.Info)?.OnAttempt(attempt);
         }
-        else if (seen.Event.Type == EventType.Subscribed && record is not null
-            && TrackName(attempt.Info) is { } name)
+        else if (seen.Event.Type == EventType.Subscribed && record is not null)
         {
+            var name = TrackName(attempt.Info);
+            if (name is null)
+            {
+                return;
+            }
+
             if (!_frameworks.TryGetValue(record.Id, out var framework))
             {
                 ForgetOldest();
@@ -411,6 +418,7 @@ public sealed class Linter
             framework.Caller.Forget(framework);
         }
 
+        // Sweeps come at each doubling, so that their cost for each framework stays constant.
         _sweepAt = 2 * _frameworks.Count;
     }
 }

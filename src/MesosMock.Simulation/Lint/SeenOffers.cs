@@ -7,8 +7,8 @@ using MesosMock.Protocol.V1.Scheduler;
 namespace MesosMock.Simulation.Lint;
 
 /// <summary>
-/// The offers that a framework holds, and what became of its last ones. They are values, found by
-/// the number in their id: with an object and a text for each, an offer cost half as much again.
+/// The offers that a framework holds, and what became of its last ones. They are structs, found
+/// by the number in their id, because an object and a string key made each offer 50 % dearer.
 /// </summary>
 internal sealed class SeenOffers(WatchedFramework framework)
 {
@@ -16,8 +16,8 @@ internal sealed class SeenOffers(WatchedFramework framework)
     private MasterOffers _current = new(framework.Simulator.Ids);
     private MasterOffers? _former;
 
-    // How many subscriptions have ended.
-    private long _subscription;
+    // An open offer is void once this number has grown since it was sent.
+    private long _endedSubscriptions;
 
     public SeenOffer? Find(OfferId id)
     {
@@ -39,7 +39,8 @@ internal sealed class SeenOffers(WatchedFramework framework)
             MakeRoom();
             foreach (var offer in offers)
             {
-                var sent = new SeenOffer(offer.AgentId, framework.Now, seen.Entry, _subscription)
+                var sent = new SeenOffer(
+                    offer.AgentId, framework.Now, seen.Entry, _endedSubscriptions)
                 {
                     IsDisturbed = !seen.IsGenuine,
                 };
@@ -63,7 +64,7 @@ internal sealed class SeenOffers(WatchedFramework framework)
     }
 
     /// <summary>The end of a subscription is the end of its offers.</summary>
-    public void VoidAll() => _subscription++;
+    public void VoidAll() => _endedSubscriptions++;
 
     private static OfferFate FateAfter(in SeenCall seen)
     {
@@ -83,13 +84,14 @@ internal sealed class SeenOffers(WatchedFramework framework)
     };
 
     private SeenOffer WithFate(in SeenOffer offer) =>
-        offer.Fate == OfferFate.Open && offer.Subscription != _subscription
+        offer.Fate == OfferFate.Open && offer.Subscription != _endedSubscriptions
             ? offer with { Fate = OfferFate.Void }
             : offer;
 
     private void MakeRoom()
     {
-        if (_current.Ids != framework.Simulator.Ids)
+        var hasNewMaster = _current.Ids != framework.Simulator.Ids;
+        if (hasNewMaster)
         {
             _former = _current;
             _current = new MasterOffers(framework.Simulator.Ids);
@@ -166,6 +168,7 @@ internal sealed class SeenOffers(WatchedFramework framework)
                 return;
             }
 
+            // The old generation is dropped, except for the offers that are still held.
             foreach (var offer in held)
             {
                 if (_old.TryGetValue(offer.Number, out var seen))

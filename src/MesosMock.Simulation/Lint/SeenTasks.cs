@@ -84,7 +84,7 @@ internal sealed class SeenTasks(WatchedFramework framework)
                 continue;
             }
 
-            // Tasks that are launched in a row mostly have one name, which need be kept only once.
+            // Tasks in a row mostly have equal names. They share one string to save memory.
             if (_lastName != info.Name)
             {
                 _lastName = info.Name;
@@ -143,7 +143,8 @@ internal sealed class SeenTasks(WatchedFramework framework)
     {
         foreach (var (id, task) in _tasks)
         {
-            var isOld = task.Change < _changes - EndedMax;
+            var changesSince = _changes - task.Change;
+            var isOld = changesSince > EndedMax;
             if (isOld && !IsKnownToMaster(task))
             {
                 _tasks.Remove(id);
@@ -243,7 +244,9 @@ internal readonly record struct UuidSet(UInt128 Bits)
 {
     public UuidSet With(Bytes uuid) => new(Bits | BitsOf(uuid));
 
-    public bool MayContain(Bytes uuid) => (BitsOf(uuid) & ~Bits) == 0;
+    public bool MayContain(Bytes uuid) => HasAll(BitsOf(uuid));
+
+    private bool HasAll(UInt128 wanted) => (Bits & wanted) == wanted;
 
     /// <summary>Three bits, each chosen by a third of the bytes, which are random.</summary>
     private static UInt128 BitsOf(Bytes uuid)
@@ -260,6 +263,7 @@ internal readonly record struct UuidSet(UInt128 Bits)
             third = sum;
         }
 
+        // A shift takes its count modulo 128, so each sum picks one of the bits.
         return (UInt128.One << first) | (UInt128.One << second) | (UInt128.One << third);
     }
 }

@@ -31,8 +31,7 @@ internal sealed class CallStreamId : FrameworkRule
                 $"{seen.TypeName} of {Name} was refused, since it has no Mesos-Stream-Id",
                 seen.Entry);
         }
-        else if (Framework.HasReceived(stream.SubscribedAt)
-            && Framework.Streams.Any(old => old.Id == sent && old.Error is null))
+        else if (Framework.HasReceived(stream.SubscribedAt) && IsOwnFormerStream(sent))
         {
             Report(
                 seen.TypeName,
@@ -42,4 +41,8 @@ internal sealed class CallStreamId : FrameworkRule
                 seen.Entry);
         }
     }
+
+    /// <summary>A stream that ended with ERROR may belong to a replaced scheduler.</summary>
+    private bool IsOwnFormerStream(string id) =>
+        Framework.Streams.Any(old => old.Id == id && old.Error is null);
 }

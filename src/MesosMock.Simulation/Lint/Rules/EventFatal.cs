@@ -46,18 +46,19 @@ internal sealed class EventFatal : FrameworkRule
 
     public override void OnEnded(SeenStream stream)
     {
-        var since = Now - WatchedFramework.InFlight;
-        var earlier = _kinds.Where(pair => pair.Value.First < since);
+        var recentSince = Now - WatchedFramework.InFlight;
+        var earlier = _kinds.Where(pair => pair.Value.First < recentSince);
         _survived.UnionWith(earlier.Select(pair => pair.Key));
 
         var wasClosedWhileHealthy =
             stream.IsEndedByClient && !stream.IsBlocked && stream.Error is null;
-        if (!wasClosedWhileHealthy || stream.SubscribedAt >= since)
+        var hasJustSubscribed = stream.SubscribedAt >= recentSince;
+        if (!wasClosedWhileHealthy || hasJustSubscribed)
         {
             return;
         }
 
-        var recent = _kinds.Where(pair => pair.Value.Last >= since).ToArray();
+        var recent = _kinds.Where(pair => pair.Value.Last >= recentSince).ToArray();
         if (recent.Length != 1)
         {
             return;
@@ -70,14 +71,18 @@ internal sealed class EventFatal : FrameworkRule
             return;
         }
 
-        if (!_fatal.TryAdd(kind, entry))
+        if (_fatal.TryGetValue(kind, out var firstEntry))
         {
             Report(
                 kind,
                 $"{Name} twice dropped its connection right after {kind}",
-                _fatal[kind],
+                firstEntry,
                 entry,
                 stream.EndEntry);
+        }
+        else
+        {
+            _fatal.Add(kind, entry);
         }
     }
 }

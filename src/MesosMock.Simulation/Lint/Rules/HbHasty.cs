@@ -75,6 +75,7 @@ internal sealed class HbHasty : FrameworkRule
         // The server sends heartbeats by itself, from SUBSCRIBED on.
         var interval = Simulator.Options.HeartbeatInterval;
         var sinceBeat = (at - stream.SubscribedAt).Ticks % interval.Ticks;
-        return TimeSpan.FromTicks(Math.Min(sinceBeat, (at - stream.LastEventAt).Ticks));
+        var sinceEvent = (at - stream.LastEventAt).Ticks;
+        return TimeSpan.FromTicks(Math.Min(sinceBeat, sinceEvent));
     }
 }

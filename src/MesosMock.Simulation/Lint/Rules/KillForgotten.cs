@@ -24,9 +24,13 @@ internal sealed class KillForgotten : FrameworkRule
     {
         if (seen.Kill is { } kill)
         {
-            var isRetry = _lost.Remove(kill.TaskId);
-            var isFirstKill =
-                !isRetry && Framework.Tasks.Find(kill.TaskId) is { IsKillAsked: false };
+            if (_lost.Remove(kill.TaskId))
+            {
+                // The framework has retried the lost KILL.
+                return;
+            }
+
+            var isFirstKill = Framework.Tasks.Find(kill.TaskId) is { IsKillAsked: false };
 
             // A framework may rely only on a KILL that was answered with 202.
             if (isFirstKill && seen.HasFaultFired && seen.Reply.IsSuccess)

@@ -11,7 +11,7 @@ internal sealed class KillReconnected : FrameworkRule
 
     private readonly Dictionary<string, (TaskInfo Info, TimeSpan Age, long Entry)> _killed = [];
     private Dictionary<string, int>? _copies;
-    private int _running;
+    private int _runningBefore;
     private Suspicion? _suspicion;
 
     // The age of the youngest task that it killed without a reconnection; null before the first.
@@ -34,10 +34,12 @@ internal sealed class KillReconnected : FrameworkRule
 
     public override Traffic Watches => Traffic.Accept | Traffic.Kill;
 
+    private bool HasReconnected => Framework.Streams.Count > 1;
+
     public override void OnSubscribed(SeenStream stream)
     {
         _killed.Clear();
-        _running = Framework.Streams.Count > 1 ? CountRunning() : 0;
+        _runningBefore = HasReconnected ? CountRunning() : 0;
         _copies = null;
     }
 
@@ -56,11 +58,13 @@ internal sealed class KillReconnected : FrameworkRule
             && seen.Launches.FirstOrDefault(IsKilledWork) is { } relaunch)
         {
             var (_, age, entry) = _killed[relaunch.Name];
-            var message = $"{Name} killed {_killed.Count} of {_running} healthy tasks after it "
-                + "reconnected, and launches them anew";
+            var message = $"{Name} killed {_killed.Count} of {_runningBefore} healthy tasks "
+                + "after it reconnected, and launches them anew";
             var claim = new Claim(NoSubject, message, stream.SubscribedEntry, entry, seen.Entry);
             _suspicion = new Suspicion(relaunch.TaskId, age, claim);
-            _running = 0;
+
+            // One reconnection raises at most one suspicion.
+            _runningBefore = 0;
         }
     }
 
@@ -81,7 +85,7 @@ internal sealed class KillReconnected : FrameworkRule
             _suspicion = null;
         }
         else if (task.State == TaskState.Running
-            && Framework.Since(task.StateSince) > (2 * suspicion.Age) + Window)
+            && Framework.Since(task.StateSince) > suspicion.ProvenAfter)
         {
             Report(suspicion.Claim);
             _suspicion = null;
@@ -95,9 +99,9 @@ internal sealed class KillReconnected : FrameworkRule
 
     private bool HasJustKilledHalf(SeenStream stream) =>
         Now - stream.SubscribedAt <= Repeats.Minute
-        && _running >= TasksMin
+        && _runningBefore >= TasksMin
         && _killed.Count >= TasksMin
-        && 2 * _killed.Count >= _running;
+        && 2 * _killed.Count >= _runningBefore;
 
     private void OnKill(TaskId id, SeenStream stream, in SeenCall seen)
     {
@@ -108,7 +112,8 @@ internal sealed class KillReconnected : FrameworkRule
         }
 
         var age = Now - launched;
-        if (Framework.Streams.Count == 1 || Now - stream.SubscribedAt > Window)
+        var hasJustReconnected = HasReconnected && Now - stream.SubscribedAt <= Window;
+        if (!hasJustReconnected)
         {
             // A duplicate, or a task that does not start, is killed at any age.
             var isYoungest = _usualAge is null || age <= _usualAge;
@@ -117,7 +122,7 @@ internal sealed class KillReconnected : FrameworkRule
                 _usualAge = age;
             }
         }
-        else if (_running >= TasksMin && seen.IsAccepted && !IsUsualAge(age))
+        else if (_runningBefore >= TasksMin && seen.IsAccepted && !IsUsualAge(age))
         {
             NoteKill(task, age, stream, seen.Entry);
         }
@@ -127,9 +132,13 @@ internal sealed class KillReconnected : FrameworkRule
         task is { State: TaskState.Running, IsDisturbed: false }
         && Framework.Record.Tasks.Find(task.Id) is { Healthy: true or null, OverAt: null };
 
-    /// <summary>A framework looks at its time limits only now and then.</summary>
-    private bool IsUsualAge(TimeSpan age) =>
-        _usualAge is { } usualAge && usualAge <= (AgeTolerance * age) + WatchedFramework.InFlight;
+    /// <summary>Whether the framework kills tasks of this age even without reconnecting.</summary>
+    private bool IsUsualAge(TimeSpan age)
+    {
+        // A framework checks its time limits only now and then, so the ages vary.
+        var ageWithTolerance = (AgeTolerance * age) + WatchedFramework.InFlight;
+        return _usualAge is { } usualAge && ageWithTolerance >= usualAge;
+    }
 
     private bool IsKilledWork(TaskInfo task) => _killed.TryGetValue(task.Name, out var killed)
         && task.Command == killed.Info.Command
@@ -158,5 +167,8 @@ internal sealed class KillReconnected : FrameworkRule
     /// <param name="Replacement">The first task that was launched anew.</param>
     /// <param name="Age">The age at which the task before it was killed.</param>
     /// <param name="Claim">What to report once it is proven.</param>
-    private sealed record Suspicion(TaskId Replacement, TimeSpan Age, Claim Claim);
+    private sealed record Suspicion(TaskId Replacement, TimeSpan Age, Claim Claim)
+    {
+        public TimeSpan ProvenAfter => (2 * Age) + Window;
+    }
 }

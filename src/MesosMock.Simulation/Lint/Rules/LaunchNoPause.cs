@@ -46,10 +46,11 @@ internal sealed class LaunchNoPause : FrameworkRule
 
     private void OnFinished(SeenTask task, string name)
     {
-        if (!_byId.IsEmpty && task.Work is { } work)
+        var hasSeenFailures = !_byId.IsEmpty;
+        if (hasSeenFailures && task.Work is { } work)
         {
-            _byName.Set(name, default);
-            _byId.Set(work, default);
+            _byName.Set(name, Chain.Empty);
+            _byId.Set(work, Chain.Empty);
         }
     }
 
@@ -94,8 +95,10 @@ internal sealed class LaunchNoPause : FrameworkRule
         var followsFailure = before.Failures.Count > 0
             && failure.LaunchEntry > before.LastEntry
             && pause < Repeats.Minute;
+
+        // If the id has no stem, only the command tells a replacement from other work.
         var isSameWork = hasStem || SeenTasks.AreSame(before.Command, failure.Command);
-        var chain = followsFailure && isSameWork ? before.After(pause) : default;
+        var chain = followsFailure && isSameWork ? before.After(pause) : Chain.Empty;
         chain = chain with
         {
             Failures = chain.Failures.Increment(Now, failure.LaunchEntry, Repeats.Minute),
@@ -120,6 +123,8 @@ internal sealed class LaunchNoPause : FrameworkRule
     private readonly record struct Chain(
         Repeats Failures, TimeSpan? FirstPause, bool HasGrown, long LastEntry, CommandInfo? Command)
     {
+        public static Chain Empty => default;
+
         public bool IsLoop => Failures.Count == FailuresMin && !HasGrown;
 
         /// <summary>Pauses also vary a little because of the wait for the next offer.</summary>

@@ -32,9 +32,11 @@ internal sealed class LaunchSameId : FrameworkRule
             var id = info.TaskId.Value;
             if (former is { IsLaunchIntercepted: true, IsDisturbed: false })
             {
+                // This may be the retry of an ACCEPT that got no answer.
                 continue;
             }
 
+            // The id is removed, so that it is reported once even if the call has it twice.
             if (idsInUse is not null && idsInUse.Remove(info.TaskId))
             {
                 Report(id, $"the task id {id} is in use", former?.LaunchEntry ?? 0, seen.Entry);

@@ -7,7 +7,7 @@ internal sealed class LaunchUnconfirmed : FrameworkRule
     private static readonly TimeSpan Limit = Seconds(300);
 
     private readonly Dictionary<TaskId, (TimeSpan At, long Entry)> _unconfirmed = [];
-    private TimeSpan _runningSince;
+    private TimeSpan _fullSpeedSince;
 
     public override LintRuleInfo Info => field ??= new()
     {
@@ -59,10 +59,10 @@ internal sealed class LaunchUnconfirmed : FrameworkRule
         // No update can be expected of a cluster that stands still.
         if (Simulator.Clock.IsPaused || Simulator.Clock.Speed < 1)
         {
-            _runningSince = Now;
+            _fullSpeedSince = Now;
         }
 
-        if (Framework.Since(_runningSince) <= Limit)
+        if (Framework.Since(_fullSpeedSince) <= Limit)
         {
             return;
         }

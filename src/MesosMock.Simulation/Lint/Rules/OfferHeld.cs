@@ -8,8 +8,8 @@ internal sealed class OfferHeld : FrameworkRule
     private static readonly TimeSpan WarningAfter = Seconds(300);
 
     // The numbers of the newest offers that were reported.
-    private long _hinted;
-    private long _warned;
+    private long _newestHinted;
+    private long _newestWarned;
 
     public override LintRuleInfo Info => field ??= new()
     {
@@ -24,8 +24,8 @@ internal sealed class OfferHeld : FrameworkRule
 
     public override void OnSubscribed(SeenStream stream)
     {
-        _hinted = NoOffer;
-        _warned = NoOffer;
+        _newestHinted = NoOffer;
+        _newestWarned = NoOffer;
     }
 
     public override void OnTick(SeenStream stream)
@@ -37,8 +37,9 @@ internal sealed class OfferHeld : FrameworkRule
         }
 
         var warningAfter = Framework.IsAnyStarved ? HintAfter : WarningAfter;
-        _warned = ReportHeld(warningAfter, _warned, Severity.Warning);
-        _hinted = ReportHeld(HintAfter, Math.Max(_hinted, _warned), Severity.Hint);
+        _newestWarned = ReportHeld(warningAfter, _newestWarned, Severity.Warning);
+        var newestReported = Math.Max(_newestHinted, _newestWarned);
+        _newestHinted = ReportHeld(HintAfter, newestReported, Severity.Hint);
     }
 
     /// <summary>Reports offers above a number that are held for too long.</summary>

@@ -19,6 +19,7 @@ internal sealed class ReconMissing : FrameworkRule
 
     public override Traffic Watches => Traffic.Reconcile;
 
+    /// <summary>A SUBSCRIBE with an id is not the first, so a RECONCILE must follow.</summary>
     public override void OnSubscribed(SeenStream stream) => _isOwed = stream.Attempt.Id is not null;
 
     public override void OnCall(in SeenCall seen)

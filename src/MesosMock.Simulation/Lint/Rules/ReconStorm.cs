@@ -41,9 +41,9 @@ internal sealed class ReconStorm : FrameworkRule
         foreach (var task in reconcile.Tasks)
         {
             var id = SubjectOf(task.TaskId);
-            var isAnswered = Framework.Tasks.Find(task.TaskId) is { } known
+            var wasLastCallAnswered = Framework.Tasks.Find(task.TaskId) is { } known
                 && known.LastUpdateAt >= _calls.Find(id).Last;
-            CountCall(id, answerArrives && isAnswered, seen.Entry);
+            CountCall(id, answerArrives && wasLastCallAnswered, seen.Entry);
         }
     }
 

@@ -72,16 +72,23 @@ internal sealed class ReservationLeak : FrameworkRule
         var volumes = Sum(accept, operation => operation.Create?.Volumes).WithoutVolumes();
         var used = volumes.Add(ResourceSet.Sum(launched.Select(ResourcesWithExecutor)));
         var entry = seen.Entry;
-        var wasReservedAhead = _reservedAhead.Remove(agent, out var ahead);
-        if (wasReservedAhead && reserved.IsEmpty && used.Contains(ahead.Resources))
+        if (_reservedAhead.Remove(agent, out var ahead))
         {
-            reserved = ahead.Resources;
-            entry = ahead.Entry;
+            var usesEarlierReservation = reserved.IsEmpty && used.Contains(ahead.Resources);
+            if (usesEarlierReservation)
+            {
+                reserved = ahead.Resources;
+                entry = ahead.Entry;
+            }
         }
 
         // Equal reservations merge, so taking from one of them excuses them all.
-        var taken = used.Subtract(reserved).Add(unreserved);
-        _reservations.GetValueOrDefault(agent)?.RemoveAll(made => made.Resources.Overlaps(taken));
+        var reusedOrReleased = used.Subtract(reserved).Add(unreserved);
+        if (_reservations.TryGetValue(agent, out var earlier))
+        {
+            earlier.RemoveAll(made => made.Resources.Overlaps(reusedOrReleased));
+        }
+
         var resources = reserved.Subtract(volumes);
         if (!seen.IsAccepted || resources.IsEmpty)
         {
@@ -95,7 +102,8 @@ internal sealed class ReservationLeak : FrameworkRule
         }
 
         var first = launched[0];
-        if (first.Agent.Total.Contains(resources))
+        var hasTakenEffect = first.Agent.Total.Contains(resources);
+        if (hasTakenEffect)
         {
             var work = WorkKey.OfLaunch(first.Info.Name, first.Id);
             var reservation = new Reservation(work, first.Id, first.Agent, resources, entry);

@@ -4,7 +4,7 @@ internal sealed class SlowReader : FrameworkRule
 {
     private static readonly TimeSpan Limit = Seconds(10);
 
-    private TimeSpan? _reported;
+    private TimeSpan? _reportedStall;
 
     public override LintRuleInfo Info => field ??= new()
     {
@@ -20,7 +20,7 @@ internal sealed class SlowReader : FrameworkRule
 
     public override void OnTick(SeenStream stream)
     {
-        if (stream.WasDisturbed || stream.StalledSince is not { } since || since == _reported)
+        if (stream.WasDisturbed || stream.StalledSince is not { } since || since == _reportedStall)
         {
             return;
         }
@@ -29,7 +29,7 @@ internal sealed class SlowReader : FrameworkRule
             && lastCallAt > since + WatchedFramework.InFlight;
         if (stillMakesCalls && Now - since >= Limit)
         {
-            _reported = since;
+            _reportedStall = since;
             var message = $"{Name} has not read its stream for {Text(Now - since)}";
             Report(NoSubject, message, stream.SubscribedEntry);
         }

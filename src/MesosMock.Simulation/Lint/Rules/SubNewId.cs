@@ -31,10 +31,12 @@ internal sealed class SubNewId : AttemptRule
             _abandoned.Add((old, old.LastStream, attempt.Entry));
         }
 
-        OnTick();
+        ReportAbandonedTasks();
     }
 
-    public override void OnTick()
+    public override void OnTick() => ReportAbandonedTasks();
+
+    private void ReportAbandonedTasks()
     {
         _abandoned.RemoveAll(item => Caller.IsShared || !IsAwaySince(item.Old, item.Last));
         foreach (var (old, last, entry) in _abandoned.Where(item => HasTasks(item.Old)))
@@ -48,6 +50,7 @@ internal sealed class SubNewId : AttemptRule
                 entry));
         }
 
+        // Each framework is reported once.
         _abandoned.RemoveAll(item => HasTasks(item.Old));
     }
 

@@ -23,7 +23,7 @@ internal sealed class SubNoFailover : AttemptRule
         }
 
         var old = Caller.Frameworks.LastOrDefault(other => other != attempt.Framework);
-        if (old is null || old.Record.UnregisteredAt is null || old.Record.Info.FailoverTimeout > 0)
+        if (old is null || !WasRemovedWithoutTimeout(old.Record))
         {
             return;
         }
@@ -43,5 +43,11 @@ internal sealed class SubNoFailover : AttemptRule
             + "since its failover_timeout is 0",
             last.EndEntry,
             attempt.Entry));
+    }
+
+    private static bool WasRemovedWithoutTimeout(Framework record)
+    {
+        var hasTimeout = record.Info.FailoverTimeout > 0;
+        return record.UnregisteredAt is not null && !hasTimeout;
     }
 }

@@ -89,7 +89,7 @@ internal sealed class TaskTwoCopies : FrameworkRule
     private static bool HasTwoLiveTasks(IEnumerable<SeenTask> tasks) =>
         tasks.Count(task => task.IsLive) == 2;
 
-    /// <summary>Only keys with two live tasks, so that many tasks of one key cost little.</summary>
+    /// <summary>Groups the tasks by a key, and keeps the groups with two live tasks.</summary>
     private Dictionary<string, SeenTask[]> FindPairs(Func<SeenTask, string?> keyOf) =>
         Framework.Tasks.All.GroupBy(task => keyOf(task) ?? "")
             .Where(HasTwoLiveTasks)
@@ -101,6 +101,8 @@ internal sealed class TaskTwoCopies : FrameworkRule
     {
         var others = pairs.GetValueOrDefault(key ?? "", []).Where(task => task != old).ToArray();
         var earlier = others.Where(task => task.LaunchedAt < back.LostAt);
+
+        // An earlier task ran beside the old one if it is still live, or ended after that launch.
         var isKeyShared = earlier.Any(task => task.IsLive || task.StateSince > old.LaunchedAt);
         var live = Array.FindAll(others, task => task.IsLive);
         if (isKeyShared || live.Length != 1)

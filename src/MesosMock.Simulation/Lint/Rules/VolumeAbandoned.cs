@@ -9,12 +9,15 @@ internal sealed class VolumeAbandoned : FrameworkRule
     // This many volumes, and this many pieces of work, are remembered. Further ones are not judged.
     private const int RememberedMax = 10_000;
 
+    // Work whose replicas cannot be told apart has no placement, and is not judged.
+    private const Placement? AmbiguousReplicas = null;
+
     // A framework that moves on purpose needs an offer before it can destroy the old volume.
     private static readonly TimeSpan Limit = Seconds(15);
 
     private readonly Dictionary<(AgentId Agent, string Id), SeenVolume> _volumes = [];
 
-    // Null for replicas that cannot be told apart.
+    // The last launch of each piece of work, or AmbiguousReplicas.
     private readonly Dictionary<string, Placement?> _placements = [];
     private readonly List<Move> _moves = [];
 
@@ -42,12 +45,13 @@ internal sealed class VolumeAbandoned : FrameworkRule
             return;
         }
 
-        if (_placements.Count == 0 && !HasVolume(accept))
+        if (_placements.Count == 0 && !InvolvesVolume(accept))
         {
             return;
         }
 
-        var agent = accept.OfferIds is [var offer, ..] ? Framework.Offers.Find(offer)?.Agent : null;
+        var agent =
+            accept.OfferIds.IsEmpty ? null : Framework.Offers.Find(accept.OfferIds[0])?.Agent;
         foreach (var operation in accept.Operations)
         {
             if (agent is { } id)
@@ -87,7 +91,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
         }
     }
 
-    private static bool HasVolume(AcceptCall accept)
+    private static bool InvolvesVolume(AcceptCall accept)
     {
         foreach (var operation in accept.Operations)
         {
@@ -149,8 +153,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
             _placements.Remove(work);
         }
 
-        if (!seen.IsAccepted || Framework.Record.Tasks.Find(info.TaskId) is not { } task
-            || task.LaunchedAt != Simulator.Now)
+        if (!seen.IsAccepted || FindJustLaunched(info.TaskId) is not { } task)
         {
             return;
         }
@@ -170,7 +173,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
 
         if (!isKnown && volumes.Length > 0 && _placements.Count < RememberedMax)
         {
-            _placements[work] = HasReplica(task, work) ? null : placement;
+            _placements[work] = HasReplica(task, work) ? AmbiguousReplicas : placement;
         }
         else if (old is not null)
         {
@@ -179,7 +182,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
             if (isSameCall || predecessor is null || predecessor.IsLive)
             {
                 // The new task may be a second replica.
-                _placements[work] = null;
+                _placements[work] = AmbiguousReplicas;
                 return;
             }
 
@@ -189,6 +192,12 @@ internal sealed class VolumeAbandoned : FrameworkRule
                 OnMove(old, placement, predecessor);
             }
         }
+    }
+
+    private ClusterTask? FindJustLaunched(TaskId id)
+    {
+        var task = Framework.Record.Tasks.Find(id);
+        return task is not null && task.LaunchedAt == Simulator.Now ? task : null;
     }
 
     private void OnMove(Placement old, Placement placement, SeenTask predecessor)
@@ -246,10 +255,14 @@ internal sealed class VolumeAbandoned : FrameworkRule
     }
 
     /// <summary>Whether a task was the last to use a volume that can still be had.</summary>
-    private static bool IsLeftBehind(ClusterTask task, SeenVolume volume) =>
-        volume.IsJudged && volume.User == task
-        && task.Agent is { IsPresent: true, IsReplaced: false, Drain: not { MarkGone: true } }
-        && VolumesOf(task.Agent.Total).Contains(volume.Key);
+    private static bool IsLeftBehind(ClusterTask task, SeenVolume volume)
+    {
+        var agent = task.Agent;
+        var willBeGone = agent.Drain is { MarkGone: true };
+        var agentStays = agent.IsPresent && !agent.IsReplaced && !willBeGone;
+        return volume.IsJudged && volume.User == task && agentStays
+            && VolumesOf(agent.Total).Contains(volume.Key);
+    }
 
     private static bool HasRun(ClusterTask task) =>
         task.Statuses.Any(status => status.State == TaskState.Running);
