@@ -32,8 +32,9 @@ internal sealed class ActionHandlers(EndpointServices services)
         }
 
         var reply = await services.Loop.PostAsync(new Command.Act(line));
+        var checks = services.Options.Checks;
         if (reply.Content is ReplyContent.Action done
-            && services.Options.Checks is { IsCompletedSuccessfully: true } checks)
+            && checks is { IsCompletedSuccessfully: true })
         {
             var checkHost = await checks;
             checkHost.NoteUserAction(done.Result.Sequence);
@@ -60,8 +61,10 @@ internal sealed class ActionHandlers(EndpointServices services)
             return unreadable;
         }
 
-        if (request.Find("lines") is not { ValueKind: JsonValueKind.Array } lines
-            || lines.EnumerateArray().Any(line => line.Text() is null))
+        var lines = request.Find("lines").GetValueOrDefault();
+        var isListOfTexts = lines.ValueKind == JsonValueKind.Array
+            && lines.EnumerateArray().All(line => line.Text() is not null);
+        if (!isListOfTexts)
         {
             return ControlAnswer.BadRequest(
                 "\"lines\" must be a list of texts such as \"agents kill agent(S2)\"");
@@ -79,9 +82,13 @@ internal sealed class ActionHandlers(EndpointServices services)
         });
     }
 
-    private ActionRefusal? FindForbidden(string line) => services.ForbidAction(line) is { } reason
-        ? new ActionRefusal(StatusCodes.Status403Forbidden, reason, Nearest: [])
-        : null;
+    private ActionRefusal? FindForbidden(string line)
+    {
+        var reason = services.ForbidAction(line);
+        return reason is null
+            ? null
+            : new ActionRefusal(StatusCodes.Status403Forbidden, reason, Nearest: []);
+    }
 
     private static void WriteStatuses(IEnumerable<ActionRefusal?> refusals, Utf8JsonWriter json)
     {

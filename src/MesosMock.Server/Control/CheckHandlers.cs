@@ -24,7 +24,7 @@ internal sealed class CheckHandlers(EndpointServices services)
         IReadOnlyList<CheckEntry> checks = [];
         if (host is not null && name is not null)
         {
-            // This may run on a socket's thread, and the first list reads the catalogue.
+            // This may run on a socket's thread, which loading the catalogue would block.
             await Task.Yield();
             var found = FindFrameworks(await services.Loop.TakeViewAsync(), name);
             if (found is not [var framework])
@@ -68,9 +68,13 @@ internal sealed class CheckHandlers(EndpointServices services)
             return ControlAnswer.Refuse(StatusCodes.Status403Forbidden, ReadOnlyGuard.Refusal);
         }
 
-        return await FindHostAsync() is { } host
-            ? await BeginAsync(host, id, name)
-            : Conflict(Unavailable);
+        var host = await FindHostAsync();
+        if (host is null)
+        {
+            return Conflict(Unavailable);
+        }
+
+        return await BeginAsync(host, id, name);
     }
 
     public async Task<ControlAnswer?> CancelAsync(HttpContext context)
@@ -104,9 +108,18 @@ internal sealed class CheckHandlers(EndpointServices services)
         return ControlAnswer.Create(json => Write(run, json));
     }
 
-    /// <summary>The server listens a moment before its host can play checks.</summary>
-    private async Task<ICheckHost?> FindHostAsync() =>
-        services.Options.Checks is { } host ? await host.WaitAsync(services.Stopping) : null;
+    /// <summary>Waits for the host of checks, which is ready a moment after the server.</summary>
+    /// <returns>Null if this mock plays no checks.</returns>
+    private async Task<ICheckHost?> FindHostAsync()
+    {
+        var hostReady = services.Options.Checks;
+        if (hostReady is null)
+        {
+            return null;
+        }
+
+        return await hostReady.WaitAsync(services.Stopping);
+    }
 
     private async Task<ControlAnswer> BeginAsync(ICheckHost host, string id, string name)
     {
@@ -143,9 +156,12 @@ internal sealed class CheckHandlers(EndpointServices services)
             return Conflict("time is paused; resume it, then play the check");
         }
 
-        return host.Begin(check, framework) is { } run
-            ? ControlAnswer.Create(json => Write(run, json))
-            : Conflict("another check has just begun, or the mock is stopping");
+        if (host.Begin(check, framework) is not { } run)
+        {
+            return Conflict("another check has just begun, or the mock is stopping");
+        }
+
+        return ControlAnswer.Create(json => Write(run, json));
     }
 
     private static FrameworkView[] FindFrameworks(ClusterView view, string name) =>

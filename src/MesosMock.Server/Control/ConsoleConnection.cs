@@ -69,20 +69,21 @@ internal sealed class ConsoleConnection(EndpointServices services, int number)
             pause = PauseMax;
         }
 
-        pause -= _time.GetElapsedTime(_lastAnswerAt);
-        if (_part > 1 && pause > TimeSpan.Zero)
+        var pauseLeft = pause - _time.GetElapsedTime(_lastAnswerAt);
+        var isFirstAnswer = _part <= 1;
+        if (!isFirstAnswer && pauseLeft > TimeSpan.Zero)
         {
-            await Task.Delay(pause, _time, cancellation);
+            await Task.Delay(pauseLeft, _time, cancellation);
         }
 
         var start = _time.GetTimestamp();
         var view = await services.Loop.TakeViewAsync();
-        var pieces = _writer.Write(SnapshotOf(view)).GetEnumerator();
+        var pieces = _writer.Write(TakeNextSnapshot(view)).GetEnumerator();
         _cost = _time.GetElapsedTime(start);
         return pieces;
     }
 
-    private ClusterSnapshot SnapshotOf(ClusterView view)
+    private ClusterSnapshot TakeNextSnapshot(ClusterView view)
     {
         var traffic = services.Traffic;
         return new()
@@ -99,7 +100,8 @@ internal sealed class ConsoleConnection(EndpointServices services, int number)
     {
         var last = services.Journal.Last;
         _lastEntry = Math.Max(_lastEntry, last - EntriesBehindMax);
-        var entries = new JournalEntry[Math.Clamp(last - _lastEntry, 0, EntriesMax)];
+        var unsentCount = last - _lastEntry;
+        var entries = new JournalEntry[Math.Clamp(unsentCount, 0, EntriesMax)];
         var count = services.Journal.Read(_lastEntry, entries);
         if (count > 0)
         {

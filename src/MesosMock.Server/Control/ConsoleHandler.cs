@@ -22,7 +22,7 @@ internal sealed class ConsoleHandler(EndpointServices services)
     /// </summary>
     public async Task<ControlAnswer?> NextAsync(HttpContext context)
     {
-        if (FindConnection(context) is not { } connection)
+        if (GetOrAddConnection(context) is not { } connection)
         {
             return ControlAnswer.Refuse(
                 StatusCodes.Status503ServiceUnavailable,
@@ -53,7 +53,7 @@ internal sealed class ConsoleHandler(EndpointServices services)
     }
 
     /// <summary>The state of the console that asks; null if there are too many.</summary>
-    private ConsoleConnection? FindConnection(HttpContext context)
+    private ConsoleConnection? GetOrAddConnection(HttpContext context)
     {
         // The state of a console lasts as long as its connection.
         var items = context.Features.GetRequiredFeature<IConnectionItemsFeature>().Items;

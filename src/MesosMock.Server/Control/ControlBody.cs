@@ -61,15 +61,7 @@ internal static class ControlBody
     {
         using var document = JsonDocument.Parse(json, Options);
 
-        // Valid JSON may hold strings that are not Unicode. GetString throws for them.
-        var reader = new Utf8JsonReader(json);
-        while (reader.Read())
-        {
-            if (reader.TokenType is JsonTokenType.String or JsonTokenType.PropertyName)
-            {
-                reader.GetString();
-            }
-        }
+        ThrowIfNotUnicode(json);
 
         var body = document.RootElement;
         if (body.ValueKind != JsonValueKind.Object)
@@ -87,6 +79,20 @@ internal static class ControlBody
         var error = $"\"{unknown}\" is unknown; allowed: {string.Join(", ", known)}"
             + NearestName.Suggest(unknown, known);
         return (default, ControlAnswer.BadRequest(error, NearestName.FindAll(unknown, known)));
+    }
+
+    /// <summary>Valid JSON may hold strings that are not Unicode.</summary>
+    private static void ThrowIfNotUnicode(byte[] json)
+    {
+        var reader = new Utf8JsonReader(json);
+        while (reader.Read())
+        {
+            if (reader.TokenType is JsonTokenType.String or JsonTokenType.PropertyName)
+            {
+                // GetString throws InvalidOperationException for such a string.
+                reader.GetString();
+            }
+        }
     }
 
     private static (JsonElement Body, ControlAnswer? Refusal) Refuse(string error) =>

@@ -63,7 +63,7 @@ internal sealed class ControlEndpoint(EndpointServices services)
     /// <returns>The answer; null if it was sent already, or the client is gone.</returns>
     private Task<ControlAnswer?> AnswerAsync(HttpContext context)
     {
-        // With a token the name does not matter: a page from elsewhere does not know the token.
+        // With a token any host name is allowed, since a foreign web page does not know the token.
         if (!_access.IsRequired && !services.Hosts.IsOwnHost(context))
         {
             return Refuse(StatusCodes.Status403Forbidden, HostCheck.Refusal(context));
@@ -88,7 +88,7 @@ internal sealed class ControlEndpoint(EndpointServices services)
 
         if (routes.TryGetValue(context.Request.Method, out var handle))
         {
-            return AnswerAsync(context, handle);
+            return RunHandlerAsync(context, handle);
         }
 
         context.Response.Headers.Allow = string.Join(", ", routes.Keys);
@@ -102,7 +102,7 @@ internal sealed class ControlEndpoint(EndpointServices services)
         Task.FromResult<ControlAnswer?>(ControlAnswer.Refuse(status, error, nearest));
 
     /// <summary>Reports the cause of an internal error to the client, too.</summary>
-    private async Task<ControlAnswer?> AnswerAsync(HttpContext context, ControlHandler handle)
+    private async Task<ControlAnswer?> RunHandlerAsync(HttpContext context, ControlHandler handle)
     {
         try
         {

@@ -154,7 +154,7 @@ internal static partial class FailureText
         {
             var tasks = state.Tasks.Select(task =>
                 $"{task.Id} {task.State} on {ShortId.Of(task.AgentId)}");
-            Add(text, "", FormatList(tasks));
+            Add(text, title: "", FormatList(tasks));
         }
 
         if (state.Faults.Length > 0)
@@ -202,7 +202,8 @@ internal static partial class FailureText
     {
         foreach (var (i, line) in lines.Index())
         {
-            Add(text, i == 0 ? title : "", line);
+            var lineTitle = i == 0 ? title : "";
+            Add(text, lineTitle, line);
         }
     }
 
@@ -244,10 +245,11 @@ internal static partial class FailureText
         return all.Length > NamesMax ? $"{shown} and {all.Length - NamesMax} more" : shown;
     }
 
+    // Matches a terminal's colour code, such as ESC[1;31m.
     [GeneratedRegex(@"\e\[[0-9;]*m")]
     private static partial Regex Colour();
 
-    // Also the characters that change the writing direction.
+    // Matches control characters, and those that change the writing direction.
     [GeneratedRegex(@"[\p{Cc}\u202A-\u202E\u2066-\u2069]")]
     private static partial Regex ControlCharacter();
 }

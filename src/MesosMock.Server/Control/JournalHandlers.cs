@@ -66,25 +66,32 @@ internal sealed class JournalHandlers(EndpointServices services)
             }
 
             // A batch that is not full has covered all entries up to `last`, and maybe newer ones.
-            if (entries.Count < BatchMax)
+            var hasCaughtUp = entries.Count < BatchMax;
+            if (hasCaughtUp)
             {
                 after = Math.Max(after, last);
             }
 
-            if (!await WriteAsync(context, entries))
+            var isConnected = await WriteAsync(context, entries);
+            if (!isConnected)
             {
                 break;
             }
 
-            if (entries.Count < BatchMax && !await WaitForEntryAsync(after, stop))
+            if (hasCaughtUp)
             {
-                await context.Response.BodyWriter.WriteAsync(KeepAliveComment);
+                var hasNewEntry = await WaitForEntryAsync(after, stop);
+                if (!hasNewEntry)
+                {
+                    await context.Response.BodyWriter.WriteAsync(KeepAliveComment);
+                }
             }
         }
 
         return null;
     }
 
+    /// <returns>Whether an entry came before the next keep-alive comment is due.</returns>
     private async Task<bool> WaitForEntryAsync(long after, CancellationToken stop)
     {
         using var both = CancellationTokenSource.CreateLinkedTokenSource(stop, services.Stopping);
@@ -94,6 +101,7 @@ internal sealed class JournalHandlers(EndpointServices services)
         return next.IsCompleted;
     }
 
+    /// <returns>Whether the client is still connected.</returns>
     private static async Task<bool> WriteAsync(
         HttpContext context, IReadOnlyList<JournalEntry> entries)
     {
@@ -135,6 +143,7 @@ internal sealed class JournalHandlers(EndpointServices services)
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out limit)
         && limit is >= 1 and <= LimitMax;
 
+    /// <returns>What is wrong with the query; null if nothing is.</returns>
     private static string? ReadQuery(
         HttpContext context, out long? after, out int limit, out JournalQuery query)
     {

@@ -66,12 +66,17 @@ internal sealed class LintHandlers(EndpointServices services)
         }
 
         var rule = new Glob(query["rule"] ?? "*");
+        if (LintCatalogue.FindProblem(rule.Text) is { } problem)
+        {
+            return problem;
+        }
+
         var framework = new Glob(query["framework"] ?? "*");
         isWanted = finding => finding.Severity >= severityMin
             && finding.LastEntry >= after
             && rule.Matches(finding.Rule, ignoreCase: true)
             && framework.Matches(finding.Framework);
-        return LintCatalogue.FindProblem(rule.Text);
+        return null;
     }
 
     private void Write(Finding finding, Utf8JsonWriter json)
@@ -92,9 +97,10 @@ internal sealed class LintHandlers(EndpointServices services)
         foreach (var sequence in finding.Evidence)
         {
             var entries = services.Journal.Read(after: sequence - 1, limit: 1, JournalQuery.All);
-            if (entries is [var entry] && entry.Sequence == sequence)
+            var isStillInJournal = entries.Count == 1 && entries[0].Sequence == sequence;
+            if (isStillInJournal)
             {
-                JournalJson.Write(entry, json);
+                JournalJson.Write(entries[0], json);
             }
         }
 

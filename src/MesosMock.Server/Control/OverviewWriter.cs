@@ -138,7 +138,7 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         json.WriteEndObject();
     }
 
-    /// <summary>Agents keep their places, unless only some can be listed.</summary>
+    /// <summary>Lists agents in order. If they are too many, unreachable ones come first.</summary>
     private void WriteAgents()
     {
         var agents = view.AllAgents.Where(Matches).ToArray();
@@ -192,19 +192,19 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         });
     }
 
-    private bool Matches(AgentView agent) => Matches(agent.Hostname) || Matches(agent.Id);
+    private bool Matches(AgentView agent) => MatchesText(agent.Hostname) || MatchesId(agent.Id);
 
     private bool Matches(TaskView task) =>
-        Matches(task.Id.Value)
-        || Matches(task.Info.Name)
-        || Matches(task.AgentId)
-        || Matches(EnumNames<TaskState>.Name(task.State));
+        MatchesText(task.Id.Value)
+        || MatchesText(task.Info.Name)
+        || MatchesId(task.AgentId)
+        || MatchesText(EnumNames<TaskState>.Name(task.State));
 
-    private bool Matches(string text) =>
+    private bool MatchesText(string text) =>
         text.Contains(query.Match, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Only the end of an id counts: all agents share its beginning.</summary>
-    private bool Matches(AgentId id) =>
+    private bool MatchesId(AgentId id) =>
         id.Value.EndsWith(query.Match, StringComparison.OrdinalIgnoreCase);
 
     private void WriteList<T>(string name, IEnumerable<T> items, int total, Action<T> write)

@@ -21,9 +21,10 @@ internal sealed class StateHandlers(EndpointServices services)
     public async Task<ControlAnswer?> StateAsync(HttpContext context)
     {
         var query = RequestQuery.Of(context);
-        var parts = query["only"] is { Length: > 0 } only
-            ? only.Split(',', StringSplitOptions.TrimEntries)
-            : Parts;
+        var only = query["only"];
+        var parts = string.IsNullOrEmpty(only)
+            ? Parts
+            : only.Split(',', StringSplitOptions.TrimEntries);
         var unknown = parts.FirstOrDefault(part => part != Overview && !Parts.Contains(part));
         if (unknown is not null)
         {
@@ -46,7 +47,8 @@ internal sealed class StateHandlers(EndpointServices services)
 
         var overview =
             parts.Contains(Overview) ? new OverviewQuery(query["match"] ?? "", after) : null;
-        return await ShowAsync([.. Parts.Intersect(parts)], offset, limit, overview);
+        string[] orderedParts = [.. Parts.Intersect(parts)];
+        return await ShowAsync(orderedParts, offset, limit, overview);
     }
 
     public Task<ControlAnswer?> FaultsAsync(HttpContext context) =>
@@ -71,6 +73,8 @@ internal sealed class StateHandlers(EndpointServices services)
         });
     }
 
+    /// <summary>Overwrites the number if the query has this parameter.</summary>
+    /// <returns>What is wrong with the parameter; null if nothing is.</returns>
     private static string? ReadNumber<T>(RequestQuery query, string name, ref T number)
         where T : struct, IBinaryInteger<T>
     {

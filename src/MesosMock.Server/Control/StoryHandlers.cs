@@ -41,9 +41,10 @@ internal sealed class StoryHandlers(EndpointServices services)
         }
 
         var view = await services.Loop.TakeViewAsync();
+        var asksForAll = text is null;
         ActionStory[] stories =
-            [.. view.Stories.Where(story => text is null || story.Sequence == seq)];
-        if (text is not null && stories.Length == 0)
+            [.. view.Stories.Where(story => asksForAll || story.Sequence == seq)];
+        if (!asksForAll && stories.Length == 0)
         {
             return ControlAnswer.Refuse(
                 StatusCodes.Status404NotFound,

@@ -31,7 +31,7 @@ internal sealed class WaitHandler(EndpointServices services)
             return ControlAnswer.BadRequest(problem);
         }
 
-        if (expression!.NeedsLinter && services.Loop.Lint is null) // read without a problem
+        if (expression!.NeedsLinter && services.Loop.Lint is null) // Read has set the expression
         {
             return LintHandlers.Off;
         }
@@ -45,15 +45,16 @@ internal sealed class WaitHandler(EndpointServices services)
                 $"{PendingWaits.WaitsMax} waits are under way already");
         }
 
-        return await WaitAsync(context, wait, timeout, request.GetProperty("expr").ToString());
+        var expressionText = request.GetProperty("expr").ToString();
+        return await AnswerWhenMetAsync(context, wait, timeout, expressionText);
     }
 
-    private async Task<ControlAnswer?> WaitAsync(
+    private async Task<ControlAnswer?> AnswerWhenMetAsync(
         HttpContext context, PendingWait wait, TimeSpan timeout, string text)
     {
         try
         {
-            // Each turn ends with a look at the expression. The timeout starts after the first.
+            // This empty turn makes the loop check the expression once before the timeout starts.
             await services.Loop.ReadAsync(static _ => true);
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(
                 context.RequestAborted, services.Stopping);
@@ -115,6 +116,7 @@ internal sealed class WaitHandler(EndpointServices services)
             ReportedCluster.Of($"{context.Request.Host}", view, journal));
     }
 
+    /// <returns>What is wrong with the request; null if nothing is.</returns>
     private string? Read(
         JsonElement request, out WaitExpression? expression, out TimeSpan timeout, out long? after)
     {
@@ -132,7 +134,7 @@ internal sealed class WaitHandler(EndpointServices services)
         }
 
         // Generated clients send null for what is not set, which Find treats as missing.
-        if (request.Find("timeout") is { } time && !TryRead(time, out timeout))
+        if (request.Find("timeout") is { } time && !TryReadTimeout(time, out timeout))
         {
             return $"{time.GetRawText()} is not a valid timeout; allowed: "
                 + DurationText.DurationAllowed;
@@ -162,7 +164,7 @@ internal sealed class WaitHandler(EndpointServices services)
         return after is not null;
     }
 
-    private static bool TryRead(JsonElement time, out TimeSpan timeout)
+    private static bool TryReadTimeout(JsonElement time, out TimeSpan timeout)
     {
         timeout = default;
         return time.ValueKind switch

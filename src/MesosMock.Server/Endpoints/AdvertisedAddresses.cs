@@ -33,7 +33,8 @@ internal readonly struct AdvertisedAddresses(ClusterOptions options)
         // through a mapped port cannot know that name, and so keeps its own.
         var isForwardedLoopback = isOutside && IsLoopback(host);
         var isMapped = port != options.Port || isForwardedLoopback;
-        if (options.Hostname != Defaults.Hostname && !isMapped)
+        var hasConfiguredHostname = options.Hostname != Defaults.Hostname;
+        if (hasConfiguredHostname && !isMapped)
         {
             host = options.Hostname;
         }
@@ -43,8 +44,16 @@ internal readonly struct AdvertisedAddresses(ClusterOptions options)
     }
 
     /// <summary>Puts the client's address into a snapshot.</summary>
-    public ClusterView Adapt(HttpContext context, ClusterView view) =>
-        Of(context) is { } address ? view.With(address.Adapt(view.Master.Info)) : view;
+    public ClusterView Adapt(HttpContext context, ClusterView view)
+    {
+        if (Of(context) is not { } address)
+        {
+            return view;
+        }
+
+        var masterInfo = address.Adapt(view.Master.Info);
+        return view.With(masterInfo);
+    }
 
     private int ChoosePort(HostString hostHeader, bool isOutside)
     {

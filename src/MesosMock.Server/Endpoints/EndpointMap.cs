@@ -81,23 +81,32 @@ internal sealed class EndpointMap
             process = _main;
         }
 
-        var rest = $"/{process}/{name.TrimStart('/')}".AsSpan();
-        while (rest.Length > 0)
+        return FindLongestPrefix($"/{process}/{name.TrimStart('/')}");
+    }
+
+    /// <summary>The endpoint of a path, or else of its nearest parent that has one.</summary>
+    private ServedEndpoint FindLongestPrefix(ReadOnlySpan<char> path)
+    {
+        while (path.Length > 0)
         {
-            if (_lookup.TryGetValue(rest, out var endpoint))
+            if (_lookup.TryGetValue(path, out var endpoint))
             {
                 return endpoint;
             }
 
-            rest = rest[..rest.LastIndexOf('/')];
+            path = path[..path.LastIndexOf('/')];
         }
 
         return _unknown;
     }
 
     /// <summary>Mesos CHANGELOG, 1.8.0: the names that end in <c>.json</c> are removed.</summary>
-    private static bool HasOldNames(string version) =>
-        Version.TryParse($"{version}.0", out var parsed) && parsed < new Version(1, 8);
+    private static bool HasOldNames(string version)
+    {
+        // .NET cannot parse a single number such as "1" as a version.
+        var padded = $"{version}.0";
+        return Version.TryParse(padded, out var parsed) && parsed < new Version(1, 8);
+    }
 
     private static ReadOnlySpan<char> FirstSegment(ReadOnlySpan<char> path)
     {

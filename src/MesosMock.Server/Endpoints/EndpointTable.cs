@@ -176,6 +176,7 @@ internal sealed record EndpointRow(
             }
         }
 
-        return Methods.Length == 0;
+        var allowsAnyMethod = Methods.Length == 0;
+        return allowsAnyMethod;
     }
 }

@@ -16,6 +16,9 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
 {
     private const string NoPath = "Expecting 'path=value' in query.\n";
 
+    // An offset or a length that is not given. The web interface also sends this number.
+    private const long NotGiven = -1;
+
     // Null for the files of an agent.
     private readonly AccessGuard? _access;
 
@@ -71,12 +74,13 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
         }
 
         var files = await find(context);
-        await (files.Find(name) switch
+        var answer = files.Find(name) switch
         {
             null => PlainResponse.SendNotFound(context),
             { IsDirectory: true } => Refuse(context, "Cannot download a directory.\n"),
             { } file => SendAsync(context, file),
-        });
+        };
+        await answer;
     }
 
     public async Task DebugAsync(HttpContext context)
@@ -102,7 +106,7 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
             return Refuse(context, NoPath);
         }
 
-        var length = -1L;
+        var length = NotGiven;
         var problem = ReadNumber(query["offset"], "offset", out var offset)
             ?? ReadNumber(query["length"], "length", out length);
         if (problem is not null)
@@ -126,8 +130,8 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
         }
 
         // A request without an offset asks only for the file's size.
-        var asksForSize = offset < 0;
-        long? lengthMax = length < 0 ? null : length;
+        var asksForSize = offset == NotGiven;
+        long? lengthMax = length == NotGiven ? null : length;
         var part = asksForSize ? file.Read(offset: 0, length: 0) : file.Read(offset, lengthMax);
         return JsonResponse.SendObjectAsync(context, (ref json) =>
         {
@@ -149,8 +153,7 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
 
     private static string? ReadNumber(string? text, string name, out long number)
     {
-        // -1 means no value; the web interface sends it.
-        number = -1;
+        number = NotGiven;
         if (text is null)
         {
             return null;
@@ -162,7 +165,8 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
             return $"Failed to parse {name}: Failed to convert '{text}' to number.\n";
         }
 
-        return number < -1 ? $"Negative {name} provided: {number}.\n" : null;
+        var isInvalid = number < 0 && number != NotGiven;
+        return isInvalid ? $"Negative {name} provided: {number}.\n" : null;
     }
 
     private static async Task SendAsync(HttpContext context, FoundFile found)
@@ -179,7 +183,8 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
         response.ContentLength = length;
         await StreamCopyOperation.CopyToAsync(
             file, response.Body, length, bufferSize: 64 * 1024, context.RequestAborted);
-        if (file.Position < length)
+        var hasShrunk = file.Position < length;
+        if (hasShrunk)
         {
             context.Abort();
         }
@@ -226,7 +231,8 @@ internal sealed class FileCalls(IFiles files)
             return CallReply.BadRequest("Cannot read a directory.\n");
         }
 
-        part = file.Read(Clamp(offset), length is { } given ? Clamp(given) : null);
+        long? lengthMax = length is null ? null : Clamp(length.Value);
+        part = file.Read(Clamp(offset), lengthMax);
         return null;
     }
 

@@ -46,7 +46,7 @@ internal sealed class QuotaEndpoint(OperatorRelay relay)
             path = MasterPath + path;
         }
 
-        // The role is the rest of the path, including slashes.
+        // The path is /master/quota/ROLE, and the role may contain slashes.
         var tokens = path.Split('/', 4, StringSplitOptions.RemoveEmptyEntries);
         if (tokens.Length < 3)
         {
@@ -151,16 +151,28 @@ internal static class OperatorForms
     private const string InBody = "query parameter in the request body";
 
     /// <summary><c>/machine/down</c>: a list of machines.</summary>
-    public static Call? MachinesDown(string body, out string problem) =>
-        FormJson.Read<StartMaintenanceCall>(body, "machines", out problem) is { } machines
-            ? new() { Type = CallType.StartMaintenance, StartMaintenance = machines }
-            : null;
+    public static Call? MachinesDown(string body, out string problem)
+    {
+        var machines = FormJson.Read<StartMaintenanceCall>(body, "machines", out problem);
+        if (machines is null)
+        {
+            return null;
+        }
+
+        return new Call { Type = CallType.StartMaintenance, StartMaintenance = machines };
+    }
 
     /// <summary><c>/machine/up</c>: a list of machines.</summary>
-    public static Call? MachinesUp(string body, out string problem) =>
-        FormJson.Read<StopMaintenanceCall>(body, "machines", out problem) is { } machines
-            ? new() { Type = CallType.StopMaintenance, StopMaintenance = machines }
-            : null;
+    public static Call? MachinesUp(string body, out string problem)
+    {
+        var machines = FormJson.Read<StopMaintenanceCall>(body, "machines", out problem);
+        if (machines is null)
+        {
+            return null;
+        }
+
+        return new Call { Type = CallType.StopMaintenance, StopMaintenance = machines };
+    }
 
     /// <summary><c>/teardown</c>.</summary>
     public static Call? Teardown(string body, out string problem)
@@ -311,8 +323,9 @@ internal static class OperatorForms
         Dictionary<string, string> form, string key, string errorStart, out string problem)
     {
         var prefix = $"{errorStart} '{key}' {InBody}: ";
-        return FormJson.Read<OfferOperationUnreserve>(
-            form[key], "resources", out problem, malformed: prefix, invalid: prefix)?.Resources;
+        var wrapper = FormJson.Read<OfferOperationUnreserve>(
+            form[key], "resources", out problem, malformed: prefix, invalid: prefix);
+        return wrapper?.Resources;
     }
 
     private static AgentId AgentOf(Dictionary<string, string> form) =>

@@ -20,6 +20,7 @@ internal sealed class HelpEndpoint
     {
         foreach (var row in EndpointTable.OfMaster)
         {
+            // The path "/master/machine/up" has the process "master" and the name "/machine/up".
             var parts = row.Path.Split('/', 3);
             var process = parts[1];
             var name = $"/{parts.ElementAtOrDefault(2)}";
@@ -69,21 +70,23 @@ internal sealed class HelpEndpoint
                 + string.Concat(_helps.Keys.Select(id => $"[{id}]: help/{id}\n"));
         }
 
-        if (!_helps.TryGetValue(parts[1], out var names))
+        var process = parts[1];
+        if (!_helps.TryGetValue(process, out var names))
         {
             return null;
         }
 
         if (parts.Length == 2)
         {
-            var paths = names.Keys.Select(name => (parts[1] + name).TrimEnd('/')).ToArray();
-            return $"## `/{parts[1]}` ##\n"
+            var paths = names.Keys.Select(name => (process + name).TrimEnd('/')).ToArray();
+            return $"## `/{process}` ##\n"
                 + string.Concat(paths.Select(path => $"> [/{path}][{path}]\n"))
                 + "\n"
                 + string.Concat(paths.Select(path => $"[{path}]: {path}\n"));
         }
 
-        return names.TryGetValue("/" + parts[2], out var document) ? document + "\n" : null;
+        var endpoint = "/" + parts[2];
+        return names.TryGetValue(endpoint, out var document) ? document + "\n" : null;
     }
 
     private static Task SendAsync(HttpContext context, string document)

@@ -87,7 +87,8 @@ internal sealed class LoggingEndpoint(EndpointServices services)
         var duration = query["duration"];
         if (level is null && duration is null)
         {
-            var text = (await LevelAsync()).ToString(CultureInfo.InvariantCulture) + "\n";
+            var currentLevel = await LevelAsync();
+            var text = currentLevel.ToString(CultureInfo.InvariantCulture) + "\n";
             await PlainResponse.SendText(context, StatusCodes.Status200OK, text);
         }
         else if (Read(level, duration, out var call) is { } problem)
@@ -116,6 +117,7 @@ internal sealed class LoggingEndpoint(EndpointServices services)
             : 0;
     }
 
+    /// <returns>What is wrong with the parameters; null if they make a call.</returns>
     private static string? Read(string? level, string? duration, out Call call)
     {
         call = new();
@@ -137,7 +139,11 @@ internal sealed class LoggingEndpoint(EndpointServices services)
             return $"Invalid level '{number}'";
         }
 
-        var problem = DurationWord.Read(duration, out var span);
+        if (DurationWord.Read(duration, out var span) is { } problem)
+        {
+            return problem;
+        }
+
         call = new()
         {
             Type = CallType.SetLoggingLevel,
@@ -147,7 +153,7 @@ internal sealed class LoggingEndpoint(EndpointServices services)
                 Duration = new DurationInfo(span.Ticks * TimeSpan.NanosecondsPerTick),
             },
         };
-        return problem;
+        return null;
     }
 }
 

@@ -38,7 +38,9 @@ internal sealed class MasterApplication(
     {
         // Kestrel removes dot segments from its own path; a master does not.
         var target = context.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget;
-        if (!RequestPath.TryRead(target, out var path) || !RequestQuery.IsWellFormed(target))
+        var isWellFormed =
+            RequestPath.TryRead(target, out var path) && RequestQuery.IsWellFormed(target);
+        if (!isWellFormed)
         {
             return PlainResponse.SendText(context, 400, "400 Bad Request.");
         }

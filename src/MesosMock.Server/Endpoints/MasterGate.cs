@@ -30,10 +30,13 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
             return Task.CompletedTask;
         }
 
-        if (endpoint.Realm is { } realm
-            && services.Authenticator.Authenticate(context, realm, faults.Credentials) is { } fail)
+        if (endpoint.Realm is { } realm)
         {
-            return RefuseAsync(context, endpoint, realm, fail);
+            var failure = services.Authenticator.Authenticate(context, realm, faults.Credentials);
+            if (failure is not null)
+            {
+                return RefuseAsync(context, endpoint, realm, failure);
+            }
         }
 
         var hasRedirectLoop =
@@ -90,10 +93,11 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
     {
         var isTurnedAway = reply.Status
             is StatusCodes.Status307TemporaryRedirect or StatusCodes.Status503ServiceUnavailable;
-        if (isTurnedAway && await ReadSubscriberAsync(context) is { } info)
+        var subscriber = isTurnedAway ? await ReadSubscriberAsync(context) : null;
+        if (subscriber is not null)
         {
-            await services.Loop.PostAsync(new Command.Observe(
-                new SeenRequest.AtFollower(info, services.Master, reply.Status)));
+            var request = new SeenRequest.AtFollower(subscriber, services.Master, reply.Status);
+            await services.Loop.PostAsync(new Command.Observe(request));
         }
 
         await SendAsync(context, endpoint, reply);
@@ -148,8 +152,8 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
     private async Task AnswerWithOwnViewAsync(
         HttpContext context, ServedEndpoint endpoint, MasterStatus self)
     {
-        context.Features.Set(
-            await services.Loop.ReadAsync(cluster => cluster.ViewMaster(self.Number)));
+        var ownView = await services.Loop.ReadAsync(cluster => cluster.ViewMaster(self.Number));
+        context.Features.Set(ownView);
         context.Features.Set(self);
 
         // This may run on a socket's thread, which a long answer would block.

@@ -27,8 +27,8 @@ internal sealed class MetricsSnapshotEndpoint(EndpointServices services)
             return;
         }
 
-        var groups = ReadGuard.MetricsFor(
-            context, await services.Loop.ReadAsync(cluster => cluster.Metrics));
+        var current = await services.Loop.ReadAsync(cluster => cluster.Metrics);
+        var groups = ReadGuard.MetricsFor(context, current);
         var all = groups.Concat(HostMetrics.Read());
         await JsonStream.SendObjectAsync(context, async (_, stream) =>
         {

@@ -92,23 +92,29 @@ internal sealed class OperatorEndpoint(EndpointServices services)
             services.Traffic.End(context, message, streamId: null, reply, framework: null);
         }
 
-        await SendAsync(context, call, reply, format);
+        await ReplyAsync(context, call, reply, format);
     }
 
     /// <summary>
     /// Authorizes the calls that the simulator cannot: it has no files, and it gets
     /// SET_LOGGING_LEVEL also from endpoints with other rules.
     /// </summary>
-    private CallReply? Refuse(HttpContext context, Call call) => call switch
+    private CallReply? Refuse(HttpContext context, Call call)
     {
-        { Type: CallType.SetLoggingLevel } when !_access.Allows(context, AclAction.SetLogLevel) =>
-            Authorizer.Forbidden,
-        { Type: CallType.ListFiles, ListFiles.Path: var path }
-            when !_access.AllowsFile(context, path) => CallReply.Forbidden(""),
-        { Type: CallType.ReadFile, ReadFile.Path: var path }
-            when !_access.AllowsFile(context, path) => CallReply.Forbidden(""),
-        _ => null,
-    };
+        if (call.Type == CallType.SetLoggingLevel)
+        {
+            return _access.Allows(context, AclAction.SetLogLevel) ? null : Authorizer.Forbidden;
+        }
+
+        var path = call.Type switch
+        {
+            CallType.ListFiles => call.ListFiles?.Path,
+            CallType.ReadFile => call.ReadFile?.Path,
+            _ => null,
+        };
+        var isAllowed = path is null || _access.AllowsFile(context, path);
+        return isAllowed ? null : CallReply.Forbidden("");
+    }
 
     private async ValueTask<CallReply> AskAsync(HttpContext context, Call call)
     {
@@ -120,7 +126,7 @@ internal sealed class OperatorEndpoint(EndpointServices services)
         return await services.OperateAsync(call, Principal.Of(context));
     }
 
-    private Task SendAsync(HttpContext context, Call call, CallReply reply, WireFormat format)
+    private Task ReplyAsync(HttpContext context, Call call, CallReply reply, WireFormat format)
     {
         var asked = call.Type ?? CallType.Unknown;
         var response = (reply.Content as ReplyContent.Operator)?.Response;

@@ -26,13 +26,21 @@ internal sealed class OperatorRelay(EndpointServices services)
     /// <summary>Turns the body into a call, and answers with the reply's text.</summary>
     public async Task RelayBodyAsync(HttpContext context, BodyParser read)
     {
-        if (await ReadBodyAsync(context) is { } body)
+        var body = await ReadBodyAsync(context);
+        if (body is null)
         {
-            var reply = read(body, out var problem) is { } call
-                ? await AskAsync(context, call)
-                : CallReply.BadRequest(problem);
-            await PlainResponse.SendReply(context, reply);
+            return;
         }
+
+        var call = read(body, out var problem);
+        if (call is null)
+        {
+            await PlainResponse.SendReply(context, CallReply.BadRequest(problem));
+            return;
+        }
+
+        var reply = await AskAsync(context, call);
+        await PlainResponse.SendReply(context, reply);
     }
 
     /// <summary>Makes a call that only has a type, and writes its answer.</summary>
@@ -89,9 +97,14 @@ internal static class FormJson
         }
 
         var json = list is null ? text : "{\"" + list + "\":" + text + "}";
-        WireCodec.TryRead<T>(
-            Encoding.UTF8.GetBytes(json), WireFormat.Json, out var message, out var wireError);
-        problem = invalid + wireError.Detail;
+        var bytes = Encoding.UTF8.GetBytes(json);
+        if (!WireCodec.TryRead<T>(bytes, WireFormat.Json, out var message, out var wireError))
+        {
+            problem = invalid + wireError.Detail;
+            return null;
+        }
+
+        problem = "";
         return message;
     }
 

@@ -83,7 +83,7 @@ internal sealed class ReadGuard(EndpointServices services)
 /// <summary>Sends the beginning of an answer.</summary>
 internal static class CutResponse
 {
-    // A longer answer is cut within this prefix, which is still far from both of its ends.
+    // Only so much of an answer is buffered. A longer answer is cut within this prefix.
     private const int BytesMax = 1024 * 1024;
 
     public static async Task SendAsync(
@@ -116,12 +116,14 @@ internal static class CutResponse
         }
 
         await body.Writer.WriteAsync(sent);
-        await (cut.End switch
+        if (cut.End == AnswerEnd.Fin)
         {
-            AnswerEnd.Fin => BrokenConnection.CloseAsync(context, time),
-            AnswerEnd.Rst => BrokenConnection.ResetAfterSendingAsync(context, time),
-            _ => Task.CompletedTask,
-        });
+            await BrokenConnection.CloseAsync(context, time);
+        }
+        else if (cut.End == AnswerEnd.Rst)
+        {
+            await BrokenConnection.ResetAfterSendingAsync(context, time);
+        }
     }
 
     /// <summary>Keeps what is written first, and takes no more than that.</summary>

@@ -39,7 +39,9 @@ internal sealed class RedirectEndpoint(EndpointServices services)
         }
 
         var path = RequestPath.Of(context);
-        if (path != Process && !path.StartsWith($"{Process}/", StringComparison.Ordinal))
+        var namesProcess =
+            path == Process || path.StartsWith($"{Process}/", StringComparison.Ordinal);
+        if (!namesProcess)
         {
             path = Process + path;
         }
@@ -49,7 +51,13 @@ internal sealed class RedirectEndpoint(EndpointServices services)
             return CallReply.NotFound("404 Not Found.");
         }
 
-        var rest = path == Path ? "" : new PathString(path).ToUriComponent() + QueryOf(context);
+        // /redirect leads to the leader's root. Other requests keep their path and query.
+        var rest = "";
+        if (path != Path)
+        {
+            rest = new PathString(path).ToUriComponent() + QueryOf(context);
+        }
+
         var leader = AddressOf(masters[number - 1], context);
         context.Response.Headers.Location = LocationOf(leader, rest, fault?.Location);
         return new(fault?.Status ?? StatusCodes.Status307TemporaryRedirect, "");

@@ -118,7 +118,8 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
                 call.Type.ToString() ?? "", frameworkId, reply.Status, reply.Body);
         }
 
-        if (services.Traffic.TryReserveCall(context, call.Acknowledge is not null))
+        var isAcknowledgement = call.Acknowledge is not null;
+        if (services.Traffic.TryReserveCall(context, isAcknowledgement))
         {
             var message = new TrafficMessage.OfScheduler(call);
             var framework = services.Hub.FrameworkOf(streamId);
@@ -140,7 +141,10 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
             ? RequestHeader.ValueOf(header)
             : null;
 
-    /// <summary>An answer that a fault holds back also ends when its client gives up.</summary>
+    /// <summary>
+    /// Waits for an answer that a fault holds back. The answer also ends if its client gives up.
+    /// </summary>
+    /// <returns>Whether the client still waits after the linter's limit.</returns>
     private async Task<bool> IsLateAsync(Task answer)
     {
         await answer.WaitAsync(SeenRequest.Unanswered.Limit, services.Streams.Time)
@@ -165,7 +169,9 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
     {
         // A body that broke off with its connection does not count as malformed.
         var streamId = StreamIdOf(context);
-        if (!context.RequestAborted.IsCancellationRequested && refusal.Body.Length > 0)
+        var hasBrokenOff =
+            context.RequestAborted.IsCancellationRequested || refusal.Body.Length == 0;
+        if (!hasBrokenOff)
         {
             await ObserveAsync(new SeenRequest.Malformed(streamId, refusal.Status, refusal.Body)
             {

@@ -248,11 +248,12 @@ internal static class TasksEndpoint
         }
     }
 
-    private static long Number(string? text, int otherwise) =>
-        int.TryParse(
-            text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
-            ? number
-            : otherwise;
+    private static long Number(string? text, int otherwise)
+    {
+        var isNumber = int.TryParse(
+            text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number);
+        return isNumber ? number : otherwise;
+    }
 }
 
 /// <summary>
@@ -271,9 +272,11 @@ internal static class RolesEndpoint
         json.StartObject("quota"u8);
         Json.Member("role"u8, role.Name, ref json);
         json.Name("guarantee"u8);
-        Write(role.Quota.Guarantees.Select(entry => (entry.Key, entry.Value.Value)), ref json);
+        var guarantees = role.Quota.Guarantees.Select(entry => (entry.Key, entry.Value.Value));
+        WriteAmounts(guarantees, ref json);
         json.Name("limit"u8);
-        Write(role.Quota.Limits.Select(entry => (entry.Key, entry.Value.Value)), ref json);
+        var limits = role.Quota.Limits.Select(entry => (entry.Key, entry.Value.Value));
+        WriteAmounts(limits, ref json);
         // src/master/master.cpp, RoleResourceBreakdown::consumedQuota.
         ResourceSums.WriteQuantities(
             "consumed"u8, [.. role.Used.ToWire(), .. role.ReservedIdle.ToWire()], ref json);
@@ -287,7 +290,7 @@ internal static class RolesEndpoint
         json.EndObject();
     }
 
-    private static void Write(
+    private static void WriteAmounts(
         IEnumerable<(string Name, double Amount)> amounts, ref JsonOutput json)
     {
         json.StartObject();

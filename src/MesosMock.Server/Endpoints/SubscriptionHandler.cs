@@ -118,6 +118,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
     private async Task CloseAsync(
         HttpContext context, EventStream stream, RecordOutput output, StreamEnd end)
     {
+        // A stream that was cut for being slow is logged as a warning below.
         if (end != StreamEnd.BehindBound && services.Logger.IsEnabled(LogLevel.Debug))
         {
             services.Logger.StreamOver(stream.Id, end.ToString());

@@ -16,8 +16,9 @@ internal sealed class VirtualFiles : IFiles
     /// <summary>The attached virtual paths, with their real paths.</summary>
     public IReadOnlyDictionary<string, string> Attached => _attached;
 
-    /// <summary>Where attached directories are, with all that their links may lead to; null if
-    /// only logs are attached.</summary>
+    /// <summary>
+    /// The directory that symbolic links must not lead out of; null if only logs are attached.
+    /// </summary>
     public WorkDirectory? WorkDirectory { get; init; }
 
     public static VirtualFiles Of(MasterServerOptions options)
@@ -100,6 +101,7 @@ internal sealed class VirtualFiles : IFiles
             return linksOutside ? null : path;
         }
 
+        // The root is a log file, which has no paths below it.
         return rest.Length == 0 ? NewestPart(root) : null;
     }
 

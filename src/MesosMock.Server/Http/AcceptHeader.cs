@@ -51,7 +51,7 @@ internal static class AcceptHeader
             if (parts.Length > 0
                 && parts[0].Equals(candidate, StringComparison.OrdinalIgnoreCase))
             {
-                return !IsRefused(parts);
+                return HasAcceptedQuality(parts);
             }
         }
 
@@ -59,21 +59,20 @@ internal static class AcceptHeader
     }
 
     // Several qualities count as none. One that is not a number above zero refuses the entry.
-    private static bool IsRefused(string[] parts)
+    private static bool HasAcceptedQuality(string[] parts)
     {
         const string Prefix = "q=";
         var qualities =
             Array.FindAll(parts, part => part.StartsWith(Prefix, StringComparison.Ordinal));
         if (qualities.Length != 1)
         {
-            return false;
+            return true;
         }
 
         var text = qualities[0].AsSpan(Prefix.Length);
         var isNumber = double.TryParse(
             text, NumberStyles.Float, CultureInfo.InvariantCulture, out var quality);
-        var isAccepted = isNumber && quality > 0;
-        return !isAccepted;
+        return isNumber && quality > 0;
     }
 }
 

@@ -48,7 +48,7 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType) :
             return ValueTask.CompletedTask;
         }
 
-        return new ValueTask(SendAsync());
+        return new ValueTask(SendBufferAsync());
     }
 
     private async Task CompleteAsync()
@@ -60,11 +60,11 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType) :
             return;
         }
 
-        await SendAsync();
+        await SendBufferAsync();
         await _output.DisposeAsync();
     }
 
-    private async Task SendAsync()
+    private async Task SendBufferAsync()
     {
         _output ??= Start();
         await WaitForClientAsync();
@@ -76,8 +76,8 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType) :
     }
 
     /// <summary>
-    /// Waits until the system has taken the last piece. Kestrel would not wait before it holds as
-    /// much as an event stream may: by default 256 MiB for each slow reader.
+    /// Waits until the system has taken the last piece. Kestrel itself would buffer up to the limit
+    /// of an event stream: by default 256 MiB for each slow reader.
     /// </summary>
     private async ValueTask WaitForClientAsync()
     {

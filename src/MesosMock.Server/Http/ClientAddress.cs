@@ -11,10 +11,11 @@ namespace MesosMock.Server.Http;
 /// <param name="AgentIp">The IP that agents on a wildcard address advertise; null for none.</param>
 internal sealed record ClientAddress(string Host, string Ip, int Port, string? AgentIp)
 {
-    public MasterInfo Adapt(MasterInfo info) =>
-        info.Hostname == Host && info.Port == Port && info.Address?.Ip is not null
-            ? info
-            : MasterInfos.At(info, Host, Ip, Port);
+    public MasterInfo Adapt(MasterInfo info)
+    {
+        var isAdapted = info.Hostname == Host && info.Port == Port && info.Address?.Ip is not null;
+        return isAdapted ? info : MasterInfos.At(info, Host, Ip, Port);
+    }
 
     public Event Adapt(Event @event)
     {
@@ -25,14 +26,20 @@ internal sealed record ClientAddress(string Host, string Ip, int Port, string? A
 
         if (@event.Offers is { } offers && AgentIp is not null)
         {
-            var adapted = offers.Offers.Select(offer => offer with { Url = Adapt(offer.Url) });
+            var adapted = offers.Offers.Select(offer => offer with { Url = AdaptUrl(offer.Url) });
             return @event with { Offers = offers with { Offers = [.. adapted] } };
         }
 
         return @event;
     }
 
-    private Url? Adapt(Url? url) => url is not null && url.Address.Ip == AgentIp
-        ? url with { Address = url.Address with { Hostname = Host, Ip = Ip } }
-        : url;
+    private Url? AdaptUrl(Url? url)
+    {
+        if (url is null || url.Address.Ip != AgentIp)
+        {
+            return url;
+        }
+
+        return url with { Address = url.Address with { Hostname = Host, Ip = Ip } };
+    }
 }

@@ -51,24 +51,26 @@ internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
     private void Start(ItemPage page)
     {
         var bytes = _spare.TryPop(out var spare) ? spare : new ArrayBufferWriter<byte>();
-        var count = Task.Factory.StartNew(
+        var encoding = Task.Factory.StartNew(
             () => page.Encode(bytes),
             CancellationToken.None,
             TaskCreationOptions.PreferFairness,
             TaskScheduler.Default);
-        _ahead.Enqueue((page, bytes, count));
+        _ahead.Enqueue((page, bytes, encoding));
     }
 
     private async ValueTask SendOldestAsync()
     {
-        var (page, bytes, count) = _ahead.Dequeue();
-        var encoded = await count;
+        var (page, bytes, encoding) = _ahead.Dequeue();
+        var encodedCount = await encoding;
         pieces.Buffer.Write(separator);
         pieces.Buffer.Write(bytes.WrittenSpan);
         bytes.ResetWrittenCount();
         _spare.Push(bytes);
         await pieces.FlushAsync();
-        await WriteSinglyAsync(page, encoded);
+
+        // A page of large items was encoded only in part.
+        await WriteSinglyAsync(page, first: encodedCount);
     }
 
     private async ValueTask WriteSinglyAsync(ItemPage page, int first)

@@ -140,9 +140,8 @@ internal static class SortedJson
             case JsonValueKind.String:
                 json.String(element.GetString());
                 break;
-            case JsonValueKind.Number when element.TryGetInt64(out var integer)
-                && !element.GetRawText().Contains('.', StringComparison.Ordinal):
-                json.Number(integer);
+            case JsonValueKind.Number when IsInteger(element):
+                json.Number(element.GetInt64());
                 break;
             case JsonValueKind.Number:
                 json.Number(element.GetDouble());
@@ -152,4 +151,7 @@ internal static class SortedJson
                 break;
         }
     }
+
+    private static bool IsInteger(JsonElement number) =>
+        number.TryGetInt64(out _) && !number.GetRawText().Contains('.', StringComparison.Ordinal);
 }

@@ -13,11 +13,11 @@ internal static class LargeJsonWriter
         WireCodec.Write(head, WireFormat.Json, start);
         pieces.Buffer.Write(start.WrittenSpan[..^1]); // without the closing brace
         var stream = new JsonStream(pieces, isFirst: false);
-        await WriteAsync(body, stream);
+        await WritePartAsync(body, stream);
         stream.Write(static (ref json) => json.EndObject());
     }
 
-    private static async Task WriteAsync(AnswerPart part, JsonStream stream)
+    private static async Task WritePartAsync(AnswerPart part, JsonStream stream)
     {
         switch (part)
         {
@@ -29,7 +29,7 @@ internal static class LargeJsonWriter
                 });
                 foreach (var field in message.Fields)
                 {
-                    await WriteAsync(field, stream);
+                    await WritePartAsync(field, stream);
                 }
 
                 stream.Write(static (ref json) => json.EndObject());

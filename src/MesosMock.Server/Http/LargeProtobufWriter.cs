@@ -26,7 +26,7 @@ internal sealed class LargeProtobufWriter
         where T : IWireMessage<T>
     {
         WireCodec.Write(head, WireFormat.Protobuf, pieces.Buffer);
-        await WriteAsync(body, T.Descriptor, pieces);
+        await WritePartAsync(body, T.Descriptor, pieces);
     }
 
     /// <summary>The length of a whole message in bytes.</summary>
@@ -35,10 +35,11 @@ internal sealed class LargeProtobufWriter
     {
         var start = new MeasuredPieces();
         WireCodec.Write(head, WireFormat.Protobuf, start.Buffer);
-        return start.Length + await MeasureAsync(body, T.Descriptor);
+        return start.Length + await MeasurePartAsync(body, T.Descriptor);
     }
 
-    private async Task WriteAsync(AnswerPart part, MessageDescriptor parent, IChunkWriter pieces)
+    private async Task WritePartAsync(
+        AnswerPart part, MessageDescriptor parent, IChunkWriter pieces)
     {
         var field = parent.Find(part.Name)!; // the names are those of the schema
         switch (part)
@@ -60,7 +61,7 @@ internal sealed class LargeProtobufWriter
                 var children = fields.Fields.OrderBy(child => message.Find(child.Name)!.Number);
                 foreach (var child in children)
                 {
-                    await WriteAsync(child, message, pieces);
+                    await WritePartAsync(child, message, pieces);
                 }
 
                 break;
@@ -68,31 +69,32 @@ internal sealed class LargeProtobufWriter
     }
 
     /// <summary>The length of a part with its tags.</summary>
-    private async Task<long> MeasureAsync(AnswerPart part, MessageDescriptor parent)
+    private async Task<long> MeasurePartAsync(AnswerPart part, MessageDescriptor parent)
     {
         if (part is AnswerPart.Message fields)
         {
-            var field = parent.Find(part.Name)!; // as above
-            var message = field.Message!(); // as above
+            var field = parent.Find(part.Name)!; // the names are those of the schema
+            var message = field.Message!(); // a part with fields is a message
             var length = await MeasureContentAsync(fields, message);
             return HeadLength(field.Number, length) + length;
         }
 
         var measured = new MeasuredPieces();
-        await WriteAsync(part, parent, measured);
+        await WritePartAsync(part, parent, measured);
         return measured.Length;
     }
 
     private async Task<long> MeasureContentAsync(AnswerPart.Message part, MessageDescriptor message)
     {
-        if (_lengths.TryGetValue(part, out var length))
+        if (_lengths.TryGetValue(part, out var knownLength))
         {
-            return length;
+            return knownLength;
         }
 
+        var length = 0L;
         foreach (var child in part.Fields)
         {
-            length += await MeasureAsync(child, message);
+            length += await MeasurePartAsync(child, message);
         }
 
         _lengths[part] = length;

@@ -17,8 +17,8 @@ internal static partial class MissingHost
     public static async Task ServeAsync(ConnectionContext connection, ConnectionDelegate http)
     {
         var transport = connection.Transport;
-        var stopping = connection.Features.Get<IConnectionLifetimeNotificationFeature>()
-            ?.ConnectionClosedRequested ?? default;
+        var lifetime = connection.Features.Get<IConnectionLifetimeNotificationFeature>();
+        var stopping = lifetime?.ConnectionClosedRequested ?? CancellationToken.None;
         var head = await PeekHeadAsync(transport.Input, stopping);
         if (head is null || HasHost(head))
         {
@@ -62,7 +62,7 @@ internal static partial class MissingHost
                     return head;
                 }
 
-                input.AdvanceTo(bytes.Start, bytes.End);
+                input.AdvanceTo(consumed: bytes.Start, examined: bytes.End);
             }
         }
         catch (Exception error) when (error is IOException or OperationCanceledException)
@@ -154,6 +154,7 @@ internal static partial class MissingHost
         }
     }
 
+    // Captures the 42 of "Content-Length: 42". Up to 18 digits fit into a long.
     [GeneratedRegex(@"\nContent-Length:[ \t]*(\d{1,18})", RegexOptions.IgnoreCase)]
     private static partial Regex ContentLength();
 

@@ -38,10 +38,16 @@ internal sealed class PageGuard(HostCheck hosts, ControlAccess access, bool isJs
     }
 
     /// <summary>Why a request that only reads is refused; null if it is not.</summary>
-    public string? RefuseRead(HttpContext context) =>
-        isJsonpEnabled || RequestQuery.Of(context)[JsonResponse.Callback] is null
-            ? null
-            : "jsonp is switched off: [master] jsonp";
+    public string? RefuseRead(HttpContext context)
+    {
+        if (isJsonpEnabled)
+        {
+            return null;
+        }
+
+        var asksForJsonp = RequestQuery.Of(context)[JsonResponse.Callback] is not null;
+        return asksForJsonp ? "jsonp is switched off: [master] jsonp" : null;
+    }
 
     private static bool IsOwn(StringValues origin, HostString host) =>
         Uri.TryCreate(origin, UriKind.Absolute, out var page)

@@ -103,12 +103,14 @@ internal static class CorruptedResponse
     public static async Task SendAsync(
         HttpContext context, CallReply reply, ReplyContent.Spoilt spoilt, TimeProvider time)
     {
-        if (!await WaitAsync(context, spoilt.After, time))
+        var isConnected = await WaitAsync(context, spoilt.After, time);
+        if (!isConnected)
         {
             return;
         }
 
-        if (spoilt.Spoil != ReplySpoil.None)
+        var isAnswerLost = spoilt.Spoil != ReplySpoil.None;
+        if (isAnswerLost)
         {
             context.Abort();
             return;

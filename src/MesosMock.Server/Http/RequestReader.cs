@@ -69,10 +69,13 @@ internal sealed class RequestBodyReader(long bytesMax, ILogger logger)
         var reader = context.Request.BodyReader;
         var body = RecordBuffer.Take();
         long length = 0;
-        while (true)
+        var isAtEnd = false;
+        while (!isAtEnd && length <= BytesDiscardedMax)
         {
             var read = await reader.ReadAsync();
             length += read.Buffer.Length;
+
+            // Bytes beyond the limit are read, too, but discarded.
             if (length <= bytesMax)
             {
                 foreach (var part in read.Buffer)
@@ -82,19 +85,16 @@ internal sealed class RequestBodyReader(long bytesMax, ILogger logger)
             }
 
             reader.AdvanceTo(read.Buffer.End);
-            if (!read.IsCompleted && length <= BytesDiscardedMax)
-            {
-                continue;
-            }
+            isAtEnd = read.IsCompleted;
+        }
 
-            if (length <= bytesMax)
-            {
-                return body;
-            }
-
+        if (length > bytesMax)
+        {
             body.Dispose();
             throw TooLarge(context);
         }
+
+        return body;
     }
 
     private BadHttpRequestException TooLarge(HttpContext context)
@@ -133,8 +133,7 @@ internal static class RequestPath
     public static string Of(HttpContext context)
     {
         var target = context.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget;
-        TryRead(target, out var path);
-        return Uri.UnescapeDataString(path);
+        return Uri.UnescapeDataString(ExtractPath(target));
     }
 
     /// <summary>Reads the path from a request target.</summary>
@@ -143,30 +142,37 @@ internal static class RequestPath
     /// <returns>Whether its percent escapes are valid.</returns>
     public static bool TryRead(string target, out string path)
     {
-        path = target;
-        if (!target.StartsWith('/'))
-        {
-            var schemeEnd = target.IndexOf("://", StringComparison.Ordinal);
-            var pathStart = schemeEnd < 0 ? -1 : target.IndexOf('/', schemeEnd + "://".Length);
-            path = pathStart < 0 ? "/" : target[pathStart..];
-        }
-
-        var end = path.AsSpan().IndexOfAny('?', '#');
-        if (end >= 0)
-        {
-            path = path[..end];
-        }
-
+        path = ExtractPath(target);
         return HasValidEscapes(path);
+    }
+
+    private static string ExtractPath(string target)
+    {
+        var pathAndQuery = target.StartsWith('/') ? target : RemoveSchemeAndHost(target);
+        var end = pathAndQuery.AsSpan().IndexOfAny('?', '#');
+        return end < 0 ? pathAndQuery : pathAndQuery[..end];
+    }
+
+    private static string RemoveSchemeAndHost(string url)
+    {
+        var schemeEnd = url.IndexOf("://", StringComparison.Ordinal);
+        if (schemeEnd < 0)
+        {
+            return "/";
+        }
+
+        var pathStart = url.IndexOf('/', schemeEnd + "://".Length);
+        return pathStart < 0 ? "/" : url[pathStart..];
     }
 
     private static bool HasValidEscapes(string path)
     {
         for (var i = path.IndexOf('%'); i >= 0; i = path.IndexOf('%', i + 1))
         {
-            if (i + 2 >= path.Length
-                || !char.IsAsciiHexDigit(path[i + 1])
-                || !char.IsAsciiHexDigit(path[i + 2]))
+            var hasTwoHexDigits = i + 2 < path.Length
+                && char.IsAsciiHexDigit(path[i + 1])
+                && char.IsAsciiHexDigit(path[i + 2]);
+            if (!hasTwoHexDigits)
             {
                 return false;
             }
@@ -245,6 +251,8 @@ internal static class QueryText
         return null;
     }
 
+    /// <summary>Replaces a text with its decoded form.</summary>
+    /// <returns>Null, or libprocess's error for an invalid escape.</returns>
     private static string? Decode(ref string text)
     {
         if (text.AsSpan().IndexOfAny('%', '+') < 0)

@@ -28,6 +28,10 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
         var master = Url(masterHost);
         var isLive = !isAtMaster || _options.IsControlHere;
         var nonce = Guid.NewGuid().ToString("N");
+        var linkRoot = isAtMaster ? "" : master;
+
+        // The page has figures only if the master shows them without authentication.
+        var showsFigures = isAtMaster && !_options.Authentication.AuthenticatesReadOnly;
         var page = PageFiles.Fill(new Dictionary<string, string>
         {
             ["nonce"] = nonce,
@@ -35,14 +39,10 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
             ["version"] = WebUtility.HtmlEncode(services.Version),
             ["master"] = master,
             ["notice"] = isLive ? "" : WhyNotLive(own),
-
-            // Only if the master shows these figures without authentication.
-            ["figures"] = isAtMaster && !_options.Authentication.AuthenticatesReadOnly
-                ? await FiguresAsync()
-                : "",
+            ["figures"] = showsFigures ? await FiguresAsync() : "",
             ["control"] = isLive ? ControlRows() : "",
-            ["reading"] = Rows(isAtMaster ? "" : master, isForReading: true),
-            ["changing"] = Rows("", isForReading: false),
+            ["reading"] = Rows(linkRoot, isForReading: true),
+            ["changing"] = Rows(root: "", isForReading: false),
         });
         var headers = context.Response.Headers;
         headers.ContentSecurityPolicy = PageFiles.PolicyWith(nonce);
@@ -78,7 +78,8 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
 
         const string Moved = "The control API has its own listener, and the live page is there";
         var port = _options.ControlPort ?? _options.Port;
-        if (port <= 0)
+        var picksFreePort = port <= 0;
+        if (picksFreePort)
         {
             return $"{Moved}. The mock names its address when it starts.";
         }

@@ -41,6 +41,7 @@ internal static partial class PageFiles
         return reader.ReadToEnd();
     }
 
+    // Matches a placeholder such as {{version}}, and captures its name.
     [GeneratedRegex(@"\{\{([a-z]+)\}\}")]
     private static partial Regex Placeholder();
 }

@@ -65,7 +65,9 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
             return (null, problem);
         }
 
-        if (AgentCallRules.RefuseStream(call, isStream: accepted is null) is { } streamRefusal)
+        // RefuseAccept has made sure that a client without a plain format accepts RecordIO.
+        var wantsStream = accepted is null;
+        if (AgentCallRules.RefuseStream(call, wantsStream) is { } streamRefusal)
         {
             return (null, streamRefusal);
         }
@@ -77,7 +79,7 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
     {
         var header = RequestHeader.ValueOf(context.Request.Headers.ContentType);
 
-        // RefuseContent refused all others.
+        // RefuseContent has refused all types that are no known format.
         var format = MediaType.Read(header, services.Options.IsContentTypeLenient)!.Value;
         try
         {

@@ -8,7 +8,7 @@ internal static class AgentMessages
 {
     public static GetTasksResponse Tasks(AgentProcessView agent)
     {
-        var tasks = Executors(agent, _ => true).SelectMany(executor => executor.Tasks).ToArray();
+        var tasks = AllExecutors(agent).SelectMany(executor => executor.Tasks).ToArray();
         return new()
         {
             QueuedTasks = Records(tasks, task => task is { IsQueued: true, IsLive: true }),
@@ -18,12 +18,16 @@ internal static class AgentMessages
         };
     }
 
-    public static GetExecutorsResponse Executors(AgentProcessView agent) => new()
+    public static GetExecutorsResponse Executors(AgentProcessView agent)
     {
-        Executors = [.. Executors(agent, executor => !executor.IsCompleted).Select(Describe)],
-        CompletedExecutors =
-            [.. Executors(agent, executor => executor.IsCompleted).Select(Describe)],
-    };
+        var active = AllExecutors(agent).Where(executor => !executor.IsCompleted);
+        var completed = AllExecutors(agent).Where(executor => executor.IsCompleted);
+        return new()
+        {
+            Executors = [.. active.Select(Describe)],
+            CompletedExecutors = [.. completed.Select(Describe)],
+        };
+    }
 
     public static GetFrameworksResponse Frameworks(AgentProcessView agent) => new()
     {
@@ -91,9 +95,8 @@ internal static class AgentMessages
             ContainerStatus = ExecutorUsage.WithNamedNetworks(status),
         };
 
-    private static IEnumerable<AgentExecutorView> Executors(
-        AgentProcessView agent, Func<AgentExecutorView, bool> isWanted) =>
-        agent.Frameworks.SelectMany(framework => framework.Executors).Where(isWanted);
+    private static IEnumerable<AgentExecutorView> AllExecutors(AgentProcessView agent) =>
+        agent.Frameworks.SelectMany(framework => framework.Executors);
 
     private static Protocol.Repeated<TaskRecord> Records(
         AgentTaskView[] tasks, Func<AgentTaskView, bool> isWanted) =>

@@ -109,7 +109,7 @@ internal static class AgentMetrics
     /// </summary>
     private static int PathsToRemove(AgentFrameworkView framework)
     {
-        var paths = framework.Executors.Sum(PathsToRemove);
+        var paths = framework.Executors.Sum(CountEndedFolders);
         if (framework.IsCompleted)
         {
             paths++;
@@ -118,11 +118,11 @@ internal static class AgentMetrics
         return framework.Info.Checkpoint ? 2 * paths : paths;
     }
 
-    private static int PathsToRemove(AgentExecutorView executor)
+    private static int CountEndedFolders(AgentExecutorView executor)
     {
         var executorFolders = executor.IsCompleted ? 1 : 0;
 
-        // A command executor has one run for each task. The only run of another ends with it.
+        // A command executor has one run for each task. Other executors have just one run.
         var runFolders = executor.IsCommand
             ? executor.Tasks.Count(task => !task.IsKept)
             : executorFolders;

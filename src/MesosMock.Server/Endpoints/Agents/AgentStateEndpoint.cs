@@ -53,7 +53,7 @@ internal sealed class AgentStateEndpoint(EndpointServices services)
 
     private static void WriteResources(AgentProcessView process, ref JsonOutput json)
     {
-        // Only the master counts the revocable ones in (src/slave/slave.hpp, totalResources).
+        // Only the master includes revocable resources (src/slave/slave.hpp, totalResources).
         var total = process.Agent.Total.NonRevocable;
         ResourceSums.Write("resources"u8, total.ToWire(), ref json);
         AgentModel.WriteReservations(total, ref json);

@@ -96,10 +96,15 @@ internal static class ExecutorUsage
     /// The container of an executor itself, whatever is inside it. Docker tells only its id
     /// (src/slave/containerizer/docker.cpp, DockerContainerizerProcess::status).
     /// </summary>
-    public static ContainerStatus StatusOf(AgentExecutorView executor) =>
-        executor.Container is { } known && !IsDocker(executor)
-            ? WithNamedNetworks(known)
-            : new() { ContainerId = new() { Value = executor.ContainerId } };
+    public static ContainerStatus StatusOf(AgentExecutorView executor)
+    {
+        if (executor.Container is null || IsDocker(executor))
+        {
+            return new() { ContainerId = new() { Value = executor.ContainerId } };
+        }
+
+        return WithNamedNetworks(executor.Container);
+    }
 
     /// <summary>
     /// A container as its containerizer knows it. The agent adds the host's address to updates only
@@ -117,7 +122,7 @@ internal static class ExecutorUsage
         var cpus = limits["cpus"].Sum();
         var mem = limits["mem"].Sum();
         var seconds = executor.Tasks.Sum(task => BusySeconds(task, now));
-        var used = executor.Tasks.Where(task => task is { IsQueued: false, IsLive: true })
+        var usedMem = executor.Tasks.Where(task => task is { IsQueued: false, IsLive: true })
             .Sum(task => task.MemoryShare * task.Task.Resources.Mem);
         return new()
         {
@@ -129,8 +134,8 @@ internal static class ExecutorUsage
             CpusSoftLimit = cpus,
             MemLimitBytes = (ulong)(mem * Megabyte),
             MemSoftLimitBytes = (ulong)(mem * Megabyte),
-            MemTotalBytes = (ulong)(used * Megabyte),
-            MemRssBytes = (ulong)(used * Megabyte),
+            MemTotalBytes = (ulong)(usedMem * Megabyte),
+            MemRssBytes = (ulong)(usedMem * Megabyte),
         };
     }
 
@@ -151,6 +156,7 @@ internal static class ExecutorUsage
             end = task.ReachedAt(task.State) ?? start;
         }
 
-        return Math.Max(0, (end - start).TotalSeconds) * task.CpuShare * task.Task.Resources.Cpus;
+        var runningSeconds = Math.Max(0, (end - start).TotalSeconds);
+        return runningSeconds * task.CpuShare * task.Task.Resources.Cpus;
     }
 }

@@ -28,13 +28,14 @@ internal sealed class ExecutorEndpoint(EndpointServices services)
         var agent = new AgentId(context.Features.GetRequiredFeature<AgentConnection>().AgentId);
         var (call, refusal) = await _calls.ReadAsync<Call>(
             context, ExecutorCalls.Validate, "Failed to validate Executor::Call: ");
-        await (call?.Type switch
+        var answer = call?.Type switch
         {
             null => _calls.RefuseAsync(context, refusal),
             CallType.Heartbeat => PlainResponse.SendReply(context, CallReply.Accepted),
             CallType.Subscribe => SubscribeAsync(context, agent, call),
             _ => CallAsync(context, agent, call),
-        });
+        };
+        await answer;
     }
 
     private async Task SubscribeAsync(HttpContext context, AgentId agent, Call call)

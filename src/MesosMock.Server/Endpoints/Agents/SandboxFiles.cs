@@ -62,7 +62,8 @@ internal sealed class SandboxFiles : IFiles
             return _files.Browse(virtualPath);
         }
 
-        if (sandbox.Entries.ContainsKey(rest))
+        var isFile = sandbox.Entries.ContainsKey(rest);
+        if (isFile)
         {
             return [];
         }
@@ -83,7 +84,7 @@ internal sealed class SandboxFiles : IFiles
             return new GeneratedFile(name, write);
         }
 
-        return sandbox.IsDirectory(rest) ? new GeneratedFile(name, Write: null) : null;
+        return sandbox.IsDirectory(rest) ? GeneratedFile.ForDirectory(name) : null;
     }
 
     /// <summary>Finds the sandbox at the longest prefix of a path.</summary>
@@ -106,6 +107,8 @@ internal sealed class SandboxFiles : IFiles
     private sealed record GeneratedFile(string Name, Func<string>? Write)
         : FoundFile(Name, IsDirectory: Write is null)
     {
+        public static GeneratedFile ForDirectory(string name) => new(name, Write: null);
+
         public override Stream Open() => new MemoryStream(Encoding.UTF8.GetBytes(Write!()));
     }
 }
@@ -203,9 +206,9 @@ internal static class SandboxText
     public static string Errors(IReadOnlyList<AgentTaskView> tasks) => Lines(tasks, Explain);
 
     public static Instant LastChange(IReadOnlyList<AgentTaskView> tasks) =>
-        tasks.Select(LastChange).DefaultIfEmpty().Max();
+        tasks.Select(LastStatusTime).DefaultIfEmpty().Max();
 
-    private static Instant LastChange(AgentTaskView task) => task.Statuses.IsEmpty
+    private static Instant LastStatusTime(AgentTaskView task) => task.Statuses.IsEmpty
         ? task.Task.LaunchedAt
         : Instant.Epoch + TimeSpan.FromSeconds(task.Statuses[^1].Timestamp ?? 0);
 
@@ -231,12 +234,12 @@ internal static class SandboxText
     private static string Describe(AgentTaskView task, TaskStatusInfo status)
     {
         var id = task.Task.Id.Value;
+        var command = task.Task.Info.Command?.Value;
         return status.State switch
         {
             TaskState.Starting => $"Starting task {id}",
-            TaskState.Running => task.Task.Info.Command?.Value is { } command
-                ? $"Task {id} runs: {command}"
-                : $"Task {id} runs",
+            TaskState.Running when command is null => $"Task {id} runs",
+            TaskState.Running => $"Task {id} runs: {command}",
             TaskState.Killing => $"Task {id} is being killed",
             _ => $"Task {id} ended as {EnumNames<TaskState>.Name(status.State)}",
         };

@@ -40,9 +40,15 @@ internal static class EndpointResources
     /// <summary>Converts one resource to that format.</summary>
     public static Resource Convert(Resource resource)
     {
-        if (resource.Reservations.Count != 1)
+        if (resource.Reservations.IsEmpty)
         {
-            return resource.Reservations.IsEmpty ? resource with { Role = "*" } : resource;
+            return resource with { Role = "*" };
+        }
+
+        if (resource.Reservations.Count > 1)
+        {
+            // The old form cannot express a refined reservation.
+            return resource;
         }
 
         var only = resource.Reservations[0];

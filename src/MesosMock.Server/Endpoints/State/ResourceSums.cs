@@ -16,6 +16,7 @@ internal sealed class ResourceSums
     // The keys of each inner dictionary are a set's items, in the order in which they came.
     private SortedDictionary<string, OrderedDictionary<string, bool>>? _sets;
 
+    // Scalars are counted in thousandths.
     private long _cpus;
     private long _gpus;
     private long _mem;
@@ -39,7 +40,7 @@ internal sealed class ResourceSums
     {
         foreach (var resource in resources)
         {
-            Add(resource);
+            AddResource(resource);
         }
     }
 
@@ -99,13 +100,13 @@ internal sealed class ResourceSums
         json.EndObject();
     }
 
-    private void Add(Resource resource)
+    private void AddResource(Resource resource)
     {
         var name = resource.Revocable is null ? resource.Name : resource.Name + "_revocable";
         switch (resource.Type)
         {
             case ValueKind.Scalar:
-                Add(name, Thousandths(resource));
+                AddScalar(name, Thousandths(resource));
                 break;
             case ValueKind.Ranges when RangesOf(resource) is { Count: > 0 } ranges:
                 _ranges ??= new(StringComparer.Ordinal);
@@ -123,7 +124,7 @@ internal sealed class ResourceSums
         }
     }
 
-    private void Add(string name, long thousandths)
+    private void AddScalar(string name, long thousandths)
     {
         switch (name)
         {
@@ -160,7 +161,8 @@ internal sealed class ResourceSums
         var merged = new List<ValueRange>();
         foreach (var range in ranges.OrderBy(range => range.Begin))
         {
-            if (merged.Count > 0 && merged[^1].End + 1 >= range.Begin)
+            var touchesPrevious = merged.Count > 0 && merged[^1].End + 1 >= range.Begin;
+            if (touchesPrevious)
             {
                 merged[^1] = merged[^1] with { End = Math.Max(merged[^1].End, range.End) };
             }

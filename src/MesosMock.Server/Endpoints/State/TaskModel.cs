@@ -26,7 +26,7 @@ internal static class TaskModel
         ResourceSums.Write("resources"u8, task.Resources.ToWire(), ref json);
         WriteLimits(task.Info, ref json);
         Json.Member("role"u8, task.Role, ref json);
-        Json.List("statuses"u8, statuses, Write, ref json);
+        Json.List("statuses"u8, statuses, WriteStatus, ref json);
         Json.Optional("user"u8, task.User, ref json);
         Json.Labels(task.Info.Labels, ref json);
         Json.Message("discovery"u8, task.Info.Discovery, ref json);
@@ -52,7 +52,7 @@ internal static class TaskModel
         json.EndObject();
     }
 
-    private static void Write(TaskStatusInfo status, ref JsonOutput json)
+    private static void WriteStatus(TaskStatusInfo status, ref JsonOutput json)
     {
         json.StartObject();
         json.Name("state"u8);
@@ -62,7 +62,7 @@ internal static class TaskModel
         if (status.ContainerStatus is { } container)
         {
             json.Name("container_status"u8);
-            Write(container, ref json);
+            WriteContainer(container, ref json);
         }
 
         if (status.Healthy is { } isHealthy)
@@ -73,20 +73,20 @@ internal static class TaskModel
         json.EndObject();
     }
 
-    private static void Write(ContainerStatus status, ref JsonOutput json)
+    private static void WriteContainer(ContainerStatus status, ref JsonOutput json)
     {
         json.StartObject();
         Json.Message("container_id"u8, status.ContainerId, ref json);
         if (!status.NetworkInfos.IsEmpty)
         {
-            Json.List("network_infos"u8, status.NetworkInfos, Write, ref json);
+            Json.List("network_infos"u8, status.NetworkInfos, WriteNetwork, ref json);
         }
 
         Json.Message("cgroup_info"u8, status.CgroupInfo, ref json);
         json.EndObject();
     }
 
-    private static void Write(NetworkInfo network, ref JsonOutput json)
+    private static void WriteNetwork(NetworkInfo network, ref JsonOutput json)
     {
         json.StartObject();
         if (!network.Groups.IsEmpty)
