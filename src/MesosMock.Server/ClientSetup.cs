@@ -61,8 +61,9 @@ public sealed class ClientSetup(MasterServerOptions options, MasterServer server
     public string? SchedulerTokenOf(string principal)
     {
         var rules = options.Authentication;
-        if (!rules.AuthenticatesFrameworks
-            || rules.FrameworkSchemes.Contains(AuthenticationScheme.Basic))
+        var needsToken = rules.AuthenticatesFrameworks
+            && !rules.FrameworkSchemes.Contains(AuthenticationScheme.Basic);
+        if (!needsToken)
         {
             return null;
         }

@@ -132,6 +132,8 @@ public sealed class MasterServer : IAsyncDisposable
         var loop = services.Loop;
         var agents = services.Loop.Agents;
         var web = opened.Add(new WebServers(services, loggers));
+
+        // The first turn opens the sockets of the agents.
         loop.Tick();
         if (agents?.Problem is { } problem)
         {
@@ -155,9 +157,10 @@ public sealed class MasterServer : IAsyncDisposable
         opened.Release();
         var server = opened.Add(new MasterServer(endPoints, web, services, log, stopping));
         await server.StartOtherListenersAsync().ConfigureAwait(false);
+        var controlEndPoint = server.ControlEndPoint ?? server.EndPoint;
         server.IsControlOpen = options.IsControlEnabled
             && !services.ControlAccess.IsRequired
-            && !IPAddress.IsLoopback((server.ControlEndPoint ?? server.EndPoint).Address);
+            && !IPAddress.IsLoopback(controlEndPoint.Address);
         if (!options.BeginsRecordLater)
         {
             server.BeginRecord();
@@ -194,7 +197,8 @@ public sealed class MasterServer : IAsyncDisposable
     public async Task StopAsync()
     {
         // Findings are read before the streams end, for which frameworks are not to blame.
-        if (_services.Loop.Lint is not null && !Findings.IsEnabled && !Fault.IsCompleted)
+        var hasReadFindings = Findings.IsEnabled;
+        if (_services.Loop.Lint is not null && !hasReadFindings && !Fault.IsCompleted)
         {
             Findings = (await _services.Loop.TakeViewAsync().ConfigureAwait(false)).Lint;
         }
@@ -249,7 +253,7 @@ public sealed class MasterServer : IAsyncDisposable
         foreach (var port in options.Cluster.FollowerPorts)
         {
             var endPoint = new IPEndPoint(options.Address, port);
-            var socket = Bind($"master {sockets.Count + 1}", endPoint, "[master] ports");
+            var socket = BindOrExplain($"master {sockets.Count + 1}", endPoint, "[master] ports");
             opened.Add(socket);
             sockets.Add(socket);
         }
@@ -379,14 +383,14 @@ public sealed class MasterServer : IAsyncDisposable
         var options = _services.Options;
         var address = options.ControlAddress ?? options.Address;
         var port = options.ControlPort ?? options.Port;
-        var socket = Bind("the control API", new IPEndPoint(address, port), "[control]");
+        var socket = BindOrExplain("the control API", new IPEndPoint(address, port), "[control]");
         ControlEndPoint = (IPEndPoint)socket.LocalEndPoint!; // A bound socket has one.
         var application = new MasterApplication(
             EndpointTable.CreateControl(_services), _services.Pages);
         await _web.StartAsync(socket, application).ConfigureAwait(false);
     }
 
-    private static Socket Bind(string who, IPEndPoint endPoint, string setting)
+    private static Socket BindOrExplain(string who, IPEndPoint endPoint, string setting)
     {
         try
         {

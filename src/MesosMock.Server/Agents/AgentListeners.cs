@@ -155,7 +155,8 @@ internal sealed class AgentListener : IDisposable
         {
             while (!_isClosed)
             {
-                if (await TryAcceptAsync().ConfigureAwait(false) is not { } socket)
+                var socket = await TryAcceptAsync().ConfigureAwait(false);
+                if (socket is null)
                 {
                     continue;
                 }

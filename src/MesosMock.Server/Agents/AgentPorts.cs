@@ -30,11 +30,12 @@ internal static class AgentPorts
 
         // Agents of real tasks have their own addresses. Probing the wildcard covers all of them.
         var probed = options.RunsTasks ? IPAddress.Any : listening;
+        var picksFreePorts = port == 0;
         return options with
         {
             AgentIp = $"{listening}",
             AgentAdvertiseIp = FindAdvertised(listening, options.Hostname)?.ToString(),
-            AgentPort = port == 0 ? FindFree(probed, count) : port,
+            AgentPort = picksFreePorts ? FindFree(probed, count) : port,
         };
     }
 

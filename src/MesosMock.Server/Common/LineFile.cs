@@ -14,10 +14,10 @@ internal sealed class LineFile : IDisposable
 
     private const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
-    // EAGAIN, F_SETFL and O_APPEND of Linux.
-    private const int Locked = 11;
-    private const int SetFlags = 4;
-    private const int AppendFlag = 0x400;
+    // These numbers are those of Linux.
+    private const int Locked = 11; // EAGAIN
+    private const int SetFlags = 4; // F_SETFL
+    private const int AppendFlag = 0x400; // O_APPEND
 
     private readonly ArrayBufferWriter<byte> _waiting = new();
     private readonly Stream _file;
@@ -61,8 +61,10 @@ internal sealed class LineFile : IDisposable
         }
     }
 
-    /// <summary>Puts the lines so far in place of the old content, which only the user may read
-    /// from now on: a record has the environments and secrets of tasks.</summary>
+    /// <summary>
+    /// Replaces the old content with the lines so far. From now on only the user may read the file,
+    /// since a record has the environments and secrets of tasks.
+    /// </summary>
     public void Replace()
     {
         if (_keepsOldContent)
@@ -167,7 +169,7 @@ internal sealed class LineFile : IDisposable
         var file = new FileStream(path, options);
         if (mode == FileMode.Append && OperatingSystem.IsLinux())
         {
-            // .NET writes at an offset of its own, also where another process has just written.
+            // Without O_APPEND, .NET would overwrite what another process has just appended.
             _ = Fcntl((int)file.SafeFileHandle.DangerousGetHandle(), SetFlags, AppendFlag);
         }
 
@@ -211,7 +213,7 @@ internal sealed class LineFile : IDisposable
     private static bool EndsWithLine(string path)
     {
         // Pipes and terminals have no length, and nothing to read from.
-        if (new FileInfo(path) is not { Length: > 0 })
+        if (new FileInfo(path).Length == 0)
         {
             return true;
         }
@@ -232,6 +234,7 @@ internal sealed class LineFile : IDisposable
 
     private static string FormatError(string reason, string path)
     {
+        // .NET's message ends with the path: "No space left on device : '/tmp/record'".
         var pathSuffix = $" : '{Path.GetFullPath(path)}'";
         var cause = reason.Replace(pathSuffix, "", StringComparison.Ordinal).TrimEnd('.');
         return $"{path}: {cause}";

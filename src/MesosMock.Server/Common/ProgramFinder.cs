@@ -27,7 +27,8 @@ internal static class ProgramFinder
         var files = from searched in folders
                     from extension in extensions
                     select Path.Combine(searched, name + extension);
-        return files.FirstOrDefault(File.Exists) is { } file ? Path.GetFullPath(file) : null;
+        var found = files.FirstOrDefault(File.Exists);
+        return found is null ? null : Path.GetFullPath(found);
     }
 
     private static string[] SplitVariable(string variable, string fallback) =>

@@ -24,8 +24,8 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
     private LineFile? _record;
     private bool _hasBrokenRecord;
     private bool _isClosed;
-    private TaskCompletionSource? _next;
-    private int _first;
+    private TaskCompletionSource? _entryAdded;
+    private int _oldestIndex;
 
     /// <summary>Creates a store.</summary>
     /// <param name="entriesMax">Entries that are kept; older ones are dropped.</param>
@@ -82,9 +82,9 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
 
             Keep(entry);
             WriteToFiles(entry);
-            if (_next is { } next)
+            if (_entryAdded is { } next)
             {
-                _next = null;
+                _entryAdded = null;
                 next.SetResult();
             }
         }
@@ -101,7 +101,7 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
             var ring = CollectionsMarshal.AsSpan(_entries);
             var offset = OffsetAfter(after);
             var count = Math.Min(entries.Length, ring.Length - offset);
-            var start = count > 0 ? (_first + offset) % ring.Length : 0;
+            var start = count > 0 ? (_oldestIndex + offset) % ring.Length : 0;
             var countBeforeWrap = Math.Min(count, ring.Length - start);
             var countAfterWrap = count - countBeforeWrap;
             ring.Slice(start, countBeforeWrap).CopyTo(entries);
@@ -118,7 +118,7 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
         {
             for (var i = OffsetAfter(after); i < _entries.Count && found.Count < limit; i++)
             {
-                var entry = _entries[(_first + i) % _entries.Count];
+                var entry = _entries[(_oldestIndex + i) % _entries.Count];
                 if (query.Matches(entry))
                 {
                     found.Add(entry);
@@ -139,8 +139,8 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
                 return Task.CompletedTask;
             }
 
-            _next ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
-            return _next.Task;
+            _entryAdded ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
+            return _entryAdded.Task;
         }
     }
 
@@ -214,8 +214,9 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
             return 0;
         }
 
-        var oldest = _entries[_first].Sequence;
-        return (int)Math.Clamp(after + 1 - oldest, 0, _entries.Count);
+        var oldest = _entries[_oldestIndex].Sequence;
+        var firstWanted = after + 1;
+        return (int)Math.Clamp(firstWanted - oldest, 0, _entries.Count);
     }
 
     private void Keep(in JournalEntry entry)
@@ -226,8 +227,8 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
         }
         else
         {
-            _entries[_first] = entry;
-            _first = (_first + 1) % _entriesMax;
+            _entries[_oldestIndex] = entry;
+            _oldestIndex = (_oldestIndex + 1) % _entriesMax;
         }
     }
 

@@ -19,6 +19,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     // delay its own caller.
     private const int TurnsPerRunMax = 64;
 
+    // A null entry is a tick of the clock, for which nobody awaits a reply.
     private readonly ConcurrentQueue<MailboxEntry?> _mailbox = new();
     private readonly List<Effect> _effects = [];
     private readonly Cluster _cluster;
@@ -60,7 +61,11 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         Masters = new(cluster);
         cluster.Simulator.Intercepted = (framework, message, interference) =>
             hub.ShowIntercepted(framework.StreamId, message, interference);
-        cluster.Simulator.WriteFile = effect => _fileFailure = Files?.Apply(effect);
+        cluster.Simulator.WriteFile = effect =>
+        {
+            _fileFailure = Files?.Apply(effect);
+            return _fileFailure;
+        };
         _tick = Tick;
         _wakeUp = clock.CreateWakeUp(_tick);
     }
@@ -76,7 +81,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     /// <summary>Runs the processes of real tasks; null if all tasks are simulated.</summary>
     public ProcessHost? Processes { get; init; }
 
-    /// <summary>Null lets observers take simulated time for real time.</summary>
+    /// <summary>Tells observers the real time; null if they use simulated time instead.</summary>
     public RealTimeDriver? RealTime { get; init; }
 
     /// <summary>Runs the linter; null if there is none.</summary>
@@ -156,7 +161,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     private void Enter(MailboxEntry? posted)
     {
         _mailbox.Enqueue(posted);
-        if (Interlocked.Increment(ref _unfinished) == 1)
+        var wasIdle = Interlocked.Increment(ref _unfinished) == 1;
+        if (wasIdle)
         {
             Run();
         }
@@ -168,6 +174,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         IThreadPoolWorkItem? streamWrite = null;
         do
         {
+            // Another entry waits, so the pool writes the stream that the last turn has left.
             if (streamWrite is not null)
             {
                 ThreadPool.UnsafeQueueUserWorkItem(streamWrite, preferLocal: true);
@@ -180,7 +187,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
                 return;
             }
 
-            // Not empty: _unfinished counts this entry.
+            // This cannot fail, since an entry is queued before _unfinished counts it.
             _mailbox.TryDequeue(out var posted);
             TakeTurn(posted);
             turns++;
@@ -229,7 +236,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     private void CountTick(Instant now)
     {
         _ticks++;
-        _lag = _cluster.NextDue is { } due && due < now ? now - due : TimeSpan.Zero;
+        var due = _cluster.NextDue ?? now;
+        _lag = due < now ? now - due : TimeSpan.Zero;
         _lagTotal += _lag;
     }
 
@@ -239,6 +247,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         var reply = CallReply.Done;
         RealTime?.BeginTurn();
         Lint?.BeginTurn();
+
+        // A turn without a posted entry is a tick of the clock.
         if (posted is null)
         {
             CountTick(now);
@@ -265,10 +275,11 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
             _cluster.AdvanceTo(now);
         }
 
-        // Before any effect or reply leaves the loop.
+        // The log is written before any effect or reply leaves the loop.
         _log?.Flush();
 
-        if (ApplyEffects())
+        var isClockSet = ApplyEffects();
+        if (isClockSet)
         {
             // After a jump in time, everything that was due on the way happens before the reply.
             now = _clock.Now;
@@ -306,7 +317,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
 
     private void JournalFindings(Instant now)
     {
-        if (Lint?.EndTurn() is not { Count: > 0 } reports)
+        var reports = Lint?.EndTurn();
+        if (reports is null || reports.Count == 0)
         {
             return;
         }

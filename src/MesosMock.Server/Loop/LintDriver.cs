@@ -9,25 +9,29 @@ namespace MesosMock.Server.Loop;
 internal sealed class LintDriver(Linter linter, StreamHub hub, RealTime time, ILogger logger)
 {
     private TimeSpan _lastTick;
-    private TimeSpan _paused;
+    private TimeSpan _pausedTotal;
 
     /// <summary>Whether time counts towards no limit, because the framework is suspended.</summary>
     public bool IsPaused { get; set; }
 
     public void BeginTurn()
     {
-        // The linter must see the mock's stalls, after which it restarts its limits. That a
-        // framework has waited for a processor is learned afterwards; the clock then stands.
-        var now = time.Now + time.Stalled - time.Starved;
+        // The linter's clock includes the mock's stalls, after which it restarts its limits. It
+        // leaves out the time in which the framework waited for a processor.
+        var wallTime = time.Now + time.Stalled;
+        var frameworkTime = wallTime - time.Starved;
+
+        // The time since the last turn is negative if such a wait has only now become known. The
+        // linter's clock never goes back, so it then stands until the difference is made up.
+        var accountedTime = linter.Now + _pausedTotal;
+        var elapsed = frameworkTime - accountedTime;
         if (IsPaused)
         {
-            _paused = now - linter.Now;
+            _pausedTotal += elapsed;
         }
-
-        var counted = now - _paused;
-        if (counted > linter.Now)
+        else if (elapsed > TimeSpan.Zero)
         {
-            linter.Now = counted;
+            linter.Now += elapsed;
         }
 
         linter.IsClosedByClient ??= hub.IsClosedByClient;
@@ -70,7 +74,8 @@ internal sealed class LintDriver(Linter linter, StreamHub hub, RealTime time, IL
             }
 
             logger.LintFinds(level, finding.Rule, finding.Message, finding.Remedy);
-            var cause = finding.Evidence is [.., var last] ? last : 0;
+            const long NoCause = 0;
+            var cause = finding.Evidence is [.., var lastEntry] ? lastEntry : NoCause;
             reports.Add(
                 new(finding.Rule, finding.Severity, finding.Framework, finding.Message, cause));
         }

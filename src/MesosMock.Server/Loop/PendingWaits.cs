@@ -60,7 +60,8 @@ internal sealed class PendingWaits(JournalStore journal)
     public void AfterTurn(Cluster cluster)
     {
         Observer?.Invoke(cluster);
-        if (journal.Watcher is null)
+        var hasWaits = journal.Watcher is not null;
+        if (!hasWaits)
         {
             return;
         }
@@ -69,7 +70,7 @@ internal sealed class PendingWaits(JournalStore journal)
         {
             foreach (var wait in _waits)
             {
-                wait.TakeFindings(cluster);
+                wait.ObserveEarlierFindings(cluster);
                 if (wait.Expression.IsMet(cluster))
                 {
                     wait.Complete(journal.Last);
@@ -110,24 +111,30 @@ internal sealed class PendingWait(WaitExpression expression, long after)
     /// <summary>Observes an entry, unless it has already observed it.</summary>
     public void Observe(in JournalEntry entry)
     {
-        if (entry.Sequence > Seen)
+        if (entry.Sequence <= Seen)
         {
-            if (entry.Sequence > Seen + 1)
-            {
-                expression.Miss();
-            }
+            return;
+        }
 
-            Seen = entry.Sequence;
-            if (entry.Kind != JournalKind.Lint || !NeedsFindings)
-            {
-                expression.Observe(entry);
-            }
+        var hasMissedEntries = entry.Sequence > Seen + 1;
+        if (hasMissedEntries)
+        {
+            expression.Miss();
+        }
+
+        Seen = entry.Sequence;
+
+        // ObserveEarlierFindings will count such a finding, and it must not count twice.
+        var isCountedLater = NeedsFindings && entry.Kind == JournalKind.Lint;
+        if (!isCountedLater)
+        {
+            expression.Observe(entry);
         }
     }
 
     /// <summary>Counts the findings so far, once. A finding is a state and not an event: without
     /// this, <c>not lint(error)</c> would hold beside an error.</summary>
-    public void TakeFindings(Cluster cluster)
+    public void ObserveEarlierFindings(Cluster cluster)
     {
         if (!NeedsFindings)
         {

@@ -26,7 +26,7 @@ internal sealed class RealTimeDriver(RealTime real, TimeProvider time, bool dete
         _lastTurn = now;
         if (detectsStalls && _isArmed && gap >= StallMin)
         {
-            // Some time counts, so that limits also run out if every turn is that slow.
+            // One interval counts as running time, so that limits run out even if all turns stall.
             real.OnStall(gap - WakeInterval);
         }
 
@@ -38,7 +38,8 @@ internal sealed class RealTimeDriver(RealTime real, TimeProvider time, bool dete
     public void EndTurn(bool needsTurns, Action wake)
     {
         var never = Timeout.InfiniteTimeSpan;
-        if (needsTurns && (_hasFired || !_isArmed))
+        var isWakeUpPending = _isArmed && !_hasFired;
+        if (needsTurns && !isWakeUpPending)
         {
             _hasFired = false;
             _timer ??= time.CreateTimer(Fire, wake, never, never);
@@ -53,6 +54,7 @@ internal sealed class RealTimeDriver(RealTime real, TimeProvider time, bool dete
     private void Fire(object? wake)
     {
         _hasFired = true;
-        ((Action)wake!)(); // EndTurn passes it
+        var wakeLoop = (Action)wake!; // EndTurn passes it as the timer's state
+        wakeLoop();
     }
 }

@@ -6,6 +6,10 @@ namespace MesosMock.Server.Processes;
 /// <summary>Runs the checks and health checks of real tasks.</summary>
 internal sealed class CheckRunner(ProcessTrees trees) : IDisposable
 {
+    // The results of a TCP check.
+    private const int Connected = 0;
+    private const int NotConnected = 1;
+
     // .NET timers cannot wait much longer, so a longer timeout counts as none.
     private static readonly TimeSpan TimeoutMax = TimeSpan.FromDays(30);
 
@@ -24,7 +28,7 @@ internal sealed class CheckRunner(ProcessTrees trees) : IDisposable
         {
             var check = target switch
             {
-                { Program: { } program } => RunAsync(program, limit.Token),
+                { Program: { } program } => RunProgramAsync(program, limit.Token),
                 { Url: { } url } => GetAsync(url, limit.Token),
                 _ => ConnectAsync(target, limit.Token),
             };
@@ -49,15 +53,16 @@ internal sealed class CheckRunner(ProcessTrees trees) : IDisposable
             using var socket = await LocalHttp
                 .ConnectAsync([address], int.CreateSaturating(target.Port), cancellationToken)
                 .ConfigureAwait(false);
-            return 0;
+            return Connected;
         }
         catch (SocketException)
         {
-            return 1;
+            return NotConnected;
         }
     }
 
-    private async Task<int?> RunAsync(ProgramLaunch program, CancellationToken cancellationToken)
+    private async Task<int?> RunProgramAsync(
+        ProgramLaunch program, CancellationToken cancellationToken)
     {
         var tree = trees.Start(program, output: null, errors: null);
         var status = await trees.WaitAsync(tree, cancellationToken).ConfigureAwait(false);

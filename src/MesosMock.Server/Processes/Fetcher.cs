@@ -53,7 +53,7 @@ internal sealed class Fetcher(ProcessTrees trees) : IDisposable
     /// A volume or an archive may have put a link to a user's file at the path. That file must
     /// keep its bytes and its mode.
     /// </summary>
-    private static FileStream Replace(string path)
+    private static FileStream RecreateFile(string path)
     {
         File.Delete(path);
         return File.Create(path);
@@ -100,7 +100,7 @@ internal sealed class Fetcher(ProcessTrees trees) : IDisposable
         using var source = local is null
             ? await _http.GetStreamAsync(new Uri(uri), cancellationToken).ConfigureAwait(false)
             : WorkDirectory.OpenRegular(local);
-        using var copy = Replace(path);
+        using var copy = RecreateFile(path);
         await source.CopyToAsync(copy, cancellationToken).ConfigureAwait(false);
         if (local is not null && OperatingSystem.IsLinux())
         {
@@ -130,7 +130,7 @@ internal sealed class Fetcher(ProcessTrees trees) : IDisposable
         else if (path.EndsWith(".gz", StringComparison.Ordinal))
         {
             using var packed = new GZipStream(File.OpenRead(path), CompressionMode.Decompress);
-            using var file = Replace(Path.ChangeExtension(path, null));
+            using var file = RecreateFile(Path.ChangeExtension(path, extension: null));
             await packed.CopyToAsync(file, cancellationToken).ConfigureAwait(false);
         }
     }

@@ -59,13 +59,13 @@ internal static class FolderRemoval
     {
         var escaped = $"{Escape(folder)}/";
         var mounts = FindMounts(root);
-        var liesInMount = mounts.Any(mount => mount != escaped && IsWithin(mount, escaped));
+        var liesInMount = mounts.Any(mount => mount != escaped && Encloses(mount, escaped));
         if (liesInMount)
         {
             throw new IOException($"{folder} is kept, because it lies in a mounted folder");
         }
 
-        var containsMount = mounts.Any(mount => IsWithin(escaped, mount));
+        var containsMount = mounts.Any(mount => Encloses(escaped, mount));
         if (!containsMount)
         {
             Directory.Delete(folder, recursive: true);
@@ -80,9 +80,16 @@ internal static class FolderRemoval
     }
 
     /// <summary>Says why a folder is still there after <see cref="Script"/>.</summary>
-    public static string ExplainKept(string folder) => FindMounts(folder) is [var mount, ..]
-        ? $"{folder} is kept, because {mount} cannot be unmounted; unmount it before you delete it"
-        : $"{folder} is kept, because some of its files cannot be deleted";
+    public static string ExplainKept(string folder)
+    {
+        if (FindMounts(folder) is [var mount, ..])
+        {
+            return $"{folder} is kept, because {mount} cannot be unmounted; "
+                + "unmount it before you delete it";
+        }
+
+        return $"{folder} is kept, because some of its files cannot be deleted";
+    }
 
     /// <summary>
     /// The mount points at or below a folder, escaped and with a slash at the end. Only the
@@ -101,11 +108,11 @@ internal static class FolderRemoval
             .. File.ReadAllText("/proc/self/mountinfo")
                 .Split('\n', StringSplitOptions.RemoveEmptyEntries)
                 .Select(line => $"{line.Split(' ')[MountPointField]}/")
-                .Where(mount => IsWithin(escaped, mount)),
+                .Where(mount => Encloses(escaped, mount)),
         ];
     }
 
-    private static bool IsWithin(string folder, string path) =>
+    private static bool Encloses(string folder, string path) =>
         path.StartsWith(folder, StringComparison.Ordinal);
 
     /// <summary>A path as <c>/proc/self/mountinfo</c> has it.</summary>

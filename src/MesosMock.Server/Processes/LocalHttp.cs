@@ -18,7 +18,7 @@ internal static class LocalHttp
 
             // A task that has died must not seem to answer on an old connection.
             PooledConnectionLifetime = TimeSpan.Zero,
-            ConnectCallback = ConnectAsync,
+            ConnectCallback = OpenLocalStreamAsync,
         };
         handler.SslOptions.RemoteCertificateValidationCallback = (_, _, _, errors) =>
             isTrusting || errors == System.Net.Security.SslPolicyErrors.None;
@@ -52,7 +52,8 @@ internal static class LocalHttp
         catch (Exception error)
         {
             socket.Dispose();
-            if (error is not SocketException || addresses.Length == 1)
+            var canTryNext = error is SocketException && addresses.Length > 1;
+            if (!canTryNext)
             {
                 throw;
             }
@@ -61,14 +62,12 @@ internal static class LocalHttp
         return await ConnectAsync(addresses[1..], port, cancellationToken).ConfigureAwait(false);
     }
 
-    private static async ValueTask<Stream> ConnectAsync(
+    private static async ValueTask<Stream> OpenLocalStreamAsync(
         SocketsHttpConnectionContext context, CancellationToken cancellationToken)
     {
         var host = context.DnsEndPoint.Host;
         var port = context.DnsEndPoint.Port;
-        var addresses = IPAddress.TryParse(host, out var literal)
-            ? [literal]
-            : await Dns.GetHostAddressesAsync(host, cancellationToken).ConfigureAwait(false);
+        var addresses = await ResolveAsync(host, cancellationToken).ConfigureAwait(false);
         var local = Array.FindAll(addresses, IsLocal);
         if (local.Length == 0)
         {
@@ -77,5 +76,15 @@ internal static class LocalHttp
 
         var socket = await ConnectAsync(local, port, cancellationToken).ConfigureAwait(false);
         return new NetworkStream(socket, ownsSocket: true);
+    }
+
+    private static Task<IPAddress[]> ResolveAsync(string host, CancellationToken cancellationToken)
+    {
+        if (IPAddress.TryParse(host, out var literal))
+        {
+            return Task.FromResult<IPAddress[]>([literal]);
+        }
+
+        return Dns.GetHostAddressesAsync(host, cancellationToken);
     }
 }

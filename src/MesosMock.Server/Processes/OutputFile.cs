@@ -46,6 +46,7 @@ internal sealed class OutputFile : IAsyncDisposable
     private async Task CopyAsync(long bytesLeft)
     {
         var buffer = new byte[16 * 1024];
+        var isOverLimit = false;
         while (true)
         {
             var count = await _pipe.ReadAsync(buffer, _drainTimeout.Token).ConfigureAwait(false);
@@ -56,11 +57,12 @@ internal sealed class OutputFile : IAsyncDisposable
 
             // The read may complete on the thread of the sockets, which a disk must not block.
             await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-            if (bytesLeft >= 0)
+            if (!isOverLimit)
             {
                 TryWrite(buffer.AsSpan(0, (int)Math.Min(count, bytesLeft)));
                 bytesLeft -= count;
-                if (bytesLeft < 0)
+                isOverLimit = bytesLeft < 0;
+                if (isOverLimit)
                 {
                     WriteLine("\nMesosMock drops the rest; see [run_tasks] max_output_bytes");
                 }

@@ -64,7 +64,8 @@ internal static partial class Posix
                 }
             }
 
-            Check(Spawn(
+            // In C, the lists of arguments and of variables end with a null pointer.
+            Check(PosixSpawn(
                 out var id,
                 program.File,
                 actions,
@@ -100,8 +101,11 @@ internal static partial class Posix
 
     /// <summary>Waits until a child has exited, and takes its wait status.</summary>
     /// <returns>Null if the runtime has reaped it, as it does where SIGCHLD was ignored.</returns>
-    public static int? Reap(int id) =>
-        Wait(id, out var status, options: 0) == id ? status : null;
+    public static int? Reap(int id)
+    {
+        var reapedId = Wait(id, out var status, options: 0);
+        return reapedId == id ? status : null;
+    }
 
     /// <summary>Sends a signal. A process that is gone, or of another user, gets none.</summary>
     public static void Signal(int id, int signal) => _ = Kill(id, signal);
@@ -135,7 +139,7 @@ internal static partial class Posix
     }
 
     [LibraryImport(Library, EntryPoint = "posix_spawn", StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int Spawn(
+    private static partial int PosixSpawn(
         out int id, string file, nint actions, nint attributes, string?[] words, string?[] values);
 
     [LibraryImport(Library, EntryPoint = "posix_spawn_file_actions_init")]

@@ -33,7 +33,7 @@ public sealed class PrivateFolder : IDisposable
                 var folder = _folder.Value;
                 var parent = folder.Parent!.FullName; // it lies in the temporary folder
                 var path = Path.Combine(Posix.RealPath(parent) ?? parent, folder.Name);
-                FolderRemoval.Delete(path, path);
+                FolderRemoval.Delete(path, root: path);
             }
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)

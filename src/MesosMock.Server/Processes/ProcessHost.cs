@@ -169,7 +169,8 @@ internal sealed class ProcessHost : IAsyncDisposable
         {
             Directory.CreateSandbox(sandbox);
             var end = await RunInSandboxAsync(start, job, loop).ConfigureAwait(false);
-            return WaitStatus.ExitCodeOf(end.Status) is > 0
+            var hasFailed = WaitStatus.ExitCodeOf(end.Status) is > 0;
+            return hasFailed
                 ? end with { LastError = TaskOutputs.ReadLastError(Directory, sandbox) }
                 : end;
         }
@@ -185,7 +186,9 @@ internal sealed class ProcessHost : IAsyncDisposable
         }
         finally
         {
-            if (Directory.OnEnded(sandbox) is { } why)
+            // This deletes the oldest sandbox if too many have ended.
+            var why = Directory.OnEnded(sandbox);
+            if (why is not null)
             {
                 _logger.MasterWarns($"Cannot delete a sandbox: {why}");
             }
@@ -216,11 +219,15 @@ internal sealed class ProcessHost : IAsyncDisposable
 
         kill.ThrowIfCancellationRequested();
         job.Tree = TryStart(start.Program, output, errors);
-        await PostAsync(loop, new Command.ProcessStarted(start.Process, job.Tree?.Id ?? 0))
-            .ConfigureAwait(false);
-        var status = job.Tree is { } tree
-            ? await _trees.WaitAsync(tree, kill).ConfigureAwait(false)
-            : WaitStatus.OfExitCode(1);
+        const int NoProcessId = 0;
+        var started = new Command.ProcessStarted(start.Process, job.Tree?.Id ?? NoProcessId);
+        await PostAsync(loop, started).ConfigureAwait(false);
+        if (job.Tree is null)
+        {
+            return new Command.ProcessEnded(start.Process, WaitStatus.OfExitCode(1));
+        }
+
+        var status = await _trees.WaitAsync(job.Tree, kill).ConfigureAwait(false);
         return new Command.ProcessEnded(start.Process, status);
     }
 

@@ -60,7 +60,8 @@ internal sealed class ProcessTrees : IAsyncDisposable
             variables[name] = value;
         }
 
-        variables[MarkName] = mark[(MarkName.Length + 1)..];
+        var markValue = mark[$"{MarkName}=".Length..];
+        variables[MarkName] = markValue;
         var file = Find(program.File, variables["PATH"], program.Directory);
         var complete = program with { File = file, Environment = [.. variables] };
         var tree = new Tree(Posix.Spawn(complete, null, output, errors), mark);
@@ -83,7 +84,8 @@ internal sealed class ProcessTrees : IAsyncDisposable
         lock (_requestsLock)
         {
             _requests.Add(new SignalRequest(tree, signal, isForAll));
-            if (_requests.Count == 1)
+            var beginsBatch = _requests.Count == 1;
+            if (beginsBatch)
             {
                 _sending = SendAsync(_sending);
             }
@@ -172,12 +174,13 @@ internal sealed class ProcessTrees : IAsyncDisposable
         var (tree, signal, isForAll) = request;
         lock (tree.Reaping)
         {
-            if (_bySession.GetValueOrDefault(tree.Id) != tree)
+            var isReaped = _bySession.GetValueOrDefault(tree.Id) != tree;
+            if (isReaped)
             {
                 return false;
             }
 
-            // The first process gets it first: a shell must not see its child end, and exit itself.
+            // The session's leader is first. Otherwise a shell might see its child end, and exit.
             var targets = isForAll ? members.Prepend(tree.Id) : [tree.Id];
             var ids = targets.Except(killed).ToArray();
             foreach (var id in ids)
@@ -191,7 +194,8 @@ internal sealed class ProcessTrees : IAsyncDisposable
             }
 
             killed.UnionWith(ids);
-            return ids.Intersect(members).Any();
+            var hasKilledLivingProcess = ids.Intersect(members).Any();
+            return hasKilledLivingProcess;
         }
     }
 
@@ -206,9 +210,14 @@ internal sealed class ProcessTrees : IAsyncDisposable
 
         Tree? OwnerOf(int id)
         {
+            if (owners.TryGetValue(id, out var knownOwner))
+            {
+                return knownOwner;
+            }
+
             // The null entry ends the recursion if parents form a cycle.
-            var isNew = owners.TryAdd(id, null);
-            if (isNew && entries.TryGetValue(id, out var entry))
+            owners[id] = null;
+            if (entries.TryGetValue(id, out var entry))
             {
                 var owner = _bySession.GetValueOrDefault(entry.Session) ?? OwnerOf(entry.Parent);
                 if (owner is null && entry.FindVariable(_mark) is { } mark)
@@ -234,7 +243,7 @@ internal sealed class ProcessTrees : IAsyncDisposable
 
         public string Mark => mark;
 
-        /// <summary>Keeps a signal from a new process that gets the id after the reaping.</summary>
+        /// <summary>Held to signal and to reap, since a reaped id may be used again.</summary>
         public Lock Reaping { get; } = new();
     }
 }
@@ -273,7 +282,8 @@ internal sealed record ProcessEntry(int Id, int Parent, int Session, long Start,
     public static ProcessEntry? Read(int id)
     {
         var line = ReadFile(id, "stat");
-        var fields = line[(line.LastIndexOf(')') + 1)..].Split(' ');
+        var nameEnd = line.LastIndexOf(')') + 1;
+        var fields = line[nameEnd..].Split(' ');
         if (fields.Length <= StartTimeField)
         {
             return null;

@@ -67,11 +67,14 @@ internal static class RealTaskSetup
 
         var cluster = options.Cluster;
         var isLocal = IPAddress.IsLoopback(options.Address);
-        var hostname = isLocal
-            ? AgentTexts.Loopback
-            : $"{AgentPorts.FindAdvertised(options.Address, cluster.Hostname) ?? options.Address}";
-        var isExposed = !isLocal || cluster.Agents.Any(
-            group => group.Ip is { } ip && !IPAddress.IsLoopback(IPAddress.Parse(ip)));
+        var hostname = AgentTexts.Loopback;
+        if (!isLocal)
+        {
+            var advertised = AgentPorts.FindAdvertised(options.Address, cluster.Hostname);
+            hostname = $"{advertised ?? options.Address}";
+        }
+
+        var isExposed = !isLocal || cluster.Agents.Any(HasExternalIp);
 
         // Frameworks such as Toil assume the port of Mesos. Port 0 picks free ones.
         var hasDefaultPort = options.Port == new MasterServerOptions().Port;
@@ -91,6 +94,9 @@ internal static class RealTaskSetup
             },
         };
     }
+
+    private static bool HasExternalIp(AgentGroupOptions group) =>
+        group.Ip is not null && !IPAddress.IsLoopback(IPAddress.Parse(group.Ip));
 
     /// <summary>Replaces a default host name, and keeps one that the user has chosen.</summary>
     private static AgentGroupOptions WithResolvableName(AgentGroupOptions group, string hostname)

@@ -19,9 +19,12 @@ internal static class TaskOutputs
         var sandbox = await loop
             .ReadAsync(cluster => cluster.Simulator.RealTasks?.FindSandbox(framework, task))
             .ConfigureAwait(false);
-        return sandbox is not null && loop.Processes is { } host
-            ? Read(host.Directory, sandbox)
-            : null;
+        if (sandbox is null || loop.Processes is null)
+        {
+            return null;
+        }
+
+        return Read(loop.Processes.Directory, sandbox);
     }
 
     /// <summary>The last line of a sandbox's stderr, for the log; empty if there is none.</summary>

@@ -63,8 +63,12 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
 
     /// <summary>Follows the symbolic links of a path, which a task may have made.</summary>
     /// <returns>The real path; null if there is none, or if it is outside this directory.</returns>
-    public string? Resolve(string path) =>
-        Posix.RealPath(path) is { } real && IsBelow(root, real) ? real : null;
+    public string? Resolve(string path)
+    {
+        var real = Posix.RealPath(path);
+        var isInside = real is not null && IsBelow(root, real);
+        return isInside ? real : null;
+    }
 
     /// <exception cref="IOException">It cannot be made, or would be elsewhere.</exception>
     public void CreateSandbox(string path)
@@ -93,13 +97,14 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
                 return Directory.Exists(oldest) ? why : null;
             }
 
-            Try(() => DeleteParents(oldest));
+            // An error is expected here: it ends the deletion at the first parent that is in use.
+            CatchFileError(() => DeleteParents(oldest));
             return null;
         }
     }
 
     /// <returns>Why it failed; null if it worked.</returns>
-    public string? TryLink(string path, string target) => Try(() =>
+    public string? TryLink(string path, string target) => CatchFileError(() =>
     {
         var link = new FileInfo(Confine(path));
         if (link.LinkTarget is not null)
@@ -117,7 +122,7 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
     });
 
     /// <returns>Why it failed; null if it worked.</returns>
-    public string? TryDelete(string path) => Try(() =>
+    public string? TryDelete(string path) => CatchFileError(() =>
     {
         var folder = Confine(path);
         var parent = Path.GetDirectoryName(folder)!; // it is below the root
@@ -149,7 +154,7 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
             links.Delete();
         }
 
-        // The first folder that is not empty throws. Those of frameworks stay.
+        // Delete throws at the first folder that is not empty. The folders of frameworks stay.
         while (folder is { Name: not "executors" } && IsBelow(root, folder.FullName))
         {
             folder.Delete();
@@ -157,7 +162,7 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
         }
     }
 
-    private static string? Try(Action change)
+    private static string? CatchFileError(Action change)
     {
         try
         {

@@ -39,8 +39,11 @@ internal abstract class EventStream(
 
     private static readonly TimeSpan HoldTime = TimeSpan.FromMilliseconds(2);
 
-    // Records, new shapes for the records after them, and null for the end.
-    private readonly ConcurrentQueue<object?> _waiting = new();
+    // The entry that ends the stream.
+    private static readonly object EndMarker = new();
+
+    // Records, new shapes for the records after them, and EndMarker.
+    private readonly ConcurrentQueue<object> _waiting = new();
     private readonly TaskCompletionSource<StreamEnd> _ended =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -85,6 +88,9 @@ internal abstract class EventStream(
     /// <summary>How faults change the record that is being encoded; null for not at all.</summary>
     protected Effect.Shape? Shape { get; private set; }
 
+    private TimeSpan TimeSinceFlush =>
+        context.HoldClock.GetElapsedTime(Volatile.Read(ref _flushedAt));
+
     private bool IsBehind => _lateFlush is { IsCompleted: false };
 
     private bool IsClientLost => (StreamEnd)_end is StreamEnd.ByClient or StreamEnd.BehindBound;
@@ -113,13 +119,13 @@ internal abstract class EventStream(
         var previous = Interlocked.CompareExchange(ref _end, (int)end, (int)StreamEnd.None);
         if (previous == (int)StreamEnd.None)
         {
-            _waiting.Enqueue(null);
+            _waiting.Enqueue(EndMarker);
             PumpInPool();
             _finishing.TrySetResult();
         }
         else if (end != StreamEnd.ByMaster)
         {
-            // The simulator ended it while it was silent, and its end still waits.
+            // An earlier end by the simulator may still wait for a fault's silence to be over.
             _shaped?.Abandon();
         }
     }
@@ -146,13 +152,13 @@ internal abstract class EventStream(
     /// <returns>Whether they wait; if not, the caller has to <see cref="Pump"/>.</returns>
     public bool TryHold()
     {
-        if (_waiting.Count >= EventsHeldMax
-            || context.HoldClock.GetElapsedTime(Volatile.Read(ref _flushedAt)) > HoldTime)
+        if (_waiting.Count >= EventsHeldMax || TimeSinceFlush > HoldTime)
         {
             return false;
         }
 
-        if (Interlocked.Exchange(ref _isReleaseSet, 1) == 0)
+        var wasReleaseSet = Interlocked.Exchange(ref _isReleaseSet, 1) == 1;
+        if (!wasReleaseSet)
         {
             var never = Timeout.InfiniteTimeSpan;
             _release ??= context.HoldClock.CreateTimer(
@@ -229,11 +235,15 @@ internal abstract class EventStream(
         }
 
         var flush = output.WriteAsync(piece.Span).AsTask();
-        if (!flush.IsCompleted && await Task.WhenAny(flush, _finishing.Task) != flush)
+        if (!flush.IsCompleted)
         {
-            // The end of a stream does not wait for a client that is behind.
-            _lateFlush = flush;
-            throw new OperationCanceledException();
+            var firstCompleted = await Task.WhenAny(flush, _finishing.Task);
+            if (firstCompleted == _finishing.Task)
+            {
+                // The end of a stream does not wait for a client that is behind.
+                _lateFlush = flush;
+                throw new OperationCanceledException();
+            }
         }
 
         NoticeClosedClient(await flush);
@@ -257,7 +267,7 @@ internal abstract class EventStream(
     }
 
     /// <returns>What must complete before the next entry is taken; null for nothing.</returns>
-    private Task? Process(object? entry, RecordBuffer buffer)
+    private Task? Process(object entry, RecordBuffer buffer)
     {
         if (entry is Effect.Shape change)
         {
@@ -273,20 +283,21 @@ internal abstract class EventStream(
             return null;
         }
 
-        if (entry is null)
+        if (ReferenceEquals(entry, EndMarker))
         {
             Flush();
             End();
         }
         else if (!_isCut && !IsClientLost)
         {
-            return TryWrite(entry, buffer);
+            return StartWrite(entry, buffer);
         }
 
         return null;
     }
 
-    private Task? TryWrite(object record, RecordBuffer buffer)
+    /// <returns>The pending write of a long record; null if there is nothing to wait for.</returns>
+    private Task? StartWrite(object record, RecordBuffer buffer)
     {
         try
         {
@@ -334,7 +345,7 @@ internal abstract class EventStream(
     {
         if (IsBehind)
         {
-            // A normal end that waits already would hide that this event is lost.
+            // Finish is ignored if a normal end is queued already, so the flag records the loss.
             _isCut = true;
             Finish(StreamEnd.BehindBound);
             return;
@@ -353,7 +364,7 @@ internal abstract class EventStream(
         }
         else
         {
-            Write(bytes.Span);
+            WriteBytes(bytes.Span);
         }
 
         if (IsFirst(record))
@@ -362,7 +373,7 @@ internal abstract class EventStream(
         }
     }
 
-    private void Write(ReadOnlySpan<byte> record)
+    private void WriteBytes(ReadOnlySpan<byte> record)
     {
         output.Write(record);
         _unsentBytes += record.Length;

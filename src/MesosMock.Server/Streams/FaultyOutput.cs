@@ -84,7 +84,8 @@ internal sealed class ShapedOutput
                     Process(item);
                 }
 
-                if (!await WriteNextAsync())
+                var mayHaveMore = await WriteNextAsync();
+                if (!mayHaveMore)
                 {
                     return;
                 }
@@ -103,7 +104,12 @@ internal sealed class ShapedOutput
         if (!_due.TryPeek(out var next))
         {
             var isOver = _isEnding && !_shape.IsSilent;
-            return !isOver && await _items.Reader.WaitToReadAsync();
+            if (isOver)
+            {
+                return false;
+            }
+
+            return await _items.Reader.WaitToReadAsync();
         }
 
         var wait = next.Due - Now;
@@ -132,7 +138,7 @@ internal sealed class ShapedOutput
         var passesSilence = item.IsHeartbeat && _shape.KeepsHeartbeats;
         if (item.IsEnd)
         {
-            Flush();
+            EnqueueGathered();
             _isEnding = true;
         }
         else if (item.Shape is { } shape)
@@ -177,7 +183,7 @@ internal sealed class ShapedOutput
             _due.Enqueue(piece with { Due = _lastDue });
         }
 
-        Flush();
+        EnqueueGathered();
         while (!shape.IsSilent && _silenced.TryDequeue(out var record))
         {
             Schedule(record, isHeartbeat: false);
@@ -232,11 +238,11 @@ internal sealed class ShapedOutput
         _gathered.Add(record);
         if (_gathered.Count >= _shape.Coalesce || isHeartbeat)
         {
-            Flush();
+            EnqueueGathered();
         }
     }
 
-    private void Flush()
+    private void EnqueueGathered()
     {
         if (_gathered.Count > 0)
         {
@@ -275,9 +281,8 @@ internal static class RecordSplitter
         ReadOnlyMemory<byte> record, StreamShape shape, long number) => shape.Split switch
         {
             StreamSplit.Bytes => SplitEvery(record, _ => shape.PieceBytes),
-            StreamSplit.Random =>
-                SplitEvery(record, offset => 1 + (int)(Mix(number, offset) % RandomPieceMax)),
-            StreamSplit.InsideLength => SplitAt(record, 1, record.Span.IndexOf((byte)'\n') + 1),
+            StreamSplit.Random => SplitEvery(record, offset => RandomPieceSize(number, offset)),
+            StreamSplit.InsideLength => SplitLengthLine(record),
             StreamSplit.InsideUtf8 => SplitAt(record, InsideCharacter(record.Span)),
             _ => [record],
         };
@@ -289,6 +294,16 @@ internal static class RecordSplitter
         value = (value ^ (value >> 30)) * 0xBF58476D1CE4E5B9;
         value = (value ^ (value >> 27)) * 0x94D049BB133111EB;
         return value ^ (value >> 31);
+    }
+
+    private static int RandomPieceSize(long recordNumber, int offset) =>
+        1 + (int)(Mix(recordNumber, offset) % RandomPieceMax);
+
+    private static List<ReadOnlyMemory<byte>> SplitLengthLine(ReadOnlyMemory<byte> record)
+    {
+        const int AfterFirstDigit = 1;
+        var bodyStart = record.Span.IndexOf((byte)'\n') + 1;
+        return SplitAt(record, AfterFirstDigit, bodyStart);
     }
 
     private static IEnumerable<ReadOnlyMemory<byte>> SplitEvery(
@@ -323,7 +338,8 @@ internal static class RecordSplitter
     /// <summary>After the first byte of a multi-byte character, or in the middle.</summary>
     private static int InsideCharacter(ReadOnlySpan<byte> record)
     {
-        var first = record.IndexOfAnyInRange((byte)0xC0, (byte)0xFF);
+        const byte LeadByteMin = 0xC0;
+        var first = record.IndexOfAnyInRange(LeadByteMin, byte.MaxValue);
         return first < 0 ? record.Length / 2 : first + 1;
     }
 }
@@ -357,6 +373,7 @@ internal static class RecordCorrupter
     /// <summary>Writes a corrupt record of a body, including the length line.</summary>
     public static byte[] Corrupt(ReadOnlySpan<byte> body, RecordDamage damage, WireFormat format)
     {
+        const int AfterBrace = 1;
         var isJson = format == WireFormat.Json;
         var lastIndex = Math.Max(0, body.Length - 1);
         var at = Math.Clamp((int)(damage.Place * body.Length), 0, lastIndex);
@@ -369,9 +386,10 @@ internal static class RecordCorrupter
             RecordDamageKind.BrokenText => Replace(body, at, NotUtf8),
             RecordDamageKind.BitFlip => Replace(body, at, (byte)(body[at] ^ 1)),
             RecordDamageKind.Truncated => Truncate(body, damage, at),
-            RecordDamageKind.NullField when isJson => Insert(body, 1, NullJsonField),
+            RecordDamageKind.NullField when isJson => Insert(body, AfterBrace, NullJsonField),
             RecordDamageKind.NullField => Framed(body),
-            RecordDamageKind.UnknownField when isJson => Insert(body, 1, UnknownJsonField),
+            RecordDamageKind.UnknownField when isJson =>
+                Insert(body, AfterBrace, UnknownJsonField),
             RecordDamageKind.UnknownField => Insert(body, body.Length, UnknownProtobufField),
             _ => Framed(isJson ? UnknownJsonEvent : UnknownProtobufEvent),
         };
@@ -380,8 +398,8 @@ internal static class RecordCorrupter
     private static byte[] Truncate(ReadOnlySpan<byte> body, RecordDamage damage, int at)
     {
         var record = Framed(body);
-        var prefix = record.Length - body.Length;
-        var length = damage.Bytes ?? (prefix + at);
+        var bodyStart = record.Length - body.Length;
+        var length = damage.Bytes ?? (bodyStart + at);
         return record[..Math.Clamp(length, 1, record.Length - 1)];
     }
 

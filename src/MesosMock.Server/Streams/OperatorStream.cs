@@ -51,6 +51,7 @@ internal sealed class OperatorStream(
 
     protected override Task? WriteLong(object record)
     {
+        // The only long record is the first one: the placeholder of the snapshot.
         var cluster = Interlocked.Exchange(ref _snapshot, null);
         return cluster is null ? null : WriteAsync(cluster);
     }

@@ -82,12 +82,16 @@ internal sealed class SchedulerStream(
         var frame = damaged is null
             ? buffer.Frame()
             : RecordCorrupter.Corrupt(buffer.Body, damaged.Damage, Format);
-        ReserveTrafficLog()?.Add(RecordOf(EventOf(record)) with
+        if (ReserveTrafficLog() is { } traffic)
         {
-            Size = frame.Length,
-            Body = damaged is null ? default : frame.ToArray(),
-            Interference = FindInterference(record),
-        });
+            traffic.Add(RecordOf(EventOf(record)) with
+            {
+                Size = frame.Length,
+                Body = damaged is null ? default : frame.ToArray(),
+                Interference = FindInterference(record),
+            });
+        }
+
         return frame;
     }
 

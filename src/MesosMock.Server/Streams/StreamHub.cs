@@ -15,7 +15,7 @@ internal sealed class StreamHub(ILogger logger)
     // The streams for which the current turn of the loop has queued something.
     private readonly List<EventStream> _touched = [];
 
-    // Replaced as a whole, since each event goes through it.
+    // The array is replaced as a whole, so that publishing an event needs no lock.
     private volatile OperatorStream[] _operators = [];
     private volatile bool _isStopped;
     private volatile bool _asksBeforeSubscribe;
@@ -160,11 +160,15 @@ internal sealed class StreamHub(ILogger logger)
         {
             stream.IsTouched = false;
 
-            // Only operators' events are held. Schedulers wait for theirs, and gained nothing.
-            var isHeld = stream is OperatorStream && stream.TryHold();
-            if (!isHeld && stream.Pump() is { } writing)
+            // Only operators' events are held back, since schedulers wait for theirs.
+            if (stream is OperatorStream && stream.TryHold())
             {
-                Start(last);
+                continue;
+            }
+
+            if (stream.Pump() is { } writing)
+            {
+                StartInPool(last);
                 last = writing;
             }
         }
@@ -173,7 +177,7 @@ internal sealed class StreamHub(ILogger logger)
         return last;
     }
 
-    private static void Start(IThreadPoolWorkItem? writing)
+    private static void StartInPool(IThreadPoolWorkItem? writing)
     {
         if (writing is not null)
         {

@@ -47,7 +47,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     {
         get
         {
-            // Each call is counted among the messages first, so there are never more of them.
+            // A call is counted as a message first. In this order, calls never exceed messages.
             var acknowledgements = _acknowledgements.Value;
             var calls = _calls.Value;
             var messages = Interlocked.Read(ref _messages) + _missed.Value;
@@ -57,8 +57,15 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
 
     public long Missed => _missed.Value;
 
-    public long First => 1 + Math.Max(
-        Interlocked.Read(ref _forgotten), Interlocked.Read(ref _messages) - RecordsMax);
+    public long First
+    {
+        get
+        {
+            var lastForgotten = Interlocked.Read(ref _forgotten);
+            var lastOverwritten = Interlocked.Read(ref _messages) - RecordsMax;
+            return Math.Max(lastForgotten, lastOverwritten) + 1;
+        }
+    }
 
     public void Watch() => _isOn = true;
 
@@ -110,7 +117,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         var number = Interlocked.Increment(ref _messages);
         if (record.IsCall)
         {
-            CountCall(record.Message?.UpdateUuid is not null);
+            CountCall(isAcknowledgement: record.Message?.UpdateUuid is not null);
         }
 
         var index = IndexOf(number);
@@ -234,17 +241,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
 
     private bool TryReserveRoom()
     {
-        // Threads that start a second together may take a few more.
-        var second = time.GetTimestamp() / time.TimestampFrequency;
-        var seen = Interlocked.Read(ref _second);
-        if (second > seen && Interlocked.CompareExchange(ref _second, second, seen) == seen)
-        {
-            var all = Totals.Messages;
-            var isFlood = second == seen + 1 && all - _messagesBeforeSecond > RecordsMax;
-            _limitThisSecond = isFlood ? RecordsOfFloodMax : RecordsMax;
-            _messagesBeforeSecond = all;
-            Volatile.Write(ref _keptThisSecond, 0);
-        }
+        ResetLimitEachSecond();
 
         // In a flood this test spares the threads a contended write.
         if (Volatile.Read(ref _keptThisSecond) >= Volatile.Read(ref _limitThisSecond))
@@ -254,6 +251,31 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
 
         var kept = Interlocked.Increment(ref _keptThisSecond);
         return kept <= Volatile.Read(ref _limitThisSecond);
+    }
+
+    private void ResetLimitEachSecond()
+    {
+        var second = time.GetTimestamp() / time.TimestampFrequency;
+        var lastSecond = Interlocked.Read(ref _second);
+        if (second <= lastSecond)
+        {
+            return;
+        }
+
+        // Only one thread resets the limit. Meanwhile the others may keep a few messages too many.
+        var hasWon = Interlocked.CompareExchange(ref _second, second, lastSecond) == lastSecond;
+        if (!hasWon)
+        {
+            return;
+        }
+
+        var messages = Totals.Messages;
+        var messagesOfLastSecond = messages - _messagesBeforeSecond;
+        var followsDirectly = second == lastSecond + 1;
+        var isFlood = followsDirectly && messagesOfLastSecond > RecordsMax;
+        _limitThisSecond = isFlood ? RecordsOfFloodMax : RecordsMax;
+        _messagesBeforeSecond = messages;
+        Volatile.Write(ref _keptThisSecond, 0);
     }
 
     /// <summary>Stores a message in the ring.</summary>
