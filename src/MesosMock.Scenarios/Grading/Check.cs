@@ -118,6 +118,14 @@ internal enum Ending
 /// <param name="Damage">What it costs if the step fails.</param>
 internal sealed record CheckStep(string Text, Damage Damage = Damage.Wrong)
 {
+    /// <summary>Stands in a <c>because</c> for the entries that the expression has counted.
+    /// </summary>
+    public const string CountPlaceholder = "{count}";
+
+    /// <summary>Its <c>because</c>, if that has <see cref="CountPlaceholder"/>; else null. It must
+    /// have no other variable.</summary>
+    public string? BecauseWithCount { get; init; }
+
     /// <summary>Whether its verb is <c>crash</c>. Only steps from a file have this.</summary>
     public bool IsCrash { get; init; }
 

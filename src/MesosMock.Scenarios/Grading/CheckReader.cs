@@ -47,7 +47,7 @@ internal static class CheckReader
 
     /// <exception cref="InvalidOperationException">The file has a mistake.</exception>
     public static IReadOnlyList<Check> Read(string id) =>
-        ReadFile($"Checks/{id}.toml", (root, document) => Read(id, root, document));
+        ReadFile($"Checks/{id}.toml", (root, document) => ReadChecks(id, root, document));
 
     /// <summary>Reads a TOML file that is built in.</summary>
     /// <exception cref="InvalidOperationException">The file has a mistake.</exception>
@@ -69,15 +69,22 @@ internal static class CheckReader
     /// <summary>The keys of a scenario stay as they are written; its reader checks them.</summary>
     /// <param name="step">The table of the step.</param>
     /// <param name="document">Its file.</param>
-    /// <param name="others">Further keys that are none of a scenario.</param>
+    /// <param name="others">Further keys to leave out, since a scenario does not know them.</param>
     public static CheckStep ReadStep(
         TableReader step, TomlDocument document, params string[] others)
     {
         var keys = step.Keys.Except([DamageKey, OnlyForKey, .. others])
             .Select(key => $"{key} = {TextOf(step.Find(key)!)}"); // one of its keys
         var damage = step.TryRead(DamageKey, WordOf<Damage>(), out var cost) ? cost : Damage.Wrong;
-        return new CheckStep(string.Join(", ", keys), damage)
+
+        // A scenario has no variable for the count, so its text has the letter N there.
+        var text = string.Join(", ", keys)
+            .Replace(CheckStep.CountPlaceholder, "N", StringComparison.Ordinal);
+        var because = (step.Find("because") as TomlString)?.Value ?? "";
+        var hasCount = because.Contains(CheckStep.CountPlaceholder, StringComparison.Ordinal);
+        return new CheckStep(text, damage)
         {
+            BecauseWithCount = hasCount ? because : null,
             Fits = step.TryRead(OnlyForKey, OnlyFor, out var fits) ? fits : _ => true,
             IsCrash = step.Find("crash") is not null,
             Actions = ReadActions(step.Find("do") ?? step.Find("trigger")),
@@ -109,7 +116,7 @@ internal static class CheckReader
         }
     }
 
-    private static Check[] Read(string id, SectionReader root, TomlDocument document)
+    private static Check[] ReadChecks(string id, SectionReader root, TomlDocument document)
     {
         var table = root.Section("check");
         var check = new Check(
@@ -137,13 +144,13 @@ internal static class CheckReader
         Check[] variants = [.. root.Sections("variant").Select(part => ReadVariant(part, check))];
         if (pending is not null)
         {
-            return [.. Interrupt(check, pending)];
+            return [.. VaryInterruption(check, pending)];
         }
 
         return variants.Length == 0 ? [check] : variants;
     }
 
-    private static IEnumerable<Check> Interrupt(Check check, string pending)
+    private static IEnumerable<Check> VaryInterruption(Check check, string pending)
     {
         foreach (var interruption in Interruptions)
         {

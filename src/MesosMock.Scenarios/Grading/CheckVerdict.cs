@@ -303,7 +303,7 @@ internal sealed class CheckVerdict(
                 plain with { Verdict = step.Verdict, Sentence = step.Because ?? step.Details[0] },
             Verdict.Unclear => JudgeNotInjected(plain),
             Verdict.Fail => JudgeFailedStep(plain, step, source),
-            _ => JudgeWeakStep(plain, step),
+            _ => JudgeWeakStep(plain, step, source),
         };
     }
 
@@ -315,7 +315,7 @@ internal sealed class CheckVerdict(
 
     private CheckResult JudgeFailedStep(CheckResult plain, StepResult step, CheckStep source)
     {
-        var sentence = Explain(step) + DescribeLaunches(source.Damage);
+        var sentence = Explain(step, source) + DescribeLaunches(source.Damage);
         return Failed(plain, source.Damage, sentence) with
         {
             HasReplacedHealthyTask = source.IsGuard,
@@ -323,16 +323,16 @@ internal sealed class CheckVerdict(
         };
     }
 
-    private CheckResult JudgeWeakStep(CheckResult plain, StepResult step)
+    private CheckResult JudgeWeakStep(CheckResult plain, StepResult step, CheckStep source)
     {
         if (step.Step.Late is null)
         {
-            return Weak(plain, WeakReason.Other, Explain(step));
+            return Weak(plain, WeakReason.Other, Explain(step, source));
         }
 
         if (step.Because is not null)
         {
-            return Weak(plain, WeakReason.Slow, Explain(step));
+            return Weak(plain, WeakReason.Slow, Explain(step, source));
         }
 
         var limit = DurationText.Format(file.Prompt);
@@ -345,11 +345,15 @@ internal sealed class CheckVerdict(
     private bool WaitsForVolume(StepResult step) =>
         step.Doubt is { Kind: DoubtKind.NoRoom } && facts.Seen.HasVolumes && file.MayWait;
 
-    private static string Explain(StepResult step)
+    private static string Explain(StepResult step, CheckStep source)
     {
-        // An N in the sentence of a step stands for what its expression has counted.
-        var because = step.Because ?? "";
-        var reason = because.Replace(" N ", $" {step.EntryCount} ", StringComparison.Ordinal);
+        var reason = step.Because ?? "";
+        if (source.BecauseWithCount is { } template)
+        {
+            reason = template.Replace(
+                CheckStep.CountPlaceholder, $"{step.EntryCount}", StringComparison.Ordinal);
+        }
+
         if (step.Step.Verb == Verb.Never || step.Step.Within == TimeSpan.Zero)
         {
             return reason;
