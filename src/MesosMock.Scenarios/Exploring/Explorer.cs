@@ -52,16 +52,14 @@ internal sealed class Explorer(
             listener.OnNote(error.Message);
         }
 
-        var findings = _findings.Values.OrderBy(finding => finding.Number).Select(finding =>
-            finding with { Sequences = _failures[finding.Result.Symptom] });
+        var findings = _findings.Values
+            .OrderBy(finding => finding.Number)
+            .Select(finding => finding with { Sequences = _failures[finding.Result.Symptom] });
+        var applicable = ExploreFault.All.Where(fault => fault.Step.Fits(_facts));
         return new(_facts, _judged, [.. findings])
         {
             Unconfirmed = _unconfirmed,
-            Unreached =
-            [
-                .. ExploreFault.All.Where(fault => fault.Step.Fits(_facts))
-                    .Select(fault => fault.Name).Except(_reached.Keys),
-            ],
+            Unreached = [.. applicable.Select(fault => fault.Name).Except(_reached.Keys)],
         };
     }
 
@@ -79,8 +77,8 @@ internal sealed class Explorer(
             {
                 while (!isOver())
                 {
-                    var (number, sequence) = Next(generator);
-                    await TryAsync(number, sequence, player);
+                    var (number, sequence) = DrawNext(generator);
+                    await PlaySequenceAsync(number, sequence, player);
                 }
             }
         }
@@ -93,7 +91,8 @@ internal sealed class Explorer(
         }
     }
 
-    /// <summary>A plain bug would fail most sequences, so its faults are left out.</summary>
+    /// <summary>Plays the basic checks. Faults that the framework does not survive even alone are
+    /// left out, since they would fail most sequences.</summary>
     /// <returns>Whether a fault may be drawn.</returns>
     private async Task<Predicate<ExploreFault>> LearnAsync(FreshPlayer player)
     {
@@ -127,7 +126,7 @@ internal sealed class Explorer(
         return await player.PlayAsync(check, _facts);
     }
 
-    private (int Number, FaultSequence Sequence) Next(FaultSequenceGenerator generator)
+    private (int Number, FaultSequence Sequence) DrawNext(FaultSequenceGenerator generator)
     {
         lock (_lock)
         {
@@ -136,7 +135,7 @@ internal sealed class Explorer(
         }
     }
 
-    private async Task TryAsync(int number, FaultSequence sequence, FreshPlayer player)
+    private async Task PlaySequenceAsync(int number, FaultSequence sequence, FreshPlayer player)
     {
         var id = $"burst-{number}";
         var result = await player.PlayAsync(sequence.ToCheck(id), _facts);
@@ -148,14 +147,15 @@ internal sealed class Explorer(
         }
 
         var failures = _failures.AddOrUpdate(result.Symptom, 1, (_, count) => count + 1);
-        if (failures == 1)
+        var isNewSymptom = failures == 1;
+        if (isNewSymptom)
         {
             listener.OnNote($"{id} ({sequence}) failed, and is being shrunk: {result.Sentence}");
-            await ConfirmAsync(number, sequence, result, player);
+            await ShrinkAndConfirmAsync(number, sequence, result, player);
         }
     }
 
-    private async Task ConfirmAsync(
+    private async Task ShrinkAndConfirmAsync(
         int number, FaultSequence sequence, CheckResult first, FreshPlayer player)
     {
         // Ctrl-C must not lose a failure that is still being shrunk.
@@ -172,14 +172,14 @@ internal sealed class Explorer(
                 NoteReached(candidate, result);
             }
 
-            var at = Array.FindIndex(results, other => other.Symptom == first.Symptom);
-            if (at < 0)
+            var stillFailing = Array.FindIndex(results, other => other.Symptom == first.Symptom);
+            if (stillFailing < 0)
             {
                 break;
             }
 
-            sequence = smaller[at];
-            finding = FindingOf(number, sequence, results[at]);
+            sequence = smaller[stillFailing];
+            finding = FindingOf(number, sequence, results[stillFailing]);
             _findings[first.Symptom] = finding;
         }
 
@@ -222,8 +222,9 @@ internal sealed class Explorer(
             return;
         }
 
-        var opening = new CheckFile(result.Check, _facts, plan) { IsSteady = true }.Opening.Count;
-        foreach (var (fault, step) in sequence.Faults.Zip(played.Steps.Skip(opening)))
+        var file = new CheckFile(result.Check, _facts, plan) { IsSteady = true };
+        var faultSteps = played.Steps.Skip(file.Opening.Count);
+        foreach (var (fault, step) in sequence.Faults.Zip(faultSteps))
         {
             var hadEffect = fault.AddsRule
                 ? played.Framework.Faults.Contains(fault.Name)

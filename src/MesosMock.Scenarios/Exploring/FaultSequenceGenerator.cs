@@ -23,14 +23,16 @@ internal sealed class FaultSequenceGenerator(
 
     private int _drawn;
 
+    private bool IsService => jobTime == TimeSpan.Zero;
+
     private double PauseScale =>
-        jobTime == TimeSpan.Zero ? 1 : Math.Clamp(jobTime / JobTimeOfPauses, PauseScaleMin, 1);
+        IsService ? 1 : Math.Clamp(jobTime / JobTimeOfPauses, PauseScaleMin, 1);
 
     public FaultSequence Next()
     {
         var faults = DrawFaults().Index();
 
-        // In the order of the groups, the interruption meets what is pending.
+        // Unshuffled, the first fault leaves something pending, and the second one interrupts it.
         var isInOrder = Uniform("order") < InOrderRatio;
         if (!isInOrder)
         {

@@ -4,6 +4,9 @@ namespace MesosMock.Scenarios.Export;
 /// configuration list all keys, so a new one is exported without a change here.</summary>
 internal static class ChangedKeys
 {
+    /// <summary>The value of a key that a scenario must not have.</summary>
+    public const string Withheld = "";
+
     private const string Tls = "tls.";
 
     // They concern the user's terminal, or have a place of their own in a scenario, or only set the
@@ -26,7 +29,7 @@ internal static class ChangedKeys
     /// </summary>
     public static List<KeyValuePair<string, string>> Of(IEnumerable<ConfigurationRow> rows)
     {
-        var defaultRows = ConfigurationLoader.Load(null, []).Rows;
+        var defaultRows = ConfigurationLoader.Load(path: null, []).Rows;
         var defaults = defaultRows.Select(row => (row.Path, row.Value)).ToHashSet();
         var changed = rows
             .Where(row => !IsInArrayOfTables(row) && !IsAmong(row.Path, Unrelated))
@@ -42,7 +45,7 @@ internal static class ChangedKeys
             var path = row.Path;
             var needsSecrets = hasSecrets && path.Contains("authenticat", StringComparison.Ordinal);
             var needsFiles = hasTlsFiles && path.StartsWith(Tls, StringComparison.Ordinal);
-            var value = IsPrivate(path) || needsSecrets || needsFiles ? "" : row.Value;
+            var value = IsPrivate(path) || needsSecrets || needsFiles ? Withheld : row.Value;
             keys.Add(KeyValuePair.Create(path, value));
         }
 
@@ -51,14 +54,14 @@ internal static class ChangedKeys
 
     /// <summary>The changed keys of a running cluster. Its options are newer than its configuration
     /// after a reload, and have the text of the ACLs instead of their file.</summary>
-    public static List<KeyValuePair<string, string>> Of(ClusterView view)
+    public static List<KeyValuePair<string, string>> OfRunningCluster(ClusterView view)
     {
         var options = view.Options;
         var usual = new ClusterOptions();
 
         // Reading an empty file with these options as its defaults gives a row for each key.
         var report = new ConfigurationReport(fileName: null, document: null, flags: []);
-        SettingsReader.Read(report, null, null, new()
+        SettingsReader.Read(report, table: null, agents: null, new()
         {
             Cluster = options with { Hostname = usual.Hostname, Agents = usual.Agents },
             Speed = options.Speed,
@@ -78,8 +81,12 @@ internal static class ChangedKeys
         ScenarioReader.IgnoredKeys.Contains(path) || Secrets.Contains(path) || IsAmong(path, Local);
 
     private static string[] FindIgnoredRules(LintView lint) =>
-        [.. lint.Findings.Where(finding => finding.IsIgnored).Select(finding => finding.Rule)
-            .Distinct()];
+    [
+        .. lint.Findings
+            .Where(finding => finding.IsIgnored)
+            .Select(finding => finding.Rule)
+            .Distinct(),
+    ];
 
     private static bool IsAmong(string path, string[] starts) =>
         starts.Any(start => path.StartsWith(start, StringComparison.Ordinal));

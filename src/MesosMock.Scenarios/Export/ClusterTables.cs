@@ -9,14 +9,19 @@ internal static class ClusterTables
     public static IEnumerable<string> LinesOf(ClusterView view)
     {
         var options = view.Options;
-        var single = FindSingle(options);
-        var keys = ChangedKeys.Of(view);
-        keys.AddRange(single ?? []);
-        var leftOut = keys.Where(key => key.Value.Length == 0).Select(key => key.Key).ToList();
-        var exported = keys.Where(key => key.Value.Length > 0);
+        var hasUsualAgents = HasUsualAgents(options);
+        var keys = ChangedKeys.OfRunningCluster(view);
+        if (hasUsualAgents)
+        {
+            keys.AddRange(KeysOfAgentCount(options.Agents[0].Count));
+        }
+
+        var withheld = keys.Where(key => key.Value is ChangedKeys.Withheld);
+        var exported = keys.Where(key => key.Value is not ChangedKeys.Withheld);
+        var leftOut = withheld.Select(key => key.Key).ToList();
 
         List<string> lines = [.. DescribeLeftOut(leftOut, options), .. TablesOf(exported)];
-        if (single is null)
+        if (!hasUsualAgents)
         {
             lines.AddRange(options.Agents.SelectMany(TableOf));
         }
@@ -80,21 +85,26 @@ internal static class ClusterTables
         }
     }
 
-    /// <summary>The key for agents that differ only in their number; null for others.</summary>
-    private static KeyValuePair<string, string>[]? FindSingle(ClusterOptions options)
+    /// <summary>Whether the agents differ from the default ones at most in their number.</summary>
+    private static bool HasUsualAgents(ClusterOptions options)
     {
         // The scenario will not have the key realistic, which changes the default host names.
         var report = new ConfigurationReport(fileName: null, document: null, flags: []);
         var emptySection = new SectionReader(report, "mesos", table: null);
         var usual = AgentGroupReader.ReadSingle(emptySection, options with { Agents = [] });
-        if (options.Agents is not [var only] || only != usual with { Count = only.Count })
+        if (options.Agents is not [var only])
         {
-            return null;
+            return false;
         }
 
+        return only == usual with { Count = only.Count };
+    }
+
+    private static KeyValuePair<string, string>[] KeysOfAgentCount(int count)
+    {
         var usualCount = new ClusterOptions().Agents[0].Count;
         var countKey = $"mesos.{AgentGroupReader.SingleKeys[0]}";
-        return only.Count == usualCount ? [] : [KeyValuePair.Create(countKey, $"{only.Count}")];
+        return count == usualCount ? [] : [KeyValuePair.Create(countKey, $"{count}")];
     }
 
     private static IEnumerable<string> TableOf(AgentGroupOptions group) => Table(

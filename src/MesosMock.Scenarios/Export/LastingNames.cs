@@ -14,7 +14,7 @@ internal sealed partial class LastingNames
     private static readonly TimeSpan Rounding = TimeSpan.FromMilliseconds(1);
 
     // Stands for {framework} until the braces of users' texts are doubled.
-    private readonly string _variable = $"{Guid.NewGuid():N}";
+    private readonly string _frameworkMarker = $"{Guid.NewGuid():N}";
     private readonly ClusterView _view;
     private readonly FrameworkView[] _frameworks;
     private readonly FrameworkView? _tested;
@@ -24,7 +24,7 @@ internal sealed partial class LastingNames
     private readonly ILookup<string?, Instant> _losses;
     private readonly HashSet<string?> _ranLater;
     private readonly long? _subscribed;
-    private readonly Dictionary<(string Key, object Tasks), bool> _isWork = [];
+    private readonly Dictionary<(string Key, object Tasks), bool> _sequentialByKey = [];
 
     /// <param name="run">What has happened.</param>
     /// <param name="view">The cluster now.</param>
@@ -51,11 +51,10 @@ internal sealed partial class LastingNames
         _byStem = tasks.ToLookup(task => StemOf(task.Id.Value));
         _losses = run.Changes.Where(change => change.Kind == ChangeKind.Lost)
             .ToLookup(change => change.Entry.Task, change => change.Entry.Time);
-        _ranLater =
-        [
-            .. run.Changes.Where(change => change.Kind is ChangeKind.Ran or ChangeKind.RanAgain
-                && change.Entry.Sequence > first.Sequence).Select(change => change.Entry.Task),
-        ];
+        var laterStarts = run.Changes
+            .Where(change => change.Kind is ChangeKind.Ran or ChangeKind.RanAgain)
+            .Where(change => change.Entry.Sequence > first.Sequence);
+        _ranLater = [.. laterStarts.Select(change => change.Entry.Task)];
         _subscribed = run.HasGaps ? null : run.FirstSubscription?.Sequence;
     }
 
@@ -70,14 +69,14 @@ internal sealed partial class LastingNames
         var parsed = step.Action.Parsed;
         var found = new Targets(step);
         string[] selectors =
-            [.. parsed.Selectors.Select(selector => TextOf(Rename(selector, found)))];
+            [.. parsed.Selectors.Select(selector => TextOf(RenameSelector(selector, found)))];
         var arguments = new ActionArguments();
         foreach (var name in parsed.Arguments.Given)
         {
             var value = parsed.Arguments.Required(name);
             if (name == Target && Selector.TryParse(value, out var target, out _))
             {
-                value = $"{Rename(target!, new Targets(step))}"; // valid, so parsed
+                value = $"{RenameSelector(target!, new Targets(step))}"; // valid, so parsed
             }
 
             Set(name, value);
@@ -117,17 +116,18 @@ internal sealed partial class LastingNames
     private static bool HadLeftBefore(FrameworkView framework, Instant time) =>
         framework.UnregisteredAt < time || framework.DisconnectedAt < time;
 
-    private Selector Rename(Selector selector, Targets found)
+    private Selector RenameSelector(Selector selector, Targets found)
     {
         if (selector.Kind is not { } kind)
         {
             return selector;
         }
 
-        // An offer stands for its agent here, and the answer has named that.
-        if (kind == TargetKind.Offer && selector.IsExact
-            && found.Step.Action is { Parsed.Action.Info.Targets: TargetKind.Agent } action
-            && action.Facts.Agent is { } agent)
+        // An action on agents may select one by its offer. The reply has named that agent.
+        var action = found.Step.Action;
+        var namesOffer = kind == TargetKind.Offer && selector.IsExact;
+        var actsOnAgents = action.Parsed.Action.Info.Targets == TargetKind.Agent;
+        if (namesOffer && actsOnAgents && action.Facts.Agent is { } agent)
         {
             return new(TargetKind.Agent, [new(AgentOf(agent))], []);
         }
@@ -140,35 +140,36 @@ internal sealed partial class LastingNames
 
         return new(
             kind,
-            [.. Rename(selector.Names, name => NameOf(kind, name, found))],
-            [.. selector.Fields.Select(field => Rename(field, kind, found))]);
+            [.. RenameGlobs(selector.Names, name => RenameTarget(kind, name, found))],
+            [.. selector.Fields.Select(field => RenameField(field, kind, found))]);
     }
 
-    private FieldCondition Rename(FieldCondition field, TargetKind kind, Targets found)
+    private FieldCondition RenameField(FieldCondition field, TargetKind kind, Targets found)
     {
         Func<string, string> rename = field.Field switch
         {
-            TargetField.Id when kind == TargetKind.Task => id => TaskOf(id, found, isId: true),
+            TargetField.Id when kind == TargetKind.Task => id => RenameTask(id, found, isId: true),
             TargetField.Id when kind is TargetKind.Agent or TargetKind.Framework => ShortId.Shorten,
-            TargetField.Id => id => NameOf(kind, id, found),
+            TargetField.Id => id => RenameTarget(kind, id, found),
             TargetField.Agent => AgentOf,
-            TargetField.Framework => name => FrameworkOf(name, found.Step),
+            TargetField.Framework => name => RenameFramework(name, found.Step),
             _ => text => text,
         };
-        return field with { Globs = [.. Rename(field.Globs, rename)] };
+        return field with { Globs = [.. RenameGlobs(field.Globs, rename)] };
     }
 
-    private static IEnumerable<Glob> Rename(IEnumerable<Glob> names, Func<string, string> rename) =>
+    private static IEnumerable<Glob> RenameGlobs(
+        IEnumerable<Glob> names, Func<string, string> rename) =>
         names.Select(name => name.IsOpen ? name : new Glob(rename(name.Text))).Distinct();
 
-    private string NameOf(TargetKind kind, string name, Targets found)
+    private string RenameTarget(TargetKind kind, string name, Targets found)
     {
         switch (kind)
         {
             case TargetKind.Agent:
                 return AgentOf(name);
             case TargetKind.Task:
-                return TaskOf(name, found, isId: false);
+                return RenameTask(name, found, isId: false);
             case TargetKind.Offer:
                 found.Count++;
                 found.Awaited = "offer(*)";
@@ -176,7 +177,7 @@ internal sealed partial class LastingNames
                     $"offer {ShortId.Of(name)} has another id next time, so any is taken");
                 return "*";
             default:
-                return FrameworkOf(name, found.Step);
+                return RenameFramework(name, found.Step);
         }
     }
 
@@ -193,7 +194,7 @@ internal sealed partial class LastingNames
         return saved?.Hostname ?? ShortId.Shorten(name);
     }
 
-    private string FrameworkOf(string name, WrittenStep step)
+    private string RenameFramework(string name, WrittenStep step)
     {
         var framework = Array.Find(
             _frameworks, known => RefersTo(name, known.Id.Value) || known.StreamId == name);
@@ -203,12 +204,12 @@ internal sealed partial class LastingNames
             step.Notes.Add($"{ShortId.Shorten(frameworkName)} is not the framework under test");
         }
 
-        // The variable keeps the first id, so one that came with a new id goes by its name.
+        // {framework} stands for the first id. A framework with a later id is selected by name.
         var hasFirstId = framework is null || framework == _tested;
-        return frameworkName == Framework && hasFirstId ? _variable : frameworkName;
+        return frameworkName == Framework && hasFirstId ? _frameworkMarker : frameworkName;
     }
 
-    private string TaskOf(string id, Targets found, bool isId)
+    private string RenameTask(string id, Targets found, bool isId)
     {
         found.Count++;
         var stem = StemOf(id);
@@ -222,11 +223,12 @@ internal sealed partial class LastingNames
         var task = _byId[id].LastOrDefault() ?? _byStem[stem].LastOrDefault();
         var name = task?.Info.Name ?? "";
         var work = ChooseTaskName(id, name, isId);
-        if (work != id && work != name && !IsWork(stem, _byStem))
+        var selectsByStem = work != id && work != name;
+        if (selectsByStem && !RanSequentially(stem, _byStem))
         {
             found.MarkVague($"task {id} has another id next time, so any like it is taken");
         }
-        else if (!_byId.Contains(id) && task is null)
+        else if (task is null)
         {
             found.MarkVague($"task {id} is forgotten, so any like it is taken");
         }
@@ -256,7 +258,7 @@ internal sealed partial class LastingNames
             return id;
         }
 
-        if (!isId && IsWork(name, _byName) && IsLasting(name, id))
+        if (!isId && RanSequentially(name, _byName) && IsLasting(name, id))
         {
             return name;
         }
@@ -267,16 +269,17 @@ internal sealed partial class LastingNames
 
     /// <summary>Whether the tasks under a key ran one after the other, and not in parallel.
     /// </summary>
-    private bool IsWork(string key, ILookup<string, TaskView> tasks)
+    private bool RanSequentially(string key, ILookup<string, TaskView> tasks)
     {
-        if (!_isWork.TryGetValue((key, tasks), out var isWork))
+        if (!_sequentialByKey.TryGetValue((key, tasks), out var isSequential))
         {
             var successive = tasks[key].Zip(tasks[key].Skip(1));
-            isWork = key.Length > 0 && successive.All(pair => EndsBefore(pair.First, pair.Second));
-            _isWork[(key, tasks)] = isWork;
+            isSequential = key.Length > 0
+                && successive.All(pair => EndsBefore(pair.First, pair.Second));
+            _sequentialByKey[(key, tasks)] = isSequential;
         }
 
-        return isWork;
+        return isSequential;
     }
 
     private bool EndsBefore(TaskView task, TaskView next) =>
@@ -316,7 +319,7 @@ internal sealed partial class LastingNames
     private static bool RefersTo(string name, string id) =>
         name == id || name == SelectorMatcher.Suffix(id);
 
-    /// <summary>An id up to a last part that only counts: <c>web-2.</c> of <c>web-2.17</c>.
+    /// <summary>An id without the counter at its end: <c>web-2.</c> of <c>web-2.17</c>.
     /// </summary>
     private static string StemOf(string id)
     {
@@ -332,8 +335,12 @@ internal sealed partial class LastingNames
 
     private static string TextOf(Selector selector) => selector.ToStringWithParentheses();
 
-    private string Escape(string text) => text.Replace("{", "{{").Replace("}", "}}")
-        .Replace(_variable, $"{{{Template.Framework}}}");
+    /// <summary>Doubles all braces, then turns the marker into <c>{framework}</c>.</summary>
+    private string Escape(string text)
+    {
+        var escaped = text.Replace("{", "{{").Replace("}", "}}");
+        return escaped.Replace(_frameworkMarker, "{" + Template.Framework + "}");
+    }
 
     // A part of a UUID, a hash or a timestamp.
     [GeneratedRegex("[0-9a-fA-F]{8}")]

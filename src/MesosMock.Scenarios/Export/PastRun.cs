@@ -22,7 +22,7 @@ internal sealed class PastRun
     private readonly List<DoneAction> _actions = [];
     private readonly List<Change> _changes = [];
     private readonly Dictionary<(string? Framework, string Task), string?> _states = [];
-    private JournalEntry? _asked;
+    private JournalEntry? _pendingAction;
     private int _losses;
 
     public PastRun(IClusterJournal journal, ClusterView view)
@@ -40,7 +40,11 @@ internal sealed class PastRun
 
             foreach (var entry in page.AsSpan(0, count))
             {
-                HasGaps |= entry.Sequence != after + 1;
+                if (entry.Sequence != after + 1)
+                {
+                    HasGaps = true;
+                }
+
                 after = entry.Sequence;
                 Observe(entry);
             }
@@ -75,17 +79,10 @@ internal sealed class PastRun
         switch (entry)
         {
             case { Kind: JournalKind.Action }:
-                _asked = entry;
+                _pendingAction = entry;
                 break;
-            case { Kind: JournalKind.Note }
-                when _asked is { } asked && ActionSummary.Find(asked, entry) is { } note:
-                _asked = null;
-                if (!note.IsRefusal && ActionLineParser.Parse(asked.Detail ?? "", out var parsed)
-                    is null)
-                {
-                    _actions.Add(new(asked, parsed!, note.Facts)); // not refused, so parsed
-                }
-
+            case { Kind: JournalKind.Note }:
+                ObserveNote(entry);
                 break;
             case { Kind: JournalKind.Event, Type: "SUBSCRIBED" }:
                 Add(ChangeKind.Subscribed, entry);
@@ -96,12 +93,33 @@ internal sealed class PastRun
         }
     }
 
+    /// <summary>Records the pending action if this note says that it was carried out.</summary>
+    private void ObserveNote(in JournalEntry entry)
+    {
+        if (_pendingAction is not { } action)
+        {
+            return;
+        }
+
+        if (ActionSummary.Find(action, entry) is not { } summary)
+        {
+            return;
+        }
+
+        _pendingAction = null;
+        if (!summary.IsRefusal && ActionLines.Parse(action.Detail ?? "") is { } parsed)
+        {
+            _actions.Add(new DoneAction(action, parsed, summary.Facts));
+        }
+    }
+
     private void ObserveUpdate(in JournalEntry entry, string task, string state)
     {
         // Reconciliation and missing acknowledgements repeat a state.
         var before = _states.GetValueOrDefault((entry.Framework, task));
         _states[(entry.Framework, task)] = state;
-        if (_actions.Count == 0 && _asked is null)
+        var isBeforeFirstAction = _actions.Count == 0 && _pendingAction is null;
+        if (isBeforeFirstAction)
         {
             return;
         }

@@ -38,12 +38,15 @@ internal static class ScenarioWriter
         var flags = view.Options.RunsTasks ? "--run-tasks " : "";
         var runLine =
             $"mesosmock scenario run {ShellWord(source.Path)} {flags}-- YOUR-FRAMEWORK '{{url}}'";
+
+        // An integer in TOML is signed, so the highest bit is dropped.
+        var seed = view.Options.Seed & long.MaxValue;
         string[] lines =
         [
             "# Exported from the console. To run it ({url} is the address of the mock):",
             Comment($"  {runLine}"),
             .. bugs.Describe().Concat(WarningsOf(run, view)).Select(Comment),
-            $"seed = {view.Options.Seed & long.MaxValue}",
+            $"seed = {seed}",
             .. TimeoutOf(steps.RealTime + bugs.RealTime),
             "",
             "step = [",
@@ -174,7 +177,7 @@ internal static class ScenarioWriter
         {
             if (step is { Line: not null, Story.Lapse: { } lapse })
             {
-                var nextId = NameNext(step.Action.Entry.Time + lapse.After, steps, ids);
+                var nextId = AssignIdToNextStep(step.Action.Entry.Time + lapse.After, steps, ids);
                 yield return Table(("never", lapse.Never), ("until", nextId));
             }
 
@@ -222,8 +225,8 @@ internal static class ScenarioWriter
         }
     }
 
-    /// <summary>The actions that let a framework recover. A fault may have another number next
-    /// time, and a doubt names only the first obstacle.</summary>
+    /// <summary>The actions that let a framework recover. They heal all faults, since a fault may
+    /// have another number next time, and a doubt names only the first obstacle.</summary>
     private static IEnumerable<string> CuresOf(Doubt obstacle, ClusterView view)
     {
         yield return Doubt.HealAll;
@@ -249,7 +252,7 @@ internal static class ScenarioWriter
     /// <summary>Gives an id to the first step after the framework's mistake. The <c>never</c> for
     /// that mistake ends there, since the step may justify the same behaviour.</summary>
     /// <returns>The id; null without such a step.</returns>
-    private static string? NameNext(
+    private static string? AssignIdToNextStep(
         Instant mistakeAt, StepList steps, Dictionary<WrittenStep, string> ids)
     {
         var next = steps.Steps.FirstOrDefault(

@@ -26,7 +26,7 @@ internal sealed class SeenBugs
     private readonly StepList _steps;
     private readonly WrittenStep[] _written;
     private readonly Finding[] _findings;
-    private readonly Instant? _left;
+    private readonly Instant? _frameworkLeftAt;
 
     /// <param name="steps">The actions of the run.</param>
     /// <param name="run">Its journal.</param>
@@ -37,31 +37,29 @@ internal sealed class SeenBugs
         _steps = steps;
         _written = [.. steps.Steps.Where(step => step.Line is not null)];
         var framework = steps.Framework;
-        var begin = _written is [var first, ..] ? first.Action.Entry.Time : view.Now;
+        var firstActionAt = _written is [var first, ..] ? first.Action.Entry.Time : view.Now;
         _findings =
         [
             .. view.Lint.From(Severity.Warning)
                 .Where(finding => framework is null || finding.Framework == framework.Info.Name)
-                .Where(finding => !isMarked || finding.Last >= begin)
+                .Where(finding => !isMarked || finding.Last >= firstActionAt)
                 .OrderBy(finding => finding.First)
                 .DistinctBy(finding => finding.Rule),
         ];
         if (_written.Length == 0)
         {
-            _left = framework?.UnregisteredAt ?? framework?.DisconnectedAt;
+            _frameworkLeftAt = framework?.UnregisteredAt ?? framework?.DisconnectedAt;
         }
 
         var subscribed = run.FirstSubscription?.Time ?? view.StartedAt;
         var lastEarlyFinding =
-            isMarked ? null : _findings.LastOrDefault(finding => finding.First <= begin);
-        Instant?[] earlyBugs = [lastEarlyFinding?.First, _left];
-        var early = earlyBugs.Max();
-        IsFoundAtStart = early is not null;
-        FirstPause = early is { } time ? Pad(time - subscribed) : TimeSpan.Zero;
+            isMarked ? null : _findings.LastOrDefault(finding => finding.First <= firstActionAt);
+        Instant?[] earlyBugs = [lastEarlyFinding?.First, _frameworkLeftAt];
+        var lastEarlyBugAt = earlyBugs.Max();
+        IsFoundAtStart = lastEarlyBugAt is not null;
+        FirstPause = lastEarlyBugAt is { } time ? Pad(time - subscribed) : TimeSpan.Zero;
         LastPause = steps.End is { } end ? FindLastPause(end, run, isMarked) : TimeSpan.Zero;
-        Obstacle = _written.Select(step => step.Story?.Judgement?.Doubt).LastOrDefault(
-            doubt => doubt?.Kind is DoubtKind.NoRoom or DoubtKind.NoOffers or DoubtKind.NoLeader
-                or DoubtKind.FaultActive);
+        Obstacle = _written.Select(step => step.Story?.Judgement?.Doubt).LastOrDefault(IsObstacle);
         if (Obstacle is not null && steps.End is { } lastStepAt)
         {
             // The obstacle lasts about as long as the user has watched it.
@@ -74,7 +72,7 @@ internal sealed class SeenBugs
     public Doubt? Obstacle { get; }
 
     /// <summary>Whether there is anything to test without an action.</summary>
-    public bool HasAny => _findings.Length > 0 || _left is not null;
+    public bool HasAny => _findings.Length > 0 || _frameworkLeftAt is not null;
 
     /// <summary>The rules with a warning or an error, in the order of their findings.</summary>
     public IEnumerable<string> Rules => _findings.Select(finding => finding.Rule);
@@ -103,7 +101,7 @@ internal sealed class SeenBugs
             .. _written.Select(DescribeProblem).OfType<string>(),
             .. _written.Select(step => step.Story?.Lapse?.Text).OfType<string>(),
         ];
-        if (_left is not null)
+        if (_frameworkLeftAt is not null)
         {
             reasons.Add("the framework went away by itself");
         }
@@ -153,6 +151,9 @@ internal sealed class SeenBugs
             : problem with { From = from, Length = length };
     }
 
+    private static bool IsObstacle(Doubt? doubt) => doubt?.Kind
+        is DoubtKind.NoRoom or DoubtKind.NoOffers or DoubtKind.NoLeader or DoubtKind.FaultActive;
+
     private static TimeSpan Pad(TimeSpan seen)
     {
         var padded = (seen * Slowness) + Margin;
@@ -174,27 +175,43 @@ internal sealed class SeenBugs
         return problem?.Text;
     }
 
-    private LastingProblem? FindLasting(WrittenStep step) =>
-        step.Story?.Unmended is { } problem
-        && problem.Length / _steps.Speed >= LastingProblem.LengthMin
-            ? problem
-            : null;
+    private LastingProblem? FindLasting(WrittenStep step)
+    {
+        if (step.Story?.Unmended is not { } problem)
+        {
+            return null;
+        }
 
+        var realLength = problem.Length / _steps.Speed;
+        return realLength >= LastingProblem.LengthMin ? problem : null;
+    }
+
+    /// <summary>The time from the last step until all changes and findings have come.</summary>
     private TimeSpan FindLastPause(Instant end, PastRun run, bool isMarked)
     {
-        var planned = _written.Where(step => !_steps.IsEnded(step))
-            .SelectMany(StepList.FindPlannedChanges).Select(time => time - end)
+        var untilPlannedChanges = _written
+            .Where(step => !_steps.IsEnded(step))
+            .SelectMany(StepList.FindPlannedChanges)
+            .Select(time => time - end)
             .Where(span => span <= PlannedMax);
-        var seen = _written.Select(step => step.Story).OfType<ActionStory>()
-            .Select(story => story.Time + FindOnset(story) - end);
-        var found = _findings.Select(finding => isMarked ? finding.Last : finding.First)
+        var stories = _written.Select(step => step.Story).OfType<ActionStory>();
+        var untilProblems = stories.Select(story => story.Time + FindOnset(story) - end);
+        var pausesForChanges = untilPlannedChanges.Concat(untilProblems)
+            .Where(span => span > TimeSpan.Zero)
+            .Select(span => span + Moment);
+
+        var pausesForFindings = _findings
+            .Select(finding => isMarked ? finding.Last : finding.First)
             .Where(time => time >= _written[0].Action.Entry.Time)
             .Select(time => Pad(Durations.Max(time - end, TimeSpan.Zero)));
-        var unseen = _findings.Length > 0 && run.Actions.Any(action => action.Name == "time pause")
-            ? PausedLintTime * _steps.Speed
-            : TimeSpan.Zero;
-        var changes = planned.Concat(seen).Where(span => span > TimeSpan.Zero);
-        TimeSpan[] pauses = [.. changes.Select(span => span + Moment), .. found, unseen];
+
+        List<TimeSpan> pauses = [TimeSpan.Zero, .. pausesForChanges, .. pausesForFindings];
+        var wasTimePaused = run.Actions.Any(action => action.Name == "time pause");
+        if (wasTimePaused && _findings.Length > 0)
+        {
+            pauses.Add(PausedLintTime * _steps.Speed);
+        }
+
         return pauses.Max();
     }
 }

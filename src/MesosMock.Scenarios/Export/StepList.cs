@@ -7,11 +7,11 @@ internal sealed class StepList
 
     private readonly LastingNames _names;
     private readonly List<WrittenStep> _steps = [];
-    private readonly List<DoneAction> _standing = [];
+    private readonly List<DoneAction> _undoable = [];
     private readonly Dictionary<long, WrittenStep> _written = [];
     private readonly Dictionary<string, int> _ids = [];
 
-    // The numbers of rules for faults: as they were, and as they will be.
+    // Maps the number of a fault's rule in the past run to its number in the scenario.
     private readonly Dictionary<int, int> _rules = [];
     private int _lastRule;
     private double _speed;
@@ -68,19 +68,24 @@ internal sealed class StepList
         LengthsOf(step.Action).Select(span => step.Action.Entry.Time + span);
 
     /// <summary>Whether a later step ends the fault of a step.</summary>
-    public bool IsEnded(WrittenStep step) => step.Id is not null || _steps.Exists(later =>
-        later.Action.Name == "panic" && later.Action.Entry.Sequence > step.Action.Entry.Sequence);
+    public bool IsEnded(WrittenStep step)
+    {
+        var isUndone = step.Id is not null;
+        var sequence = step.Action.Entry.Sequence;
+        var laterSteps = _steps.Where(other => other.Action.Entry.Sequence > sequence);
+        return isUndone || laterSteps.Any(later => later.Action.Name == "panic");
+    }
 
     private void Add(DoneAction action, bool isExported)
     {
         var undone = FindUndone(action);
-        _standing.RemoveAll(done => ReferenceEquals(done, undone));
+        _undoable.RemoveAll(done => ReferenceEquals(done, undone));
         if (undone is null)
         {
-            _standing.Add(action);
+            _undoable.Add(action);
         }
 
-        var rule = RuleOf(action);
+        var rule = TrackAddedRule(action);
         if (!isExported)
         {
             return;
@@ -88,7 +93,8 @@ internal sealed class StepList
 
         var step = new WrittenStep(action);
         _steps.Add(step);
-        if (Write(step, undone) is { } whyNot)
+        var whyNot = SetLine(step, undone);
+        if (whyNot is not null)
         {
             step.Notes.Add($"left out, since {whyNot}: {ShortId.Shorten(action.Line)}");
             return;
@@ -100,11 +106,11 @@ internal sealed class StepList
             _rules[number] = _rules.Count + 1;
         }
 
-        KeepTime(step);
+        AdvanceTime(step);
     }
 
     /// <returns>Why the action cannot be a step; null if it is one now.</returns>
-    private string? Write(WrittenStep step, DoneAction? undone)
+    private string? SetLine(WrittenStep step, DoneAction? undone)
     {
         var action = step.Action;
         if (ActionLines.FindDanger(action.Line) is not null)
@@ -122,13 +128,13 @@ internal sealed class StepList
                 step.Line = $"time step {DurationText.Format(action.Facts.TimeJump)}";
                 return null;
             case "undo":
-                if (undone is null || !_written.TryGetValue(undone.Entry.Sequence, out var first))
+                if (undone is null || !_written.TryGetValue(undone.Entry.Sequence, out var target))
                 {
                     return "it undoes an action that is not exported";
                 }
 
-                first.Id ??= IdOf(first.Action);
-                step.Line = $"undo {{{first.Id}}}";
+                target.Id ??= AllocateId(target.Action);
+                step.Line = $"undo {{{target.Id}}}";
                 return null;
             case "fault arm" or "fault fire" or "fault disarm" or "fault heal":
                 if (!_rules.TryGetValue(action.Parsed.Arguments.Integer("n"), out var newNumber))
@@ -153,14 +159,14 @@ internal sealed class StepList
 
         if (action.Parsed.Arguments.Text("seq") is { } number)
         {
-            return _standing.Find(done => $"{done.Entry.Sequence}" == number.TrimStart('0'));
+            return _undoable.Find(done => $"{done.Entry.Sequence}" == number.TrimStart('0'));
         }
 
-        return _standing.FindLast(done => done.Line == action.Facts.UndoneLine);
+        return _undoable.FindLast(done => done.Line == action.Facts.UndoneLine);
     }
 
     /// <summary>The number of the rule that an action has added; null for none.</summary>
-    private int? RuleOf(DoneAction action)
+    private int? TrackAddedRule(DoneAction action)
     {
         if (action.Name == "master failover")
         {
@@ -179,7 +185,7 @@ internal sealed class StepList
         return null;
     }
 
-    private string IdOf(DoneAction action)
+    private string AllocateId(DoneAction action)
     {
         // The verb names the step, unless it says as little as "add" or "set".
         var words = action.Name.Split(' ');
@@ -189,7 +195,7 @@ internal sealed class StepList
         return count == 1 ? word : $"{word}-{count}";
     }
 
-    private void KeepTime(WrittenStep step)
+    private void AdvanceTime(WrittenStep step)
     {
         var action = step.Action;
         if (_now is { } previousEnd && action.Entry.Time > previousEnd)
@@ -200,7 +206,7 @@ internal sealed class StepList
         _now = action.Entry.Time + action.Facts.TimeJump;
         RealTime += step.After / _speed;
 
-        // An undo may slow the time down again, so this stays on the safe side.
+        // Only the lowest speed counts, since an undo may bring it back.
         if (action.Name == "time speed")
         {
             _speed = Math.Min(_speed, action.Parsed.Arguments.Number("x"));

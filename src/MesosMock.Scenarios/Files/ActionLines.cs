@@ -17,8 +17,11 @@ internal static class ActionLines
     }
 
     /// <returns>Null if the line is no valid action.</returns>
-    public static ParsedAction? Parse(string line) =>
-        ActionLineParser.Parse(line, out var parsed) is null ? parsed : null;
+    public static ParsedAction? Parse(string line)
+    {
+        var refusal = ActionLineParser.Parse(line, out var parsed);
+        return refusal is null ? parsed : null;
+    }
 
     /// <summary>Whether an action is <c>fault add</c> for the fault with this id.</summary>
     public static bool AddsFault(this ParsedAction action, string id) =>

@@ -7,6 +7,7 @@ internal static partial class CrashPoint
 {
     public static bool IsValid(string expression) => Form().IsMatch(expression);
 
+    // Matches one call or event with an optional count: call(ACCEPT), or event(UPDATE) >= 2.
     [GeneratedRegex(@"^\s*(call|event)\s*\([^()]*\)\s*(>=?\s*\S+\s*)?\z")]
     private static partial Regex Form();
 }

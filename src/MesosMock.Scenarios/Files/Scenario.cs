@@ -118,7 +118,9 @@ internal sealed record Step(string Number, int Line, Verb Verb)
     public bool NeedsFramework { get; init; }
 
     /// <summary>The verb and what follows it.</summary>
-    public string Text => $"{Verb.ToString().ToLowerInvariant()} " + Verb switch
+    public string Text => $"{Verb.ToString().ToLowerInvariant()} {Operand}";
+
+    private string? Operand => Verb switch
     {
         Verb.Do => string.Join("; ", Lines),
         Verb.Let => string.Join(", ", Counts.Select(pair => $"{pair.Key} = count({pair.Value})")),

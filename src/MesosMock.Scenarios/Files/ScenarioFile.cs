@@ -39,16 +39,25 @@ internal sealed class ScenarioTable(ScenarioFile file, TomlTable table, string p
     private readonly ScenarioFile _file = file;
 
     /// <summary>Reads a duration; null without a valid one.</summary>
-    public TimeSpan? ReadDuration(string key) =>
-        HasUnit(key) && TryRead(key, OptionTypes.Duration, out var value) ? value : null;
+    public TimeSpan? ReadDuration(string key)
+    {
+        if (!RequireUnit(key))
+        {
+            return null;
+        }
 
-    /// <summary>Refuses a bare number: seconds and milliseconds are both likely meant.</summary>
-    public bool HasUnit(string key)
+        return TryRead(key, OptionTypes.Duration, out var value) ? value : null;
+    }
+
+    /// <summary>Reports a bare number, which could mean seconds or milliseconds.</summary>
+    /// <returns>False if it has reported one.</returns>
+    public bool RequireUnit(string key)
     {
         var value = Find(key);
         var raw = value is TomlString or TomlInteger or TomlFloat ? TomlText.TextOf(value) : null;
         if (raw is null || !Template.Fits(raw, _file.Variables.GetValueOrDefault))
         {
+            // The key is absent, or has another mistake, which is reported when it is read.
             return true;
         }
 

@@ -6,6 +6,7 @@ namespace MesosMock.Scenarios.Files;
 internal static class ScenarioReader
 {
     private const string SeedKey = "seed";
+    private const int AnyFreePort = 0;
 
     public static readonly TimeSpan TimeoutDefault = TimeSpan.FromMinutes(10);
 
@@ -26,10 +27,16 @@ internal static class ScenarioReader
     /// <summary>Reads a file.</summary>
     /// <param name="path">The file.</param>
     /// <param name="overrides">What the command line replaces.</param>
-    public static LoadedScenario Load(string path, ScenarioOverrides overrides) =>
-        ReadText(path, out var problem) is { } text
-            ? Read(path, text, overrides)
-            : new(null, [problem]);
+    public static LoadedScenario Load(string path, ScenarioOverrides overrides)
+    {
+        var text = ReadText(path, out var problem);
+        if (text is null)
+        {
+            return new LoadedScenario(Scenario: null, [problem]);
+        }
+
+        return Read(path, text, overrides);
+    }
 
     /// <summary>The text of a file; null if it cannot be read.</summary>
     /// <param name="path">The file.</param>
@@ -110,7 +117,7 @@ internal static class ScenarioReader
     public static MasterServerOptions Confine(MasterServerOptions server) => server with
     {
         Address = IPAddress.Loopback,
-        Port = 0,
+        Port = AnyFreePort,
         ControlAddress = null,
         ControlPort = null,
         ControlHosts = [],
@@ -122,8 +129,8 @@ internal static class ScenarioReader
             Ip = $"{IPAddress.Loopback}",
             Hostname = new ClusterOptions().Hostname,
             AgentPort = null,
-            ZooKeeperRelayPort = server.Cluster.ZooKeeperRelayPort is null ? null : 0,
-            FollowerPorts = [.. server.Cluster.FollowerPorts.Select(_ => 0)],
+            ZooKeeperRelayPort = server.Cluster.ZooKeeperRelayPort is null ? null : AnyFreePort,
+            FollowerPorts = [.. server.Cluster.FollowerPorts.Select(_ => AnyFreePort)],
         },
     };
 
@@ -170,6 +177,8 @@ internal static class ScenarioReader
 
         var exits = table.TryRead("exit_code", OptionTypes.Integer(0, 255), out var code);
         var job = new JobOutcome([], exits ? code : null);
+
+        // TryRead reports an invalid value, and the job is not used then.
         if (table.Find("finishes") is TomlInteger)
         {
             table.TryRead("finishes", OptionTypes.Integer(1, 1_000_000), out var count);
@@ -217,7 +226,7 @@ internal static class ScenarioReader
         }
 
         var report = new ConfigurationReport(path, document, flags);
-        var settings = SettingsReader.Read(report, table, null);
+        var settings = SettingsReader.Read(report, table, agents: null);
         return new(settings, report.Rows, report.Problems, report.Warnings);
     }
 }

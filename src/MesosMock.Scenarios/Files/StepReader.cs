@@ -10,6 +10,7 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
 {
     private const string StepKey = "step";
     private const string CountStart = "count(";
+    private const double Median = 0.5;
 
     private static readonly string[] ForAll = ["after", "at", "id"];
     private static readonly string[] ForExpressions = ["since", "because"];
@@ -43,7 +44,7 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
         OptionTypes.Choice(("fail", Verdict.Fail), ("weak", Verdict.Weak));
 
     private readonly HashSet<string> _ids = [];
-    private readonly List<(ScenarioTable Table, string Id)> _awaited = [];
+    private readonly List<(ScenarioTable Table, string Id)> _openUntils = [];
     private bool _isDisturbed;
     private bool _isLearned = isLearned;
 
@@ -53,7 +54,7 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
     public IReadOnlyList<Step> ReadAll(ScenarioTable root)
     {
         var steps = ReadSteps(root, "");
-        foreach (var (table, id) in _awaited)
+        foreach (var (table, id) in _openUntils)
         {
             var suggestion = _ids.Contains(id) ? "" : NearestName.Suggest(id, _ids);
             table.Report("until", $"until: no later step has the id \"{id}\"{suggestion}");
@@ -66,7 +67,8 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
     {
         var value = parent.Find(StepKey);
         var items = (value as TomlArray)?.Items ?? [];
-        if (items.Count == 0 || !items.TrueForAll(item => item is TomlTable or TomlUnreadable))
+        var areAllTables = items.TrueForAll(item => item is TomlTable or TomlUnreadable);
+        if (items.Count == 0 || !areAllTables)
         {
             if (value is not TomlUnreadable)
             {
@@ -98,14 +100,14 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
 
     private Step? Read(ScenarioTable table, string number)
     {
-        var areKnown = table.RefuseOthersThan(AllKeys);
+        var areAllKeysKnown = table.RefuseOthersThan(AllKeys);
         string[] verbs = [.. table.Keys.Where(key => VerbNames.Contains(key))];
         if (verbs.Length > 1)
         {
             table.Report(
                 verbs[1], $"{verbs[0]} and {verbs[1]} cannot be combined; a step has one verb");
         }
-        else if (verbs.Length == 0 && areKnown)
+        else if (verbs.Length == 0 && areAllKeysKnown)
         {
             table.Report("", $"has no verb; allowed: {string.Join(", ", VerbNames)}");
         }
@@ -140,10 +142,15 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
         Otherwise = table.TryRead("otherwise", Otherwise, out var worst) ? worst : Verdict.Fail,
     };
 
-    private static DurationDistribution? ReadInterval(ScenarioTable table) =>
-        table.HasUnit("every") && table.TryRead("every", OptionTypes.Distribution, out var every)
-            ? every
-            : null;
+    private static DurationDistribution? ReadInterval(ScenarioTable table)
+    {
+        if (!table.RequireUnit("every"))
+        {
+            return null;
+        }
+
+        return table.TryRead("every", OptionTypes.Distribution, out var every) ? every : null;
+    }
 
     private static int? ReadRounds(ScenarioTable table, Verb verb)
     {
@@ -157,6 +164,7 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
         return match.Success ? match.Groups["type"].Value : null;
     }
 
+    // Captures SUBSCRIBED from "event(SUBSCRIBED, framework=web) and …".
     [GeneratedRegex(@"^\s*event\s*\(?(?<type>\w*)")]
     private static partial Regex LeadingEvent();
 
@@ -168,12 +176,11 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
                 + NearestName.Suggest(since, _ids));
         }
 
-        table.TryRead("until", Word, out var until);
         return step with
         {
             Since = since,
-            Until = until,
-            Because = ReadText(table, "because", table.Find("because"), _ => null),
+            Until = table.TryRead("until", Word, out var until) ? until : null,
+            Because = ReadText(table, "because", table.Find("because"), check: _ => null),
         };
     }
 
@@ -183,12 +190,12 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
         {
             AddName(table, "id", id);
             _ids.Add(id);
-            _awaited.RemoveAll(awaited => awaited.Id == id);
+            _openUntils.RemoveAll(open => open.Id == id);
         }
 
         if (step.Until is { } until)
         {
-            _awaited.Add((table, until));
+            _openUntils.Add((table, until));
         }
 
         return step with { Id = id };
@@ -209,7 +216,8 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
                 "times" when table.Find("every") is null => "times needs every",
                 "late" when step.Late <= step.Within =>
                     $"late must be longer than within, {DurationText.Format(step.Within)}",
-                "every" when step.Every?.Sample(0.5) == TimeSpan.Zero => "every must be above 0s",
+                "every" when step.Every?.Sample(Median) == TimeSpan.Zero =>
+                    "every must be above 0s",
                 _ => null,
             };
             if (problem is not null)
@@ -281,11 +289,12 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
         TomlValue?[] values = given is TomlArray { Items: [_, ..] items } ? [.. items] : [given];
         var needsFramework = step.Expression is not null;
         string[] lines =
-            [.. values.Select(value => ReadText(table, key, value, FindProblem)).OfType<string>()];
+            [.. values.Select(value => ReadText(table, key, value, RecordLine)).OfType<string>()];
         _isDisturbed |= lines.Any(line => line != Step.Work);
         return step with { Lines = lines, NeedsFramework = needsFramework };
 
-        string? FindProblem(string line)
+        // Records what a line needs, and returns its mistake; null for none.
+        string? RecordLine(string line)
         {
             if (line is Step.Work or Step.Restart or Step.Pause)
             {
@@ -301,7 +310,12 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
             }
 
             var info = parsed!.Action.Info; // not refused, so parsed
-            needsFramework |= info.Targets is not (null or TargetKind.Agent);
+            var worksWithoutFramework = info.Targets is null or TargetKind.Agent;
+            if (!worksWithoutFramework)
+            {
+                needsFramework = true;
+            }
+
             return ActionLines.FindDanger(line) ?? ActionLines.FindPairProblem(line, info);
         }
     }
@@ -334,7 +348,7 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
             return "steady cannot be used in a never: each do makes it false";
         }
 
-        return Learn(SteadyCondition.Word);
+        return MarkAsLearned(SteadyCondition.Word);
     }
 
     private IEnumerable<KeyValuePair<string, string>> ReadCounts(ScenarioTable table)
@@ -360,9 +374,14 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
             return $"{name} must be a count, such as \"count(task(state=RUNNING))\"";
         }
 
-        var isValid = WaitExpression.TryParse($"{filled} > 0", out _, out var error)
-            && Selector.TryParse(SelectorOfCount(filled), out _, out error);
-        return isValid ? null : error;
+        // A count is no expression until it is compared with something.
+        if (!WaitExpression.TryParse($"{filled} > 0", out _, out var expressionError))
+        {
+            return expressionError;
+        }
+
+        var isValid = Selector.TryParse(SelectorOfCount(filled), out _, out var selectorError);
+        return isValid ? null : selectorError;
     }
 
     private static bool IsCount(string text) =>
@@ -393,19 +412,20 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
         var problem = check(filled);
         if (problem is null && Template.NamesIn(text.Value).Contains(Template.Replicas))
         {
-            problem = Learn("{level}");
+            problem = MarkAsLearned("{level}");
         }
 
         if (problem is not null)
         {
             table.Report(text.Span, $"{key}: {problem}");
+            return null;
         }
 
-        return problem is null ? text.Value : null;
+        return text.Value;
     }
 
     /// <returns>The mistake, if it is too late to learn what is healthy.</returns>
-    private string? Learn(string word)
+    private string? MarkAsLearned(string word)
     {
         var isLate = _isDisturbed && !_isLearned;
         _isLearned = true;

@@ -23,13 +23,16 @@ internal static partial class Template
 
     /// <summary>The names in a text, each once.</summary>
     public static IEnumerable<string> NamesIn(string text) => Place().Matches(text)
-        .Select(match => match.Groups[1]).Where(name => name.Success)
-        .Select(name => name.Value).Distinct();
+        .Select(match => match.Groups["name"])
+        .Where(name => name.Success)
+        .Select(name => name.Value)
+        .Distinct();
 
     /// <summary>Whether the values stay within <see cref="FilledLengthMax"/>.</summary>
     public static bool Fits(string text, Func<string, string?> valueOf)
     {
-        var values = Place().Matches(text).Select(match => valueOf(match.Groups[1].Value) ?? "");
+        var values = Place().Matches(text)
+            .Select(match => valueOf(match.Groups["name"].Value) ?? "");
         return values.Sum(value => (long)value.Length) <= FilledLengthMax;
     }
 
@@ -39,7 +42,7 @@ internal static partial class Template
     public static string Fill(string text, Func<string, string?> valueOf) =>
         Place().Replace(text, match =>
         {
-            var name = match.Groups[1];
+            var name = match.Groups["name"];
             if (!name.Success)
             {
                 // A doubled brace stands for a single one.
@@ -49,7 +52,8 @@ internal static partial class Template
             return valueOf(name.Value) ?? match.Value;
         });
 
-    [GeneratedRegex("""\{\{|\}\}|\{([^{}]*)\}""")]
+    // Matches a doubled brace, or a name in braces such as {task}.
+    [GeneratedRegex("""\{\{|\}\}|\{(?<name>[^{}]*)\}""")]
     private static partial Regex Place();
 
     [GeneratedRegex("""^[A-Za-z_][A-Za-z0-9_-]*\z""")]

@@ -7,7 +7,7 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
     private const string Weak = "weak";
     private const string AnyFailure = "fail";
 
-    // Each word covers those before it.
+    // The mildest comes first. A known failure also excuses all milder ones.
     private static readonly string[] Scale = [Weak, "wrong", "twice", "lost", "dead", AnyFailure];
 
     private static readonly OptionType<string> Word =

@@ -20,7 +20,8 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     /// </summary>
     public static CheckStep Work { get; } = new($"after = '1s', do = '{Step.Work}'");
 
-    /// <summary>A KILL for a task that has ended does no harm.</summary>
+    /// <summary>Forbids a KILL that ends a task. A KILL for a task that has ended does no harm.
+    /// </summary>
     public static CheckStep NoKill { get; } = new(
         "never = 'call(KILL) and event(UPDATE, framework={framework}, state=KILLED)', "
             + "because = 'it killed a healthy task'")
@@ -93,12 +94,10 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     public IReadOnlyList<CheckStep> Steps => [.. OwnSteps, .. Liveness, .. WaitForLinter];
 
     /// <summary>How long the framework may take to recover, from the end of the fault.</summary>
-    public TimeSpan Timeout => plan.Profile == Profile.Full
-        ? Extra + Durations.Max(check.TimeoutOfFull, plan.Timeout)
-        : Extra + plan.Timeout;
+    public TimeSpan Timeout => Allowance + ProfileTimeout;
 
     /// <summary>How long it may take without being slow.</summary>
-    public TimeSpan Prompt => Extra + (plan.Timeout / 4);
+    public TimeSpan Prompt => Allowance + (plan.Timeout / 4);
 
     /// <summary>The limits in the steps. <c>steady</c> holds only after a calm time.</summary>
     public IEnumerable<(string Name, string Value)> Variables
@@ -121,7 +120,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     }
 
     /// <summary>Whether the timeout ends before a correct framework must have recovered.</summary>
-    public bool IsTimeoutTooShort => Timeout - Extra < check.TimeoutOfFull;
+    public bool IsTimeoutTooShort => ProfileTimeout < check.TimeoutOfFull;
 
     /// <summary>Whether it is only weak to be still waiting at the end.</summary>
     public bool MayWait => check.Ending == Ending.SteadyOrWaiting || IsTimeoutTooShort || LosesData;
@@ -130,18 +129,25 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
 
     private bool IsJob => facts.Kind == FrameworkKind.Batch;
 
-    /// <summary>A job may be over before the fault is, so that time is part of its limits.
-    /// </summary>
-    private TimeSpan Extra => IsJob
+    private TimeSpan ProfileTimeout => plan.Profile == Profile.Full
+        ? Durations.Max(check.TimeoutOfFull, plan.Timeout)
+        : plan.Timeout;
+
+    /// <summary>The time that is added to each limit. A job may end before the fault does, so its
+    /// limits count from the start of the fault.</summary>
+    private TimeSpan Allowance => IsJob
         ? check.Grace + check.Lasts + Durations.RoundUpToSeconds(facts.JobTime)
         : check.Grace;
 
-    /// <summary>Only a service surely has no reason of its own to launch or kill.</summary>
+    /// <summary>The steps that forbid to kill or to copy a healthy task. Only a service gets them,
+    /// since other frameworks may have reasons of their own to launch or kill.</summary>
     private CheckStep[] Guards
     {
         get
         {
-            if (!check.KeepsTasks || facts.Kind != FrameworkKind.Service || facts.HasTimeLimit)
+            var mustKeepTasks =
+                check.KeepsTasks && facts.Kind == FrameworkKind.Service && !facts.HasTimeLimit;
+            if (!mustKeepTasks)
             {
                 return [];
             }
@@ -204,10 +210,10 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     {
         var used = steps.SelectMany(step => Template.NamesIn(step.Text)).ToHashSet();
         var tables = steps.Select(step => $"  {{ {step.Text} }},\n");
-        var values = variables.Where(limit => used.Contains(limit.Name))
-            .Select(limit => $"variables.{limit.Name} = '{limit.Value}'\n");
+        var values = variables.Where(variable => used.Contains(variable.Name))
+            .Select(variable => $"variables.{variable.Name} = '{variable.Value}'\n");
 
-        // Each wait has a limit of its own, and so has the command of --work.
+        // The timeout is never reached: each wait, and the command of --work, has its own limit.
         return $"timeout = '24h'\n{string.Concat(values)}step = [\n{string.Concat(tables)}]\n";
     }
 

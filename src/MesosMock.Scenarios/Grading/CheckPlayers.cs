@@ -34,12 +34,12 @@ internal sealed class FreshPlayer(
             $"its copies would share their checkpoint. {StaleState.Remedy}");
         var result = await UseAsync(check, async bed =>
         {
-            var isInDoubt = _isJobHalfDone;
-            var first = await PlayAsync(bed, check, facts);
-            if (isInDoubt && first.Verdict != Verdict.Pass)
+            var followsHalfDoneJob = _isJobHalfDone;
+            var first = await StartAndPlayAsync(bed, check, facts);
+            if (followsHalfDoneJob && first.Verdict != Verdict.Pass)
             {
                 // The first run may only have done the rest of the job before it.
-                return await PlayAsync(bed, check, facts);
+                return await StartAndPlayAsync(bed, check, facts);
             }
 
             return first;
@@ -47,7 +47,7 @@ internal sealed class FreshPlayer(
         if (plan.Jobs > 1 && result.HasFailedToStart)
         {
             // One failed start may be the fault of a busy computer.
-            result = await UseAsync(check, bed => PlayAsync(bed, check, facts));
+            result = await UseAsync(check, bed => StartAndPlayAsync(bed, check, facts));
             var reason = CheckVerdict.WhyStopped(result.Played!); // it was played
             await StopIfAsync(
                 result.HasFailedToStart,
@@ -87,26 +87,27 @@ internal sealed class FreshPlayer(
         _stop.Dispose();
     }
 
-    private async Task<CheckResult> PlayAsync(TestBed bed, Check check, FrameworkFacts facts)
+    private async Task<CheckResult> StartAndPlayAsync(
+        TestBed bed, Check check, FrameworkFacts facts)
     {
         if (facts.Kind == FrameworkKind.Batch || check.IsFromStart)
         {
             await bed.StartAsync(facts.Kind);
             var result = await bed.PlayAsync(check, facts, isSteady: false);
-            await CheckStateAsync(result.Played!); // it was played
+            await StopIfStateIsSharedAsync(result.Played!); // it was played
             _isJobHalfDone =
                 plan.Jobs == 1 && facts.Kind == FrameworkKind.Batch && !result.HasRecovered;
             return result;
         }
 
         var started = await Probe.StartAsync(bed, facts);
-        await CheckStateAsync(started);
+        await StopIfStateIsSharedAsync(started);
         return started.Verdict == Verdict.Pass
             ? await bed.PlayAsync(check, facts, isSteady: true)
             : CheckVerdict.JudgeFailedStart(check, started);
     }
 
-    private Task CheckStateAsync(ScenarioResult result) => StopIfAsync(
+    private Task StopIfStateIsSharedAsync(ScenarioResult result) => StopIfAsync(
         plan.Jobs > 1 && StaleState.IsShownBy(result.Framework),
         $"its copies would share their state: {StaleState.Advice}");
 
@@ -175,7 +176,7 @@ internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : IChec
     {
         if (_abortReason is null && _last is not null)
         {
-            _abortReason = await FindAbortReasonAsync(_last, facts);
+            _abortReason = await HealOrExplainAsync(_last, facts);
         }
 
         if (_abortReason is null)
@@ -184,13 +185,14 @@ internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : IChec
             return _last;
         }
 
-        return _last?.Check.Ending == Ending.Open
+        var wasAllowedToLeave = _last?.Check.Ending == Ending.Open;
+        return wasAllowedToLeave
             ? new(check, Verdict.NotApplicable, "the framework left, which the last check allows")
             : new(check, Verdict.Unclear, _abortReason);
     }
 
     /// <returns>Why the framework is not steady again; null if it is.</returns>
-    private async Task<string?> FindAbortReasonAsync(CheckResult last, FrameworkFacts facts)
+    private async Task<string?> HealOrExplainAsync(CheckResult last, FrameworkFacts facts)
     {
         var healed = await HealAsync(bed, last, facts);
         return healed.Verdict == Verdict.Pass
@@ -254,7 +256,8 @@ internal sealed class KeepingPlayer(TestBed bed, IGradeListener listener)
         }
 
         _last = await PlayOnNewMockAsync(check, facts);
-        return _last.Verdict is Verdict.Unclear or Verdict.NotApplicable ? result : _last;
+        var isRetryInconclusive = _last.Verdict is Verdict.Unclear or Verdict.NotApplicable;
+        return isRetryInconclusive ? result : _last;
     }
 
     /// <returns>Whether the next check can use the same mock.</returns>
@@ -271,7 +274,7 @@ internal sealed class KeepingPlayer(TestBed bed, IGradeListener listener)
 
     private async Task<CheckResult> PlayOnNewMockAsync(Check check, FrameworkFacts facts)
     {
-        // State that has spoilt one start would spoil each further one.
+        // After a failed start no other is tried, since the old state would make it fail, too.
         if (_newStart is null or { Verdict: Verdict.Pass })
         {
             _newStart = await Probe.StartAsync(bed, facts);

@@ -80,9 +80,13 @@ internal sealed class CheckVerdict(
         var judged = JudgeSteps();
 
         // A warning may be about the framework's reaction to the standstill.
-        return result.Standstill is { } doubt && judged.Verdict is Verdict.Weak or Verdict.Unclear
-            ? Unclear(CreateResult(check, result, findings: []), doubt)
-            : judged;
+        var isExcusable = judged.Verdict is Verdict.Weak or Verdict.Unclear;
+        if (isExcusable && result.Standstill is { } doubt)
+        {
+            return Unclear(CreateResult(check, result, findings: []), doubt);
+        }
+
+        return judged;
     }
 
     private CheckResult JudgeSteps()
@@ -93,8 +97,8 @@ internal sealed class CheckVerdict(
             HasRecovered = check.Ending != Ending.Open
                 && Closing is { Verdict: Verdict.Pass or Verdict.Weak, Problem: null },
         };
-        if (result.HasNoFramework
-            || result.Steps.Take(file.Opening.Count).Any(step => step.Verdict != Verdict.Pass))
+        var openingSteps = result.Steps.Take(file.Opening.Count);
+        if (result.HasNoFramework || openingSteps.Any(step => step.Verdict != Verdict.Pass))
         {
             return JudgeFailedStart(check, result);
         }
@@ -124,7 +128,7 @@ internal sealed class CheckVerdict(
         return worst ?? plain with { Sentence = DescribeRecovery() + DescribeMethod() };
     }
 
-    /// <summary>A failure ranks highest, although the scenario could not go on.</summary>
+    /// <summary>A failure outranks even a verdict that has ended the scenario.</summary>
     private static (bool IsFailure, Verdict Verdict, Damage? Damage) RankOf(CheckResult judged) =>
         (judged.Verdict == Verdict.Fail, judged.Verdict, judged.Damage);
 
@@ -159,6 +163,7 @@ internal sealed class CheckVerdict(
             return null;
         }
 
+        // The first probe fails a task, and the second one restarts the process.
         var fault = step == steps[0] ? "a task failed" : "its process was restarted";
         var sentence = $"it seemed to have recovered, but then {fault}: {Describe(problem)}";
         plain = plain with
@@ -205,7 +210,8 @@ internal sealed class CheckVerdict(
             sentence += $", and {Counts.Of(found.Length - 1, "more finding")}";
         }
 
-        // The finding's own entries do not show the failure that led to it.
+        // The finding's own entries do not show the failure that led to it, so those of the
+        // scenario are added. An entry after the finding's last one cannot be decisive.
         var lastEntry = evidence.Count > 0 ? evidence[^1].Sequence : long.MaxValue;
         var context = plain.Evidence.Select(
             entry => entry with { IsDecisive = entry.IsDecisive && entry.Sequence <= lastEntry });
@@ -336,7 +342,7 @@ internal sealed class CheckVerdict(
         }
 
         var limit = DurationText.Format(file.Prompt);
-        var sentence = $"{DescribeRecovery(step)}; the limit for a pass is {limit}";
+        var sentence = $"{DescribeRecoveryTime(step)}; the limit for a pass is {limit}";
         return Weak(plain, WeakReason.Slow, sentence);
     }
 
@@ -376,15 +382,16 @@ internal sealed class CheckVerdict(
             HasReplacedHealthyTask = problem.IsOfHealthyTask,
             IsAboutWork = isWorkDamaged && !isFinalForService,
         };
-        if (problem.Damage != Damage.Lost || problem.IsFinal)
+        var mayStillRelaunch = problem.Damage == Damage.Lost && !problem.IsFinal;
+        if (!mayStillRelaunch)
         {
             return Failed(plain, problem.Damage, sentence);
         }
 
-        var isLast = Closing.Problem is not null;
+        var isAtClosingStep = Closing.Problem is not null;
         var mayGiveUp = IsJob && check.MayGiveUp;
         var isExcused = file.MayWait || mayGiveUp;
-        if (isLast && isExcused)
+        if (isAtClosingStep && isExcused)
         {
             var excuse = file.IsTimeoutTooShort
                 ? $"--profile full waits for {DurationText.Format(check.TimeoutOfFull)}"
@@ -448,12 +455,13 @@ internal sealed class CheckVerdict(
 
         if (IsJob)
         {
-            return DescribeRecovery(Closing);
+            return DescribeRecoveryTime(Closing);
         }
 
         // The liveness probe fails one task, and so causes one launch.
         var launchesOfProbe = file.Liveness.Count > 0 ? 1 : 0;
-        if (check.PassSentence is { } note && result.Timeline.Launches.Count() <= launchesOfProbe)
+        var hasLaunchedNothing = result.Timeline.Launches.Count() <= launchesOfProbe;
+        if (hasLaunchedNothing && check.PassSentence is { } note)
         {
             return note;
         }
@@ -462,23 +470,23 @@ internal sealed class CheckVerdict(
             result.Steps.FirstOrDefault(step => step.Step.AwaitedEvent == "SUBSCRIBED");
         if (subscription is null)
         {
-            return DescribeRecovery(Closing);
+            return DescribeRecoveryTime(Closing);
         }
 
         var time = subscription.Duration + (subscription.Step.After ?? TimeSpan.Zero);
         return $"subscribed again {Watch.Text(time)} after the failure began";
     }
 
-    private string DescribeRecovery(StepResult step)
+    private string DescribeRecoveryTime(StepResult step)
     {
-        // An exit needs no calm time to be believed.
+        // The step has also waited for the calm time, unless the process has exited.
         var calm = Framework.HasExited ? TimeSpan.Zero : Steadiness.CalmTime;
         if (IsJob)
         {
             var began = result.Timeline.Marks.First(mark => mark.Text != Step.Work).At;
-            var whole = result.Timeline.Seconds - began - calm.TotalSeconds;
-            return $"its work was done {Watch.Text(TimeSpan.FromSeconds(Math.Max(0, whole)))} "
-                + "after the failure began";
+            var secondsOfWork = result.Timeline.Seconds - began - calm.TotalSeconds;
+            var workTime = TimeSpan.FromSeconds(Math.Max(0, secondsOfWork));
+            return $"its work was done {Watch.Text(workTime)} after the failure began";
         }
 
         var time = step.Duration - calm;

@@ -19,16 +19,22 @@ internal sealed class FrameworkLogs(string folder, TextWriter errors)
     public Action<string> Open(string name)
     {
         var path = Path.Combine(folder, $"{name}.log");
-        Guard(() =>
+        ChangeFiles(() =>
         {
-            if (_lengths.TryAdd(path, 0) && File.Exists(path))
+            if (_lengths.ContainsKey(path))
+            {
+                return;
+            }
+
+            _lengths[path] = 0;
+            if (File.Exists(path))
             {
                 File.Delete(path);
             }
         });
         return Write;
 
-        void Write(string text) => Guard(() => Append(path, text));
+        void Write(string text) => ChangeFiles(() => Append(path, text));
     }
 
     private void Append(string path, string text)
@@ -48,7 +54,7 @@ internal sealed class FrameworkLogs(string folder, TextWriter errors)
         File.AppendAllText(path, text);
     }
 
-    private void Guard(Action change)
+    private void ChangeFiles(Action change)
     {
         lock (_lock)
         {

@@ -59,7 +59,13 @@ internal static class GradeCluster
             var isIgnored = pattern is not null
                 || starvesFramework
                 || ScenarioReader.IgnoredKeys.Contains(row.Path);
-            if (isIgnored && warnedKinds.Add(pattern ?? row.Path))
+            if (!isIgnored)
+            {
+                continue;
+            }
+
+            var kind = pattern ?? row.Path;
+            if (warnedKinds.Add(kind))
             {
                 yield return $"{row.Source}: {row.Path} is ignored, like all keys that "
                     + "inject failures, end tasks, write files or set addresses";

@@ -38,10 +38,10 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
         _jobs = plan.Jobs;
         _printedAt = time.GetTimestamp();
         _timer = time.CreateTimer(
-            _ => Show([]), state: null, dueTime: TimeSpan.Zero, period: TimeSpan.FromSeconds(1));
+            _ => Redraw(), state: null, dueTime: TimeSpan.Zero, period: TimeSpan.FromSeconds(1));
     }
 
-    /// <summary>Replaces the number of checks and the time that is left; null for those.</summary>
+    /// <summary>Describes the progress; null to show the checks done and the time left.</summary>
     public Func<string>? Status { get; set; }
 
     /// <summary>A rough time: in steps of 10 s, and from 90 s on in minutes.</summary>
@@ -82,13 +82,14 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
 
     public void OnBegin(Check check)
     {
+        // The plan of explore has no checks.
         var isChosen = _plan.Checks.Count == 0 || _plan.Checks.Any(other => other.Id == check.Id);
         string[] lines =
             isChosen ? [] : [$"running {check.Id} first, which the chosen checks build on"];
         Show(lines, () => _running.Add((check, _time.GetTimestamp())));
     }
 
-    public void OnEnd(Check check) => Show([], () => _running.RemoveAt(IndexOfRunning(check)));
+    public void OnEnd(Check check) => Redraw(() => _running.RemoveAt(IndexOfRunning(check)));
 
     public void OnResult(CheckResult result) =>
         Show(GradeText.Progress(result), () => _open.Remove(result.Check));
@@ -104,7 +105,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     public void Dispose()
     {
         _timer.Dispose();
-        Show([], _running.Clear);
+        Redraw(_running.Clear);
     }
 
     private int IndexOfRunning(Check check) => _running.FindIndex(other => other.Check == check);
@@ -158,16 +159,19 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
             : line[..(StatusLengthMax - rest.Length)] + rest;
     }
 
+    private void Redraw(Action? change = null) => Show(lines: [], change);
+
+    /// <summary>Applies a change under the lock, then prints the lines and the status.</summary>
     private void Show(IEnumerable<string> lines, Action? change = null)
     {
         lock (_lock)
         {
             change?.Invoke();
             var status = _running.Count > 0 ? DescribeRunning() : "";
-            var isSilent = !_isTerminal && status.Length > 0
+            var isStatusDue = !_isTerminal && status.Length > 0
                 && _time.GetElapsedTime(_printedAt) > SilenceMax;
             List<string> all = [.. lines];
-            if (isSilent)
+            if (isStatusDue)
             {
                 all.Add(status);
             }

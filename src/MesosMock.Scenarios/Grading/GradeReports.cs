@@ -120,7 +120,8 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         json.Write(result.Timeline);
     }
 
-    /// <summary>Skipped checks alone would look like a pass.</summary>
+    /// <summary>An error for an interrupted run, whose skipped checks would look like a pass.
+    /// </summary>
     private IEnumerable<JUnitCase> CasesOfRun()
     {
         if (grade.IsInterrupted)

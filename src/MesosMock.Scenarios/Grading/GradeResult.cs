@@ -41,12 +41,12 @@ internal sealed record GradeResult(
         .Where(check => check.Verdict is Verdict.Fail or Verdict.Weak)
         .OrderByDescending(check => (check.Verdict, check.Damage));
 
-    /// <summary>The checks whose evidence a report shows first. If the framework was never steady,
-    /// that is among them.</summary>
+    /// <summary>The checks whose evidence a report shows first. The baseline is among them if the
+    /// framework was never steady.</summary>
     public IEnumerable<CheckResult> Noteworthy =>
         [.. FailedOrWeak, .. Checks.Where(IsUnclearBaseline), .. Unplanned];
 
-    /// <summary>The same, with those of one cause together. Known failures stay apart.</summary>
+    /// <summary>The noteworthy checks, grouped by cause. Known failures stay apart.</summary>
     public IEnumerable<IReadOnlyList<CheckResult>> Causes =>
         Noteworthy.GroupBy(GroupOf).Select(checks => checks.ToList());
 

@@ -22,6 +22,8 @@ internal sealed class Grader(
     {
         await using var bed =
             new TestBed(plan, start, CheckCatalogue.Baseline.Id, cancellationToken);
+
+        // This is a live view, which grows while scenarios are played on the bed.
         var findings = bed.Findings;
         try
         {
@@ -29,7 +31,7 @@ internal sealed class Grader(
             _facts = await probe.RunAsync();
             _baseline = CheckVerdict.JudgeBaseline(_facts, probe.Result);
             listener.OnProbed(_facts);
-            ProvenFinding[] ofBaseline = [.. bed.Findings];
+            ProvenFinding[] baselineFindings = [.. bed.Findings];
             if (plan.IsByHand && _facts.Kind != FrameworkKind.Batch)
             {
                 await JudgeAllAsync(new SharedPlayer(bed, listener), isParallel: false);
@@ -44,7 +46,7 @@ internal sealed class Grader(
             else
             {
                 // The restart that looked for state is no check, so its findings are not told.
-                findings = ofBaseline;
+                findings = baselineFindings;
                 await bed.DisposeAsync();
                 await JudgeFreshAsync(plan);
             }
@@ -84,7 +86,7 @@ internal sealed class Grader(
         _results[CheckCatalogue.Baseline] = Task.FromResult(baseline);
         foreach (var check in plan.Checks)
         {
-            var result = ResultOfAsync(check, player);
+            var result = RunOnceAsync(check, player);
             if (!isParallel)
             {
                 await result;
@@ -123,13 +125,17 @@ internal sealed class Grader(
     }
 
     /// <summary>The checks without a result get a verdict and its reason.</summary>
-    private GradeResult Conclude(IEnumerable<ProvenFinding> findings, Verdict rest, string why)
+    private GradeResult Conclude(
+        IEnumerable<ProvenFinding> findings, Verdict verdictOfRest, string why)
     {
         var results = Results.ToDictionary(result => result.Check);
-        var counted = Results.SelectMany(result => result.Findings)
-            .Where(proven => !proven.IsLate).Select(proven => proven.Finding.Rule).ToHashSet();
-        var checks = plan.Checks.Select(
-            check => results.GetValueOrDefault(check) ?? new CheckResult(check, rest, why));
+        var countedRules = Results
+            .SelectMany(result => result.Findings)
+            .Where(proven => !proven.IsLate)
+            .Select(proven => proven.Finding.Rule)
+            .ToHashSet();
+        var checks = plan.Checks.Select(check =>
+            results.GetValueOrDefault(check) ?? new CheckResult(check, verdictOfRest, why));
         return new(plan, _facts, [.. checks])
         {
             HasNoFramework = _baseline is not null && _facts.Seen.Info is null,
@@ -141,13 +147,14 @@ internal sealed class Grader(
             LateFindings =
             [
                 .. findings.Where(proven => proven.Finding.Severity > Severity.Hint
-                    && !counted.Contains(proven.Finding.Rule)),
+                    && !countedRules.Contains(proven.Finding.Rule)),
             ],
         };
     }
 
-    /// <summary>Only the caller's thread adds results, so the dictionary needs no lock.</summary>
-    private Task<CheckResult> ResultOfAsync(Check check, ICheckPlayer player)
+    /// <summary>Starts a check unless it has been started. Only the caller's thread adds results,
+    /// so the dictionary needs no lock.</summary>
+    private Task<CheckResult> RunOnceAsync(Check check, ICheckPlayer player)
     {
         if (!_results.TryGetValue(check, out var result))
         {
@@ -177,25 +184,30 @@ internal sealed class Grader(
             required.Add(CheckCatalogue.TaskFailed);
         }
 
-        Task<CheckResult>[] earlier = [.. required.Select(other => ResultOfAsync(other, player))];
-        return JudgeAsync(check, player, earlier, FactsForAsync(check, player));
+        Task<CheckResult>[] earlier = [.. required.Select(other => RunOnceAsync(other, player))];
+        return JudgeAsync(check, player, earlier, LearnFactsAsync(check, player));
     }
 
-    /// <summary>Adds what the last steps of a check in <c>full</c> may demand.</summary>
-    private async Task<FrameworkFacts> FactsForAsync(Check check, ICheckPlayer player)
+    /// <summary>Runs the checks that show which liveness probes the framework can pass.</summary>
+    private async Task<FrameworkFacts> LearnFactsAsync(Check check, ICheckPlayer player)
     {
-        if (plan.Profile != Profile.Full || _facts.Kind != FrameworkKind.Service
-            || check == CheckCatalogue.TaskFailed)
+        var mayProbeLiveness = plan.Profile == Profile.Full
+            && _facts.Kind == FrameworkKind.Service
+            && check != CheckCatalogue.TaskFailed;
+        if (!mayProbeLiveness)
         {
             return _facts;
         }
 
-        var failed = ResultOfAsync(CheckCatalogue.TaskFailed, player);
-        var restarted = check.IsDeep ? ResultOfAsync(CheckCatalogue.Restart, player) : null;
+        // Both checks start before the first await, and so on the caller's thread.
+        var failureRun = RunOnceAsync(CheckCatalogue.TaskFailed, player);
+        var restartRun = check.IsDeep ? RunOnceAsync(CheckCatalogue.Restart, player) : null;
+        var afterFailure = await failureRun;
+        var afterRestart = restartRun is null ? null : await restartRun;
         return _facts with
         {
-            ReplacesTasks = (await failed).HasRecovered,
-            SurvivesRestart = restarted is not null && (await restarted).Verdict == Verdict.Pass,
+            ReplacesTasks = afterFailure.HasRecovered,
+            SurvivesRestart = afterRestart is { Verdict: Verdict.Pass },
         };
     }
 
@@ -232,9 +244,14 @@ internal sealed class Grader(
                 : $"the framework does not recover from {unrecovered.Check.Id}";
         }
 
+        if (check.ShownBy is not { } neededCall)
+        {
+            return null;
+        }
+
         var messages = earlier.SelectMany(result => result.Timeline.Messages);
         var calls = messages.Select(message => message.Text).Concat(_facts.Calls);
-        return check.ShownBy is { } call && !calls.Contains(call) ? $"it sends no {call}" : null;
+        return calls.Contains(neededCall) ? null : $"it sends no {neededCall}";
     }
 
     /// <summary>Runs the framework for the same time without a fault. If it kills a task then, too,

@@ -31,26 +31,28 @@ internal sealed record LiveChecks(
             return "it stops the framework's process, which only mesosmock grade can do";
         }
 
-        if (check.Needs == Needs.Nothing || framework.Facts.Kind == FrameworkKind.Service)
+        var needsTasks = check.Needs != Needs.Nothing;
+        var runsServices = framework.Facts.Kind == FrameworkKind.Service;
+        if (needsTasks && !runsServices)
         {
-            return framework.Facts.FindUnmetNeed(check.Needs);
+            return framework.HasJobs
+                ? "all tasks end by themselves; add a [[task_rule]] with run_for = \"24h\", or use "
+                    + "mesosmock grade"
+                : "the framework runs no task";
         }
 
-        return framework.HasJobs
-            ? "all tasks end by themselves; add a [[task_rule]] with run_for = \"24h\", or use "
-                + "mesosmock grade"
-            : "the framework runs no task";
+        return framework.Facts.FindUnmetNeed(check.Needs);
     }
 
     /// <summary>All checks, each with the reason why it does not apply, or null.</summary>
     public async Task<IReadOnlyList<(Check Check, string? Obstacle)>> ListAsync(FrameworkId id)
     {
         var framework = new LiveFramework(id);
-        var isKnown = await Server.ReadAsync(cluster => framework.Describe(cluster.Simulator));
+        await framework.RefreshAsync(Server);
         return [.. All.Select(check => (check, ObstacleOf(check)))];
 
         string? ObstacleOf(Check check) =>
-            isKnown ? FindObstacle(check, framework) : "the framework has been removed";
+            framework.IsKnown ? FindObstacle(check, framework) : "the framework has been removed";
     }
 
     public LiveRunner CreateRunner(LiveFramework framework, Action<long, string> onAction)

@@ -7,7 +7,7 @@ namespace MesosMock.Scenarios.Grading;
 
 /// <summary>
 /// A framework on a cluster that <c>grade</c> has not configured. The mock may end tasks by itself
-/// there, so only services count, as in stories. Its methods run within a turn.
+/// there, so only services count, as in stories.
 /// </summary>
 /// <param name="id">The framework.</param>
 internal sealed class LiveFramework(FrameworkId id)
@@ -17,7 +17,7 @@ internal sealed class LiveFramework(FrameworkId id)
 
     public FrameworkId Id => id;
 
-    /// <summary>Set by <see cref="Describe"/>, like the other properties.</summary>
+    /// <summary>Set by <see cref="RefreshAsync"/>, like the other properties.</summary>
     public FrameworkFacts Facts { get; private set; } = FrameworkFacts.Unknown;
 
     /// <summary>Whether it has had tasks that end by themselves.</summary>
@@ -29,9 +29,17 @@ internal sealed class LiveFramework(FrameworkId id)
     /// <summary>The built-in variables of a scenario, which then aim at a service.</summary>
     public Dictionary<string, string> Variables { get; } = [];
 
-    /// <summary>Looks at the framework as it is now.</summary>
-    /// <returns>Whether the master knows it.</returns>
-    public bool Describe(Simulator simulator)
+    /// <summary>Whether the master knows it. If not, the other properties keep their values.
+    /// </summary>
+    public bool IsKnown { get; private set; }
+
+    /// <summary>Sets the properties from the framework as it is now.</summary>
+    public async Task RefreshAsync(MasterServer server)
+    {
+        IsKnown = await server.ReadAsync(cluster => TryRefresh(cluster.Simulator));
+    }
+
+    private bool TryRefresh(Simulator simulator)
     {
         if (simulator.FrameworkTable.Known.Find(id) is not { } framework)
         {

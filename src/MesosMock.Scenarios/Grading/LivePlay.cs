@@ -28,6 +28,8 @@ internal sealed class LivePlay(
     // The check's own actions by their sequence numbers. Another thread adds them.
     private readonly ConcurrentDictionary<long, ActionInfo?> _ownActions = [];
     private long? _firstEntry;
+
+    // The last speed other than 1 that the clock had during the check; 1 if it had none.
     private double _speed = 1;
     private bool _wasPaused;
 
@@ -70,7 +72,8 @@ internal sealed class LivePlay(
         {
             var (clock, stories) = await Server.ReadAsync(cluster =>
             {
-                var views = _firstEntry is null ? null : cluster.Simulator.Observers.Stories.Views;
+                var isLearning = _firstEntry is null;
+                var views = isLearning ? null : cluster.Simulator.Observers.Stories.Views;
                 return (cluster.Simulator.Clock, views);
             });
             if (clock.Speed is not 1)
@@ -98,7 +101,8 @@ internal sealed class LivePlay(
     private async Task<CheckResult> PlayAsync(CancellationToken cancellationToken)
     {
         var start = await Server.ReadAsync(cluster => cluster.Now);
-        if (!await Server.ReadAsync(cluster => _framework.Describe(cluster.Simulator)))
+        await _framework.RefreshAsync(Server);
+        if (!_framework.IsKnown)
         {
             return new(check, Verdict.NotApplicable, "the framework has been removed");
         }
@@ -120,7 +124,7 @@ internal sealed class LivePlay(
             return CheckVerdict.JudgeFailedStart(check, learned);
         }
 
-        await Server.ReadAsync(cluster => _framework.Describe(cluster.Simulator));
+        await _framework.RefreshAsync(Server);
         if (LiveChecks.FindObstacle(check, _framework) is { } obstacle)
         {
             return new(check, Verdict.NotApplicable, obstacle);
@@ -184,7 +188,7 @@ internal sealed class LivePlay(
                 : result;
         }
 
-        // No doubt hides a crash or a lint error.
+        // A crash or a lint error counts, whatever else has happened.
         var hasCrashed = result.Problem is { Damage: Damage.Dead };
         var hasLintError = result.Verdict == Verdict.Fail && result.Rule is not null;
         var isExcused = result.Doubt is { Kind: not DoubtKind.NotInjected };
@@ -202,7 +206,7 @@ internal sealed class LivePlay(
         return new(check, Verdict.Unclear, $"{doubt.Text}: {result.Sentence}") { Doubt = doubt };
     }
 
-    /// <summary>The judge does not know that a check's steps assume a cluster of their own.
+    /// <summary>Looks for disturbances from outside, since a check assumes a cluster of its own.
     /// </summary>
     /// <returns>Null if nothing else can have caused a bad verdict.</returns>
     private Doubt? FindDoubt(CheckResult result, ClusterView before, ClusterView after)
@@ -229,9 +233,13 @@ internal sealed class LivePlay(
         var fault = before.ActiveChanges
             .Where(item => item.Kind != ActiveChangeKind.Clock)
             .FirstOrDefault(item => item is not { Kind: ActiveChangeKind.Agent, Until: null });
-        return fault is null || result.Problem is not null
-            ? null
-            : new Doubt(DoubtKind.FaultActive, fault.Text);
+        var isDecidedByJudge = result.Problem is not null;
+        if (fault is null || isDecidedByJudge)
+        {
+            return null;
+        }
+
+        return new Doubt(DoubtKind.FaultActive, fault.Text);
     }
 
     /// <summary>Ends what the check has left active. If the user has acted meanwhile, some of
@@ -239,7 +247,8 @@ internal sealed class LivePlay(
     private async Task HealAsync(ClusterView before, ClusterView view)
     {
         onProgress(FindFailure(view.Stories));
-        if (!view.Stories.Any(IsOwnAction) || view.Stories.Any(IsUserAction))
+        var hasActedAlone = view.Stories.Any(IsOwnAction) && !view.Stories.Any(IsUserAction);
+        if (!hasActedAlone)
         {
             return;
         }

@@ -23,12 +23,23 @@ internal sealed class LiveRunner(ScenarioRunner runner, LiveFramework framework)
 
     /// <summary>A line must hit neither a job, nor another framework's task with the same id.
     /// </summary>
-    private Step RestrictToServices(Step step)
+    private Step RestrictToServices(Step step) =>
+        step with { Lines = [.. step.Lines.Select(NarrowTaskSelectors)] };
+
+    /// <summary>Narrows the two forms in which the files of checks select tasks.</summary>
+    private string NarrowTaskSelectors(string line)
     {
-        var services = framework.HasJobs ? $"{framework.ServiceNames}," : "";
-        var lines = step.Lines.Select(line => line
-            .Replace("task({task})", "task({task},framework={framework})", StringComparison.Ordinal)
-            .Replace("task(state=", $"task({services}state=", StringComparison.Ordinal));
-        return step with { Lines = [.. lines] };
+        const string ById = "task({task})";
+        const string ByIdAndFramework = "task({task},framework={framework})";
+        var narrowed = line.Replace(ById, ByIdAndFramework, StringComparison.Ordinal);
+        if (!framework.HasJobs)
+        {
+            return narrowed;
+        }
+
+        // For example, task(state=RUNNING) becomes task(web,db,state=RUNNING).
+        const string ByState = "task(state=";
+        var byNameAndState = $"task({framework.ServiceNames},state=";
+        return narrowed.Replace(ByState, byNameAndState, StringComparison.Ordinal);
     }
 }

@@ -10,6 +10,8 @@ namespace MesosMock.Scenarios.Grading;
 internal sealed class MockLauncher(
     GradePlan plan, RunPlan run, FrameworkLogs logs, TimeProvider time)
 {
+    private const int AnyFreePort = 0;
+
     // Frameworks that all start at once would take too long to subscribe.
     private static readonly SemaphoreSlim Starts = new(Environment.ProcessorCount);
 
@@ -52,11 +54,11 @@ internal sealed class MockLauncher(
         finally
         {
             _newest = runner;
-            _ = ReleaseAsync(runner?.Subscribed ?? Task.CompletedTask); // it cannot fail
+            _ = AllowNextStartAsync(runner?.Subscribed ?? Task.CompletedTask); // it cannot fail
         }
     }
 
-    private static async Task ReleaseAsync(Task subscribed)
+    private static async Task AllowNextStartAsync(Task subscribed)
     {
         await subscribed;
         Starts.Release();
@@ -81,7 +83,7 @@ internal sealed class MockLauncher(
         ScenarioRunner runner;
         try
         {
-            if (_port == 0)
+            if (_port == AnyFreePort)
             {
                 _port = options.Port;
             }
@@ -93,15 +95,16 @@ internal sealed class MockLauncher(
             runner = await ScenarioRunner.StartAsync(
                 options with { Port = _port, Cluster = cluster }, own, time, cancellationToken);
         }
-        catch (Exception error) when (
-            error.GetBaseException() is SocketException && options.Port == 0 && _port != 0)
+        catch (Exception error) when (error.GetBaseException() is SocketException && ReusesPort())
         {
-            // Another program has taken it meanwhile. The framework is told the new one.
+            // Another program has taken the port meanwhile. The framework is told the new one.
             runner = await ScenarioRunner.StartAsync(options, own, time, cancellationToken);
         }
 
         _port = runner.EndPoint.Port;
         _followerPorts = [.. runner.FollowerPorts];
         return runner;
+
+        bool ReusesPort() => options.Port == AnyFreePort && _port != AnyFreePort;
     }
 }

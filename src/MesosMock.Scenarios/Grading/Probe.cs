@@ -16,7 +16,8 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     private readonly List<ScenarioResult> _seen = [];
     private bool _needsWork;
 
-    /// <summary>Two minutes, and the time that the end of a job that stays takes to show.</summary>
+    /// <summary>Waits two minutes for the work of a job, plus the quiet time that shows the end of
+    /// a job whose process does not exit.</summary>
     public static CheckStep EndOfJob { get; } = new("need = 'steady', within = '155s'");
 
     /// <summary>The last scenario, with the findings and the time of all.</summary>
@@ -27,6 +28,9 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     };
 
     private ScenarioResult Last => _seen[^1];
+
+    /// <summary>Whether the last scenario ended because a <c>need</c> timed out.</summary>
+    private bool IsNeedUnmet => Last.Verdict == Verdict.NotApplicable;
 
     /// <summary>Starts a framework that is known as a service or as idle, and lets it get steady.
     /// </summary>
@@ -98,20 +102,20 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             return await LearnReplicasAsync(new FrameworkFacts(FrameworkKind.Idle, Given));
         }
 
-        var hasTasks = await RunsWithinAsync(plan.HasWork ? "15s" : "60s");
-        if (!hasTasks && plan.HasWork && Last.Verdict == Verdict.NotApplicable)
+        var hasTasks = await TryWaitForTaskAsync(plan.HasWork ? "15s" : "60s");
+        if (!hasTasks && plan.HasWork && IsNeedUnmet)
         {
             _needsWork = true;
-            if (await HoldsAsync(new Assumptions(), CheckFile.Work))
+            if (await TryStepsAsync(new Assumptions(), CheckFile.Work))
             {
-                hasTasks = await RunsWithinAsync("60s");
+                hasTasks = await TryWaitForTaskAsync("60s");
             }
         }
 
         if (!hasTasks)
         {
             var mayBeIdle = plan.Kind is null && plan.Replicas is null;
-            if (mayBeIdle && Last.Verdict == Verdict.NotApplicable && !Last.Framework.HasExited)
+            if (mayBeIdle && IsNeedUnmet && !Last.Framework.HasExited)
             {
                 var idle = new FrameworkFacts(FrameworkKind.Idle, "no task ran in 60 s");
                 return await LearnReplicasAsync(idle);
@@ -121,19 +125,25 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         }
 
         var service = await LearnReplicasAsync(new FrameworkFacts(FrameworkKind.Service, Given));
-        return service.AbortReason is null && plan.Kind is null
-            ? await FinishOneAsync()
-            : await TryAsJobAsync(service);
+        var isSteady = service.AbortReason is null;
+        if (isSteady && plan.Kind is null)
+        {
+            return await FindKindByFinishingTaskAsync();
+        }
+
+        return await TryAsJobAsync(service);
     }
 
-    /// <summary>Real tasks finish by themselves, so a batch job keeps no replicas.</summary>
+    /// <summary>Runs the framework as a batch job if a task has finished by itself, as real tasks
+    /// do. Otherwise the given facts stay.</summary>
     private async Task<FrameworkFacts> TryAsJobAsync(FrameworkFacts facts)
     {
         var hasFinishedTask = _seen
             .SelectMany(result => result.Timeline.Lanes)
             .SelectMany(lane => lane.Stretches)
             .Any(stretch => stretch.State == "TASK_FINISHED");
-        if (plan.Kind is not null || plan.IsByHand || !hasFinishedTask)
+        var mayBeJob = plan.Kind is null && hasFinishedTask;
+        if (!mayBeJob || plan.IsByHand)
         {
             return facts;
         }
@@ -149,12 +159,12 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             new Assumptions { Kind = facts.Kind, LearnsAnew = true, Replicas = plan.Replicas };
         for (var round = 0; round < RoundsMax; round++)
         {
-            if (await HoldsAsync(learning, CheckCatalogue.Baseline.Steps))
+            if (await TryStepsAsync(learning, CheckCatalogue.Baseline.Steps))
             {
                 return facts;
             }
 
-            if (Last.Verdict != Verdict.NotApplicable || Last.Framework.HasExited)
+            if (!IsNeedUnmet || Last.Framework.HasExited)
             {
                 break;
             }
@@ -164,16 +174,17 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     }
 
     /// <summary>Lets one task finish, and sees what comes after it.</summary>
-    private async Task<FrameworkFacts> FinishOneAsync()
+    private async Task<FrameworkFacts> FindKindByFinishingTaskAsync()
     {
-        var isAsBefore = await HoldsAsync(
+        var isAsBefore = await TryStepsAsync(
             new Assumptions(),
             new CheckStep("do = 'tasks force task({task}) FINISHED'"),
             new CheckStep("need = 'steady', within = '35s'"));
         var finished = Last.Timeline.Lanes.FirstOrDefault(
             lane => lane.Kind == LaneKind.Task && lane.HasEnded)?.Work;
-        if (isAsBefore && Last.Framework.Naming != WorkCensus.NumbersOnly
-            && Last.Timeline.Launches.Any(lane => lane.Work == finished))
+        var hasRunAgain = Last.Framework.Naming != WorkCensus.NumbersOnly
+            && Last.Timeline.Launches.Any(lane => lane.Work == finished);
+        if (isAsBefore && hasRunAgain)
         {
             return new(FrameworkKind.Service, $"{finished} ran again after it had finished");
         }
@@ -211,7 +222,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         facts is { Kind: FrameworkKind.Batch, AbortReason: null }
         && !plan.IsByHand && !plan.HasStatePerMock();
 
-    /// <summary>A first run may do only the rest of an earlier one.</summary>
+    /// <summary>Runs a job, and repeats it if it may only have resumed from a checkpoint.</summary>
     /// <returns>Null if its work does not end.</returns>
     private async Task<FrameworkFacts?> RunWholeJobAsync(string how)
     {
@@ -223,7 +234,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     private async Task<FrameworkFacts?> RunJobAsync(string how)
     {
         await bed.StartAsync(FrameworkKind.Batch);
-        var isOver = await HoldsAsync(
+        var isOver = await TryStepsAsync(
             new Assumptions { Kind = FrameworkKind.Batch },
             [.. CheckFile.OpeningOfJob(_needsWork), EndOfJob]);
         var job = Last.Framework.Job;
@@ -235,7 +246,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
 
         if (!isOver)
         {
-            return Last.Verdict == Verdict.NotApplicable ? null : Aborted();
+            return IsNeedUnmet ? null : Aborted();
         }
 
         if (job.Finished.Count == 0)
@@ -249,6 +260,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
                 + "to, give --kind batch");
         }
 
+        // The last step has also waited for the quiet time, unless the process has exited.
         var quiet = Last.Framework.HasExited ? TimeSpan.Zero : Steadiness.JobEndTime;
         var time = Last.Steps[^1].Duration;
         if (time > quiet)
@@ -259,11 +271,11 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         return new(FrameworkKind.Batch, how) { JobTime = time };
     }
 
-    private Task<bool> RunsWithinAsync(string limit) => HoldsAsync(
+    private Task<bool> TryWaitForTaskAsync(string limit) => TryStepsAsync(
         new Assumptions(),
         new CheckStep($"need = '{CheckFile.Runs}', within = '{limit}', because = 'no task ran'"));
 
-    private async Task<bool> HoldsAsync(
+    private async Task<bool> TryStepsAsync(
         Assumptions assumptions, params IReadOnlyList<CheckStep> steps)
     {
         _seen.Add(await bed.PlayAsync(assumptions, steps));

@@ -53,7 +53,8 @@ internal static partial class StaleState
         return next.Framework.Job.Finished.Count < facts.Seen.Job.Finished.Count;
     }
 
-    // An id that the framework has chosen itself is no state.
+    // Matches an id that a master gives out: a UUID and a counter such as -0001. An id that the
+    // framework has chosen itself does not show old state.
     [GeneratedRegex(@"^[0-9a-f]{8}(-[0-9a-f]{4,12}){4}-[0-9]{4,}\z")]
     private static partial Regex IdOfMaster();
 }

@@ -42,6 +42,7 @@ internal sealed partial record Symptom(Verdict Verdict, Damage? Damage, WeakReas
         };
     }
 
+    // Matches ids, counts and times, such as web-3 or 12:04:59.
     [GeneratedRegex(@"\S*\d\S*")]
     private static partial Regex WordWithDigit();
 }

@@ -39,7 +39,7 @@ internal sealed class TestBed(
     /// </summary>
     public Task<ScenarioResult> PlayAsync(
         Assumptions assumptions, params IReadOnlyList<CheckStep> steps) =>
-        PlayAsync(
+        PlayTextAsync(
             assumptions with { IsSupervised = plan.IsSupervised },
             CheckFile.Write(steps, [("patience", DurationText.Format(LearningTime))]));
 
@@ -59,15 +59,17 @@ internal sealed class TestBed(
             // These checks expect an exit, which a supervisor would hide.
             IsSupervised = plan.IsSupervised && !check.MayExit,
         };
-        var played = await PlayAsync(assumptions, CheckFile.Write(file.Steps, file.Variables));
+        var played = await PlayTextAsync(assumptions, CheckFile.Write(file.Steps, file.Variables));
         return new CheckVerdict(check, file, facts, played).Judge() with { Facts = facts };
     }
 
     /// <summary>Plays a file as <c>scenario run</c> does, on a mock that was just started.
     /// </summary>
-    public Task<ScenarioResult> PlayFileAsync(string text) => PlayAsync(assumptions: null, text);
+    public Task<ScenarioResult> PlayFileAsync(string text) =>
+        PlayTextAsync(assumptions: null, text);
 
-    private async Task<ScenarioResult> PlayAsync(Assumptions? assumptions, string text)
+    /// <summary>Without assumptions, those in the text apply.</summary>
+    private async Task<ScenarioResult> PlayTextAsync(Assumptions? assumptions, string text)
     {
         var loaded = ScenarioReader.Read(
             "grade", text, ScenarioOverrides.None with { IsLearned = true });

@@ -65,7 +65,8 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         ? null
         : Array.Find(["/usr/bin/setsid", "/bin/setsid"], File.Exists);
 
-    // It waits for the end of its input, which comes even if this process gets SIGKILL.
+    // This script kills the process group $0 when its input ends. The input ends with this
+    // process, even after a SIGKILL.
     private const string Guard = "read line || kill -9 -$0";
 
     // Prints the descendants of a process.
@@ -86,7 +87,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     private bool _isDisposed;
     private volatile bool _isEnding;
 
-    // Without a group they can only be found while the process runs.
+    // Without a process group, descendants can only be found while their ancestor runs.
     private int[] _descendants = [];
 
     /// <summary>Starts a program. One that cannot be started seems to exit at once.</summary>
@@ -109,7 +110,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
             _hasGroup = true;
         }
 
-        // The input stays open: some programs end at the end of it.
+        // The input stays open, since some programs exit when it is closed.
         start.RedirectStandardInput = true;
         start.RedirectStandardOutput = true;
         start.RedirectStandardError = true;
@@ -138,7 +139,8 @@ internal sealed partial class ChildProcess : IFrameworkProcess
 
         if (_hasGroup)
         {
-            // The caller may start it again, and a second setsid would fork and exit.
+            // This takes setsid out again. The caller may reuse the start info, and a second
+            // setsid would fork and exit.
             start.FileName = start.ArgumentList[1];
             start.ArgumentList.RemoveAt(0);
             start.ArgumentList.RemoveAt(0);
@@ -162,7 +164,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     public int? Id => ExitCode is null ? _process?.Id : null;
 
     /// <summary>Whether it has exited and left nobody in its group.</summary>
-    public bool IsGone => _process is null || (_process.HasExited && !Send(_process, SignalNone));
+    public bool IsGone => _process is null || (_process.HasExited && !IsAnyAlive(_process));
 
     public IReadOnlyList<string> LastLines
     {
@@ -223,13 +225,14 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         }
 
         _isEnding = true;
-        _descendants = _hasGroup || _process.HasExited ? [] : await FindDescendantsAsync(_process);
+        var needsSearch = !_hasGroup && !_process.HasExited;
+        _descendants = needsSearch ? await FindDescendantsAsync(_process) : [];
         var start = _time.GetTimestamp();
         var isAnyAlive = Send(_process, SignalTerminate);
         while (isAnyAlive && _time.GetElapsedTime(start) < Grace)
         {
             await Task.Delay(Interval, _time);
-            isAnyAlive = Send(_process, SignalNone);
+            isAnyAlive = IsAnyAlive(_process);
         }
 
         Kill(_process);
@@ -286,7 +289,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     {
         try
         {
-            // The tree first: it also has those that left the group.
+            // The tree is killed first, since it includes processes that have left the group.
             process.Kill(entireProcessTree: true);
         }
         catch (Exception error) when (error is AggregateException or Win32Exception)
@@ -297,6 +300,8 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         Send(process, SignalKill);
     }
 
+    private bool IsAnyAlive(Process process) => Send(process, SignalNone);
+
     /// <returns>Whether anybody is left to get the signal.</returns>
     private bool Send(Process process, int signal)
     {
@@ -305,7 +310,16 @@ internal sealed partial class ChildProcess : IFrameworkProcess
             return false;
         }
 
-        _descendants = Array.FindAll(_descendants, id => TrySignal(id, signal));
+        var survivors = new List<int>();
+        foreach (var id in _descendants)
+        {
+            if (TrySignal(id, signal))
+            {
+                survivors.Add(id);
+            }
+        }
+
+        _descendants = [.. survivors];
 
         // The number of an ended process is only given out again when its group is empty.
         var hasExited = process.HasExited;
@@ -357,7 +371,8 @@ internal sealed partial class ChildProcess : IFrameworkProcess
             lock (_output)
             {
                 _output.Append(buffer, 0, count);
-                _output.Remove(0, Math.Max(0, _output.Length - OutputLengthMax));
+                var excess = Math.Max(0, _output.Length - OutputLengthMax);
+                _output.Remove(0, excess);
                 _onOutput?.Invoke(new string(buffer, 0, count), isError);
             }
         }

@@ -35,7 +35,8 @@ internal static partial class ProgramStart
             }
 
             var value = fill(token);
-            if (value == token || Plain().IsMatch(value))
+            var isUnknownPlace = value == token;
+            if (isUnknownPlace || NeedsNoQuotes().IsMatch(value))
             {
                 return value;
             }
@@ -49,15 +50,18 @@ internal static partial class ProgramStart
 
     /// <summary>Ends the user's quotes, adds the value in single ones, and opens them again.
     /// </summary>
-    private static string Quote(string value, char? open) =>
-        $"{open}'{value.Replace("'", @"'\''", StringComparison.Ordinal)}'{open}";
+    private static string Quote(string value, char? open)
+    {
+        var escaped = value.Replace("'", @"'\''", StringComparison.Ordinal);
+        return $"{open}'{escaped}'{open}";
+    }
 
-    // A place, an end of $(…), or a quote with the backslashes before it.
+    // Matches a place such as {url}, "$(", ")", or a quote with the backslashes before it.
     [GeneratedRegex("""\{[a-z_]+\}|\$\(|\)|\\*['"]""")]
     private static partial Regex Token();
 
     [GeneratedRegex(@"^[A-Za-z0-9_./:,=@+-]*\z")]
-    private static partial Regex Plain();
+    private static partial Regex NeedsNoQuotes();
 
     /// <summary>Follows which quote is open while a line is read from left to right.</summary>
     private sealed class QuoteTracker(bool isOfWindows)

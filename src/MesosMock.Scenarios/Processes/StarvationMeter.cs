@@ -35,10 +35,8 @@ internal sealed class StarvationMeter(string root = "/proc")
         }
 
         var waits = new Dictionary<string, long>();
-        Read($"{process}", waits);
-        var longest = waits
-            .Select(thread => thread.Value - _waits.GetValueOrDefault(thread.Key, thread.Value))
-            .Append(0).Max();
+        CollectWaits($"{process}", waits);
+        var longest = waits.Select(WaitSinceLastSample).Append(0).Max();
         _waits = waits;
         _sampledAt = now;
         if (longest >= interval.Ticks * ShareMin)
@@ -47,7 +45,11 @@ internal sealed class StarvationMeter(string root = "/proc")
         }
     }
 
-    private void Read(string process, Dictionary<string, long> waits)
+    /// <summary>In ticks; zero for a thread that the last sample did not have.</summary>
+    private long WaitSinceLastSample(KeyValuePair<string, long> thread) =>
+        _waits.TryGetValue(thread.Key, out var before) ? thread.Value - before : 0;
+
+    private void CollectWaits(string process, Dictionary<string, long> waits)
     {
         try
         {
@@ -59,7 +61,7 @@ internal sealed class StarvationMeter(string root = "/proc")
                 waits[thread] = nanoseconds / TimeSpan.NanosecondsPerTick;
                 foreach (var child in ChildrenOf(thread).TakeWhile(_ => waits.Count < ThreadsMax))
                 {
-                    Read(child, waits);
+                    CollectWaits(child, waits);
                 }
             }
         }

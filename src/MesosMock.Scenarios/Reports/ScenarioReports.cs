@@ -98,8 +98,8 @@ internal sealed class ScenarioReports(
             };
         }
 
-        if (result.AbortReason is { } reason
-            && result.Steps.All(step => step.Verdict != Verdict.Unclear))
+        var hasErrorCase = result.Steps.Any(step => step.Verdict == Verdict.Unclear);
+        if (!hasErrorCase && result.AbortReason is { } reason)
         {
             yield return new(className, "run", result.Duration, JUnitOutcome.Error)
             {
@@ -114,10 +114,16 @@ internal sealed class ScenarioReports(
         }
     }
 
-    private static string Why(StepResult step) =>
-        step.Verdict != Verdict.Unclear && step.Because is { } because
-            ? because
-            : string.Join("; ", step.Details);
+    private static string Why(StepResult step)
+    {
+        var details = string.Join("; ", step.Details);
+        if (step.Verdict == Verdict.Unclear)
+        {
+            return details;
+        }
+
+        return step.Because ?? details;
+    }
 
     private HtmlSection SectionOf(ScenarioResult result)
     {

@@ -165,7 +165,7 @@ internal static partial class TerminalLines
         _ => $"{character}",
     };
 
-    // Braces need quotes in PowerShell.
+    // Matches a word that needs no quotes. Braces are left out, since PowerShell reads them.
     [GeneratedRegex(@"^[A-Za-z0-9_./:=@%+-]+\z")]
     private static partial Regex PlainWord();
 }

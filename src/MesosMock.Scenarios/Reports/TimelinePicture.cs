@@ -29,6 +29,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
     private const int MarksMax = 20;
     private const int MarkLengthMax = 160;
     private const int NameLengthMax = 30;
+    private const int LabelLengthMax = (Left / LetterWidth) - 1;
 
     private static readonly Dictionary<string, char> Letters = new()
     {
@@ -140,8 +141,12 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
     }
 
     /// <summary>A task that only ran is of interest if another one did the same work.</summary>
-    private static IEnumerable<Lane> ShownOf(IGrouping<string, Lane> work) =>
-        work.Count(IsCalm) == 1 && work.Count() > 1 ? work : work.Where(lane => !IsCalm(lane));
+    private static IEnumerable<Lane> ShownOf(IGrouping<string, Lane> work)
+    {
+        var disturbed = work.Where(lane => !IsCalm(lane));
+        var hasOneCalmTask = work.Count(IsCalm) == 1;
+        return hasOneCalmTask && disturbed.Any() ? work : disturbed;
+    }
 
     private static bool IsCalm(Lane lane) =>
         lane.Damage is null && lane.Stretches is [{ Phase: Phase.Well, From: 0 }];
@@ -162,6 +167,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
 
     private void DrawAxis(int bottom)
     {
+        // The axis takes the smallest round step that fits. A run too long for all is divided.
         var stepOfLongRun = (int)Math.Min(timeline.Seconds / (TicksMax / 2), TickSecondsMax);
         var step = Ticks.FirstOrDefault(tick => timeline.Seconds / tick <= TicksMax, stepOfLongRun);
         for (long second = 0; second <= timeline.Seconds; second += step)
@@ -174,7 +180,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
     }
 
     private void DrawLabel(string label, int y) => html.Add(
-        $"""<text x="0" y="{y + 12}">{HtmlText.Cut(label, (Left / LetterWidth) - 1)}</text>""");
+        $"""<text x="0" y="{y + 12}">{HtmlText.Cut(label, LabelLengthMax)}</text>""");
 
     private void Draw(Lane lane, int y, Row row)
     {
@@ -219,7 +225,8 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
                 DrawBar("damage", (from, Right), y, $"{NameOf(lane)}: {text}");
             }
 
-            if (to - from > (text.Length * LetterWidth) + TextPadding)
+            var textWidth = (text.Length * LetterWidth) + TextPadding;
+            if (to - from > textWidth)
             {
                 var style = stretch.Phase == Phase.Well || shownDamage is not null ? "on" : "in";
                 html.Add($"""<text class="{style}" x="{from + 5}" y="{y + 12}">{text}</text>""");
@@ -238,7 +245,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
         DrawLabel("calls", y);
         var slots = timeline.Messages.Where(call => call.Text != Timeline.Offers)
             .GroupBy(call => (int)X(call.At) / SlotWidth);
-        var free = 0;
+        var firstFreeX = 0;
         foreach (var slot in slots)
         {
             var x = slot.Key * SlotWidth;
@@ -251,11 +258,12 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
                 html.Add($"""<path class="many" d="M{x} {y + 20}h8v-{height}h-8z"/>""");
             }
 
-            // A letter may stand a little late, so that it can be read.
-            if (letters.Length > 0 && free - x <= 2 * SlotWidth)
+            // Letters move up to two slots to the right, so that they do not cover earlier ones.
+            var shift = firstFreeX - x;
+            if (letters.Length > 0 && shift <= 2 * SlotWidth)
             {
-                x = Math.Max(x, free);
-                free = x + (letters.Length * SlotWidth);
+                x = Math.Max(x, firstFreeX);
+                firstFreeX = x + (letters.Length * SlotWidth);
                 html.Add($"""<text class="call" x="{x}" y="{y + 12}">{letters}</text>""");
             }
         }
@@ -267,7 +275,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
         var groups = new List<List<Moment>>();
         foreach (var mark in timeline.Marks.Take(MarksMax))
         {
-            if (groups.Count == 0 || X(mark.At) - X(groups[^1][0].At) > BarHeight)
+            if (groups.Count == 0 || IsClearOf(groups[^1], mark))
             {
                 groups.Add([]);
             }
@@ -276,6 +284,8 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
         }
 
         return groups;
+
+        bool IsClearOf(List<Moment> group, Moment next) => X(next.At) - X(group[0].At) > BarHeight;
     }
 
     private void DrawMarks(List<List<Moment>> marks, int bottom)
@@ -317,8 +327,10 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
             html.Add($"<li>{NameOf(lane)}: {string.Join(", ", states)}");
         }
 
-        var calls = timeline.Messages.Where(call => call.Text != Timeline.Offers)
-            .CountBy(call => call.Text).Select(type => $"{type.Value} {type.Key}");
+        var calls = timeline.Messages
+            .Where(call => call.Text != Timeline.Offers)
+            .CountBy(call => call.Text)
+            .Select(type => $"{type.Value} {type.Key}");
         html.Add($"<li>calls: {string.Join(", ", calls.DefaultIfEmpty("none"))}</ul></details>");
     }
 

@@ -15,7 +15,7 @@ internal sealed class WorkflowCommands : IDisposable
 
     public static bool IsGitHub => Environment.GetEnvironmentVariable("GITHUB_ACTIONS") == "true";
 
-    /// <returns>Null elsewhere.</returns>
+    /// <returns>Null outside GitHub.</returns>
     public static WorkflowCommands? Stop(TextWriter output, bool isGitHub) =>
         isGitHub ? new(output) : null;
 

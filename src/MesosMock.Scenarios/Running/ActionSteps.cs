@@ -5,7 +5,7 @@ namespace MesosMock.Scenarios.Running;
 internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
 {
     // The entry of the first line of the current step that was done; null for none.
-    private long? _firstLine;
+    private long? _firstLineEntry;
 
     // Gives each step with "every" random numbers of its own.
     private ulong _periodicStepCount;
@@ -21,7 +21,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             yield return turn;
         }
 
-        if (run.IsOver || _firstLine is not { } sequence)
+        if (run.IsOver || _firstLineEntry is not { } sequence)
         {
             yield break;
         }
@@ -35,7 +35,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         run.Conclude(step, Verdict.Pass, details: []);
         if (step.Every is { } every)
         {
-            // Inside a repeat it begins anew.
+            // Inside a repeat, the new rounds replace those that the step has started before.
             run.BackgroundSteps.RemoveAll(part => ReferenceEquals(part.Step, step));
             var rounds = PlayLaterRounds(step, every, run.Cluster.Now).GetEnumerator();
             run.BackgroundSteps.Add((step, rounds));
@@ -44,17 +44,20 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
 
     public IEnumerable<bool> Crash(Step step)
     {
+        // The watch may run a line with {framework}, even if the step has no such variable.
         run.Variables.TryResolve(Template.Framework);
         var watch = new CrashWatch(
             step,
             text => run.StartWatch(step with { Expression = text }, run.Journal.Last),
             line => StartLine(step, line));
+
+        // The lines of the trigger run alongside the wait: each MoveNext gives them one turn.
         using var trigger = RunLines(step, step.Lines).GetEnumerator();
         trigger.MoveNext();
-        while (!watch.IsDue(run.Facts, run.Cluster.Now))
+        while (!watch.AdvanceToCrash(run.Facts, run.Cluster.Now))
         {
             var isTooLate = run.Now - run.StepBegan > step.Within || run.Subject.HasExited;
-            if (isTooLate && !watch.IsNear)
+            if (isTooLate && !watch.AwaitsReaction)
             {
                 var verdict = step.IsOptional ? Verdict.Pass : Verdict.NotApplicable;
                 run.Conclude(step, verdict, ["the crash point was not reached", .. watch.Unmet]);
@@ -71,7 +74,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             yield return turn;
         }
 
-        // The first line of a trigger may have reached the point.
+        // The crash may have come before the last line of the trigger, so the rest runs now.
         while (trigger.MoveNext())
         {
             yield return true;
@@ -85,7 +88,13 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
     {
         foreach (var background in run.BackgroundSteps.ToArray())
         {
-            if (run.IsOver || !background.Rounds.MoveNext())
+            var hasRoundsLeft = false;
+            if (!run.IsOver)
+            {
+                hasRoundsLeft = background.Rounds.MoveNext();
+            }
+
+            if (!hasRoundsLeft)
             {
                 run.BackgroundSteps.Remove(background);
             }
@@ -95,7 +104,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
     private IEnumerable<bool> RunLines(Step step, IEnumerable<string> lines)
     {
         var before = run.Journal.Last;
-        _firstLine = null;
+        _firstLineEntry = null;
         foreach (var line in lines)
         {
             if (run.IsOver)
@@ -120,7 +129,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
                 run.Notes.Add($"refused: {refusal}");
             }
 
-            _firstLine ??= outcome.Result.Sequence ?? before;
+            _firstLineEntry ??= outcome.Result.Sequence ?? before;
             run.Subject.Disturb(line);
         }
     }

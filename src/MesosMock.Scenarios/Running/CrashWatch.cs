@@ -16,31 +16,34 @@ internal sealed class CrashWatch(Step step, Func<string, Watch?> start, Action<s
     private static readonly TimeSpan ReactionTime = TimeSpan.FromSeconds(1);
 
     private Watch? _watch = start(step.Following ?? step.Expression ?? "");
-    private bool _isFollowing = step.Following is not null;
+    private bool _awaitsPrecondition = step.Following is not null;
     private Instant? _reactionEnd;
 
     /// <summary>Whether the point has come, and only the framework's next call is awaited.
     /// </summary>
-    public bool IsNear => _reactionEnd is not null;
+    public bool AwaitsReaction => _reactionEnd is not null;
 
     public IReadOnlyList<string> Unmet => _watch?.Unmet ?? [];
 
-    /// <summary>Whether the process is to be killed in this turn.</summary>
-    public bool IsDue(in WaitFacts facts, Instant now)
+    /// <summary>Waits in turn for the step's <c>following</c>, for its crash point, and after an
+    /// event for the framework's reaction.</summary>
+    /// <returns>Whether the process is to be killed in this turn.</returns>
+    public bool AdvanceToCrash(in WaitFacts facts, Instant now)
     {
         if (_watch is null || !_watch.Holds(facts))
         {
-            return IsNear && now > _reactionEnd;
+            return AwaitsReaction && now > _reactionEnd;
         }
 
-        if (_isFollowing)
+        if (_awaitsPrecondition)
         {
             _watch = start(step.Expression ?? "");
-            _isFollowing = false;
+            _awaitsPrecondition = false;
             return false;
         }
 
-        if (IsNear || step.AwaitedEvent is null)
+        var hasSeenCall = AwaitsReaction || step.AwaitedEvent is null;
+        if (hasSeenCall)
         {
             return true;
         }

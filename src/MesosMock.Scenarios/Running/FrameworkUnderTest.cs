@@ -48,9 +48,18 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     public Doubt? Doubt => _judge?.Doubt;
 
     /// <summary>Whether the judge could only compare the numbers of its tasks.</summary>
-    public bool IsByNumber => Assumptions is { Kind: FrameworkKind.Batch, Job: { } usual }
-        ? Job.IsByNumber(usual)
-        : _judge?.Steady is { IsByNumber: true };
+    public bool IsByNumber
+    {
+        get
+        {
+            if (Assumptions is { Kind: FrameworkKind.Batch, Job: { } usual })
+            {
+                return Job.IsByNumber(usual);
+            }
+
+            return _judge?.Steady is { IsByNumber: true };
+        }
+    }
 
     /// <summary>Says how long the mock has stalled in this scenario; null if it has not.</summary>
     public Doubt? Standstill
@@ -120,7 +129,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
             _judge.Expect(Assumptions, learnsAnew: false);
         }
 
-        _cursor.Read(Observe);
+        _cursor.Read(ObserveEntry);
         _recorder.Observe(
             _simulator,
             [.. _simulator.FrameworkTable.Known.Where(known => known.Info.Name == Name)],
@@ -135,7 +144,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
             Finished = _recorder.Finished,
         };
         _judge?.Look(_facts);
-        if (Problem is not { Damage: Damage.Dead } || Doubt is not null)
+        var isDeadByOwnFault = Problem is { Damage: Damage.Dead } && Doubt is null;
+        if (!isDeadByOwnFault)
         {
             _blamelessAt = Now;
         }
@@ -150,7 +160,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         }
     }
 
-    /// <summary>A line was done: what was calm before says nothing now.</summary>
+    /// <summary>Records that a line was done, so the calm time must begin again.</summary>
     public void Disturb(string line)
     {
         _judge?.OnAction(givesWork: line == Step.Work);
@@ -159,6 +169,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         _wasStopped |= line is Step.Restart or Step.Pause;
     }
 
+    /// <summary>Also learns the replicas, the first time that the framework is steady.</summary>
+    /// <returns>Null if it is too late to learn them.</returns>
     public bool? IsSteady(out string whyNot)
     {
         var isLearning = Replicas is null && Assumptions.Kind != FrameworkKind.Batch;
@@ -190,8 +202,9 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         !_wasStopped && _simulator.Observers.Stories.HasOnlyMissed(entry);
 
     /// <summary>
-    /// A framework reacts to a mock that stands still, as by a new SUBSCRIBE, which must fail no
-    /// step. The judge has left that time out. A crash and a lint error count in any case.
+    /// Makes a bad result unclear if the mock has stalled, since the framework may have reacted to
+    /// that, as by a new SUBSCRIBE. A crash and a lint error still count. So does a verdict of the
+    /// judge, which leaves the stalled time out.
     /// </summary>
     public StepResult Weigh(StepResult result)
     {
@@ -304,7 +317,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         }
     }
 
-    private void Observe(JournalEntry entry)
+    private void ObserveEntry(JournalEntry entry)
     {
         var isOwn = Name is not null && entry.Framework == Name;
         _recorder.Observe(entry, isOwn);

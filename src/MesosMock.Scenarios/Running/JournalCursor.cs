@@ -89,15 +89,16 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
         ProvenFinding ProveOne(Finding finding)
         {
             // A repetition keeps the evidence of the first time.
-            var isOfEarlier = finding.Evidence is [.., var last] && last <= _seen;
-            var isRepeated = finding.Count > counts.GetValueOrDefault(finding.Number, 1);
-            if (isOfEarlier && isRepeated)
+            var hasOldEvidence = finding.Evidence is [.., var last] && last <= _seen;
+            var countBefore = counts.GetValueOrDefault(finding.Number, defaultValue: 1);
+            var isRepeated = finding.Count > countBefore;
+            if (hasOldEvidence && isRepeated)
             {
                 return new ProvenFinding(finding, Evidence: []);
             }
 
             var evidence = finding.Evidence.SelectMany(Find).Select(EvidenceOf);
-            return new ProvenFinding(finding, [.. evidence]) { IsLate = isOfEarlier };
+            return new ProvenFinding(finding, [.. evidence]) { IsLate = hasOldEvidence };
         }
     }
 

@@ -25,7 +25,8 @@ internal sealed class ProcessControl(IScenarioHost host)
     /// process is back; otherwise it completes at once.</summary>
     public Task<LineOutcome> StopAsync(bool isPause, TimeSpan down)
     {
-        if (IsDown && _isPaused && !isPause)
+        var killsPausedProcess = IsDown && _isPaused && !isPause;
+        if (killsPausedProcess)
         {
             _ = ContinueAsync(); // the host keeps its changes in order
         }

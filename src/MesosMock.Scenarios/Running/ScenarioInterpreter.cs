@@ -111,6 +111,7 @@ internal sealed class ScenarioInterpreter
                     yield return turn;
                 }
 
+                // This stops all enclosing steps, too: a run that is over is never resumed.
                 while (_run.IsOver)
                 {
                     yield return true;
@@ -146,7 +147,7 @@ internal sealed class ScenarioInterpreter
             _run.Host.StartFramework();
         }
 
-        var invited = _run.Now;
+        var waitBegan = _run.Now;
         while (_run.Subject.Name is null)
         {
             // A command that ends well may have left the framework running in the background.
@@ -155,7 +156,7 @@ internal sealed class ScenarioInterpreter
                 _run.AbortWithoutFramework(
                     $"no framework subscribed: the process exited with code {code}");
             }
-            else if (_run.Host.SubscribeTimeout is { } timeout && _run.Now - invited > timeout)
+            else if (_run.Host.SubscribeTimeout is { } timeout && _run.Now - waitBegan > timeout)
             {
                 var limit = DurationText.Format(timeout);
                 _run.AbortWithoutFramework(
@@ -177,7 +178,8 @@ internal sealed class ScenarioInterpreter
         var due = _run.Cluster.Now + (step.After ?? TimeSpan.Zero);
         if (step.At is { } at && _run.SubscribedAt is { } start)
         {
-            var lateness = due - (start + at);
+            var scheduled = start + at;
+            var lateness = due - scheduled;
             if (lateness >= TimeSpan.FromSeconds(1))
             {
                 _run.Notes.Add(
@@ -186,7 +188,7 @@ internal sealed class ScenarioInterpreter
 
             if (lateness < TimeSpan.Zero)
             {
-                due = start + at;
+                due = scheduled;
             }
         }
 

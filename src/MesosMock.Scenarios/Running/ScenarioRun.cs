@@ -76,7 +76,8 @@ internal sealed class ScenarioRun(
         if (_origin is null)
         {
             _origin = now;
-            _firstEntry = Subject.Name is null ? 0 : Journal.Last;
+            var isMockUnused = Subject.Name is null;
+            _firstEntry = isMockUnused ? 0 : Journal.Last;
             NewestDo = _firstEntry;
             _findingsBefore = cluster.Simulator.Observers.Linter?.View ?? LintView.Off;
             Subject.Begin(Scenario.Assumptions, cluster.Simulator);
@@ -127,8 +128,10 @@ internal sealed class ScenarioRun(
         long since = 0,
         Watch? watch = null)
     {
-        // An optional step gets a note for each line that was refused, or for a wait in vain.
-        var hasDoneNothing = details.Count > 0 || Notes.Count >= Math.Max(1, step.Lines.Count);
+        // An optional step gets a note for each attempt that failed: a line, or else its wait.
+        var attempts = Math.Max(1, step.Lines.Count);
+        var haveAllAttemptsFailed = Notes.Count >= attempts;
+        var hasDoneNothing = details.Count > 0 || haveAllAttemptsFailed;
         Results.Record(ResultOf(step, verdict, StepBegan) with
         {
             Problem = watch?.Problem,

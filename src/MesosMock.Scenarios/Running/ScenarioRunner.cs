@@ -44,7 +44,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     private volatile ScenarioResult? _result;
     private Task _changes = Task.CompletedTask;
 
-    // Kills after which the process has not been started again. Its exit is not its own then.
+    // Kills after which the process has not been started again. They hide its exit code.
     private int _kills;
     private bool _isPaused;
     private volatile bool _isInterrupted;
@@ -176,7 +176,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         var children = new List<IFrameworkProcess>();
         foreach (var worker in _workers.Keys)
         {
-            if (TryTake(worker))
+            if (TryRemoveWorker(worker))
             {
                 children.Add(worker);
             }
@@ -234,19 +234,25 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     public string? Stop(bool isPause)
     {
         // The kill comes later, outside the turn. A suspended process does nothing until then.
-        var cannotSuspend = _framework is { } framework && !framework.TrySuspend(isSuspended: true);
+        var canSuspend = true;
+        if (_framework is { } framework)
+        {
+            canSuspend = framework.TrySuspend(isSuspended: true);
+        }
+
         if (!IsStarted)
         {
             return "restart, pause and crash need the framework's command after --";
         }
 
-        if (isPause && cannotSuspend)
+        if (isPause && !canSuspend)
         {
             return "pause needs a framework in a process of its own, and a system with signals";
         }
 
-        // On a busy computer a kill takes seconds, in which the stream is still open.
         _isPaused = isPause;
+
+        // The linter pauses for a kill, too: on a busy computer the stream stays open for seconds.
         _server.PauseLinter(isPaused: true);
 
         // PlayAsync awaits these changes at its end.
@@ -291,7 +297,8 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         {
             // The next turn ends the scenario, unless the mock has failed.
             _isInterrupted = true;
-            await Task.WhenAny(_server.ReadAsync(cluster => cluster.Now).AsTask(), _server.Fault);
+            var nextTurn = _server.ReadAsync(cluster => cluster.Now).AsTask();
+            await Task.WhenAny(nextTurn, _server.Fault);
         }
     }
 
@@ -328,8 +335,9 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 
             // One slow evaluation, as on a busy computer, must not cause a long pause.
             var end = _time.GetElapsedTime(_start);
-            var rest = (end - now) * PauseFactor;
-            _nextLookAt = end + Durations.Min(rest, TickInterval);
+            var evaluationTime = end - now;
+            var pause = evaluationTime * PauseFactor;
+            _nextLookAt = end + Durations.Min(pause, TickInterval);
         }
     }
 
@@ -438,7 +446,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
             failure = $"the command of {option} exited with code {code}{output}";
         }
 
-        if (worker.IsGone && TryTake(worker))
+        if (worker.IsGone && TryRemoveWorker(worker))
         {
             await worker.DisposeAsync();
         }
@@ -447,7 +455,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     }
 
     /// <summary>Removes a worker from the list. The caller that gets true must end it.</summary>
-    private bool TryTake(ChildProcess worker) => _workers.TryRemove(worker, out _);
+    private bool TryRemoveWorker(ChildProcess worker) => _workers.TryRemove(worker, out _);
 
     private string DescribeAddress()
     {

@@ -45,16 +45,26 @@ internal sealed partial class ScenarioVariables(
     }
 
     /// <summary>Gives a built-in variable its value for the rest of the run.</summary>
-    /// <returns>Whether it has one by now.</returns>
-    public bool TryResolve(string name) =>
-        subject.Find(name) is { } value && _values.TryAdd(name, value);
+    /// <returns>Whether this call has given it one.</returns>
+    public bool TryResolve(string name)
+    {
+        if (subject.Find(name) is not { } value)
+        {
+            return false;
+        }
+
+        return _values.TryAdd(name, value);
+    }
 
     public string Fill(string text) => Template.Fill(text, _values.GetValueOrDefault);
 
-    /// <summary>The journal knows a framework by its name, and a selector does, too.</summary>
+    /// <summary>Like <see cref="Fill"/>, but <c>framework={framework}</c> gets the name instead of
+    /// the id, since the journal has only names. "my app" becomes the glob <c>my?app</c>.</summary>
     public string FillExpression(string text)
     {
-        var glob = string.IsNullOrEmpty(subject.Name) ? "*" : NoLetter().Replace(subject.Name, "?");
+        var glob = string.IsNullOrEmpty(subject.Name)
+            ? "*"
+            : SpecialCharacter().Replace(subject.Name, "?");
         return Fill(FrameworkField().Replace(text, $"framework={glob}"));
     }
 
@@ -62,5 +72,5 @@ internal sealed partial class ScenarioVariables(
     private static partial Regex FrameworkField();
 
     [GeneratedRegex("[^A-Za-z0-9_.-]")]
-    private static partial Regex NoLetter();
+    private static partial Regex SpecialCharacter();
 }

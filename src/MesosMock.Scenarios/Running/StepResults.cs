@@ -27,8 +27,8 @@ internal sealed class StepResults(
     public void Record(StepResult result)
     {
         result = subject.Weigh(result);
-        if (result.Verdict == Verdict.Pass && ReferenceEquals(result.Step, _closing)
-            && subject.IsUntested(_start))
+        var isFinalPass = result.Verdict == Verdict.Pass && ReferenceEquals(result.Step, _closing);
+        if (isFinalPass && subject.IsUntested(_start))
         {
             result = result.AsUnclear(new Doubt(DoubtKind.NotInjected));
         }

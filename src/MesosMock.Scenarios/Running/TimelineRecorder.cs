@@ -21,7 +21,7 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
 
     private const string Registered = "registered";
 
-    // Its rule lasts longer than the failover, so its end tells nothing.
+    // This fault's rule outlasts the failover, so the timeline does not mark the rule's end.
     private const string Failover = "master.failover";
 
     private readonly Lane _stream = new(LaneKind.Stream, "stream", "");
@@ -52,7 +52,7 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
         SetState(_stream, phase, state);
         foreach (var agent in simulator.AgentTable.All)
         {
-            Observe(agent);
+            ObserveAgent(agent);
         }
 
         foreach (var task in frameworks.SelectMany(framework => framework.Tasks).Where(IsNew))
@@ -69,7 +69,7 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
 
         foreach (var (task, lane) in _live)
         {
-            Observe(task, lane);
+            ObserveTask(task, lane);
         }
 
         _hasLooked = true;
@@ -135,7 +135,7 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
         return task.State == TaskState.Running ? Phase.Well : Phase.Changing;
     }
 
-    private void Observe(Agent agent)
+    private void ObserveAgent(Agent agent)
     {
         var state = SelectorMatcher.StatesOf(agent).First();
         if (!_agents.TryGetValue(agent, out var lane))
@@ -158,7 +158,7 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
         SetState(lane, state == Registered ? Phase.Well : Phase.Away, state);
     }
 
-    private void Observe(ClusterTask task, Lane lane)
+    private void ObserveTask(ClusterTask task, Lane lane)
     {
         var phase = PhaseOf(task);
         var hasEnded = phase == Phase.Ended;

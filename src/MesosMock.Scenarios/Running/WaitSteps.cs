@@ -21,12 +21,15 @@ internal sealed class WaitSteps(ScenarioRun run)
 
         run.CurrentWatch = null;
         run.AwaitedUpTo = run.Journal.Last;
+
+        // A do whose when holds gets its verdict later, after its lines.
+        var continuesWithLines = step.Verb == Verb.Do && watch.Verdict == Verdict.Pass;
         if (step.IsOptional && watch.Verdict != Verdict.Pass)
         {
             var expression = run.Variables.Fill(step.Expression ?? "");
             run.Notes.Add($"it did not wait any longer for {expression}");
         }
-        else if (step.Verb != Verb.Do || watch.Verdict != Verdict.Pass)
+        else if (!continuesWithLines)
         {
             run.Conclude(step, watch.Verdict, watch.Details, watch.Since, watch);
         }
@@ -41,11 +44,11 @@ internal sealed class WaitSteps(ScenarioRun run)
     public IEnumerable<bool> AwaitVariables(Step step, bool withLines)
     {
         var began = run.Now;
-        while (run.Variables.ResolveAll(step, withLines) is { } name)
+        while (run.Variables.ResolveAll(step, withLines) is { } unresolved)
         {
             if (run.Now - began > step.Within)
             {
-                var detail = $"{{{name}}} has no value: {ExplainMissingValue(name)}";
+                var detail = $"{{{unresolved}}} has no value: {ExplainMissingValue(unresolved)}";
                 run.Conclude(step, Verdict.Unclear, [detail], run.NewestDo);
             }
 
@@ -55,11 +58,13 @@ internal sealed class WaitSteps(ScenarioRun run)
 
     private string ExplainMissingValue(string variable)
     {
-        if (variable == Template.Replicas && run.Subject.IsSteady(out var whyNot) is false or null)
+        const string NoTask = "no task of the framework runs";
+        if (variable != Template.Replicas)
         {
-            return whyNot;
+            return NoTask;
         }
 
-        return "no task of the framework runs";
+        var isSteady = run.Subject.IsSteady(out var whyNot) is true;
+        return isSteady ? NoTask : whyNot;
     }
 }

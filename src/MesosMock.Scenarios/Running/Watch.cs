@@ -12,7 +12,7 @@ namespace MesosMock.Scenarios.Running;
 internal sealed class Watch(
     Step step, WaitExpression expression, IClusterJournal journal, long since, TimeSpan began)
 {
-    // Nothing that these ask for changes once the framework has exited.
+    // These conditions cannot change once the framework has exited.
     private static readonly string[] OfFramework = [SteadyCondition.Word, ProcessCondition.Word];
 
     private readonly JournalCursor _cursor = new(journal, since);
@@ -62,7 +62,8 @@ internal sealed class Watch(
 
     public bool Holds(in WaitFacts facts)
     {
-        if (!_cursor.Read(Observe))
+        var isJournalComplete = _cursor.Read(Observe);
+        if (!isJournalComplete)
         {
             expression.Miss();
         }
@@ -84,8 +85,12 @@ internal sealed class Watch(
             return DecideMet(_deadline, subject);
         }
 
-        _hasBrokenOff |= _heldFrom is not null;
-        _heldFrom = null;
+        if (_heldFrom is not null)
+        {
+            _hasBrokenOff = true;
+            _heldFrom = null;
+        }
+
         return DecideUnmet(_deadline, subject, mayRevive);
     }
 
@@ -94,7 +99,10 @@ internal sealed class Watch(
         var asksJudge = expression.Words.Contains(SteadyCondition.Word) && !IsForgotten;
         var problem = asksJudge && IsOnlySteady ? subject.Problem : null;
         var doubt = asksJudge ? subject.Doubt : null;
-        var judgement = deadline.DecideUnmet(mayRevive ? null : problem, doubt);
+
+        // No problem ends the wait early while a step in the background may still mend it.
+        var decidingProblem = mayRevive ? null : problem;
+        var judgement = deadline.DecideUnmet(decidingProblem, doubt);
         var isTimeUp = judgement.Verdict switch
         {
             Verdict.Fail => true,
@@ -150,7 +158,8 @@ internal sealed class Watch(
         var verdict = deadline.DecideMet().Verdict;
         _heldFrom ??= deadline.Elapsed;
         var from = _heldFrom.Value;
-        if (deadline.Elapsed - from < step.Hold)
+        var heldFor = deadline.Elapsed - from;
+        if (heldFor < step.Hold)
         {
             return Verdict.Open;
         }
