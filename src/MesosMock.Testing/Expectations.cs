@@ -54,7 +54,7 @@ internal sealed class Expectations(ControlClient control, Uri url)
         var unmet = UnmetOf(report, expression);
         var failed = new FailedExpectation(
             $"within {timeout.TotalSeconds:0.###} s", expression, unmet, after);
-        throw await FailAsync(failed, test, cancellationToken).ConfigureAwait(false);
+        throw await CreateFailureAsync(failed, test, cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>Waits and checks that an expression does not hold.</summary>
@@ -72,7 +72,7 @@ internal sealed class Expectations(ControlClient control, Uri url)
                 : UnmetOf(report, expression);
             var failed = new FailedExpectation(
                 $"within {during.TotalSeconds:0.###} s", $"never {expression}", unmet, after);
-            throw await FailAsync(failed, test, cancellationToken).ConfigureAwait(false);
+            throw await CreateFailureAsync(failed, test, cancellationToken).ConfigureAwait(false);
         }
     }
 
@@ -92,16 +92,17 @@ internal sealed class Expectations(ControlClient control, Uri url)
         var test = TestRun.FindName();
         var lint = await control.GetLintAsync(
             severity, after: Start, cancellationToken: cancellationToken).ConfigureAwait(false);
+        var counted = lint.Findings.Where(finding => !finding.Ignored);
         Unmet[] found =
         [
-            .. lint.Findings.Where(finding => !finding.Ignored).Select(finding => new Unmet(
+            .. counted.Select(finding => new Unmet(
                 $"{finding.Severity} {finding.Rule}: {finding.Message}. {finding.Remedy}")),
         ];
         if (found.Length > 0)
         {
             var failed = new FailedExpectation(
                 "so far", $"not lint({severity})", found, After: null);
-            throw await FailAsync(failed, test, cancellationToken).ConfigureAwait(false);
+            throw await CreateFailureAsync(failed, test, cancellationToken).ConfigureAwait(false);
         }
     }
 
@@ -150,7 +151,7 @@ internal sealed class Expectations(ControlClient control, Uri url)
             $"internal error in the mock: {error.Message}", error);
     }
 
-    private async Task<ExpectationException> FailAsync(
+    private async Task<ExpectationException> CreateFailureAsync(
         FailedExpectation failed, string? test, CancellationToken cancellationToken)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -191,7 +192,7 @@ public sealed class ExpectationException : Exception
     public IReadOnlyList<MockJournalEntry> Journal { get; }
 }
 
-/// <summary>Gives the report of a failed expectation what the control API has answered.</summary>
+/// <summary>Builds the report of a failed expectation from the control API's answers.</summary>
 internal static class FailureReport
 {
     public static string Of(

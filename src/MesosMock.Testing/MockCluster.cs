@@ -203,9 +203,8 @@ public sealed class MockCluster : IAsyncDisposable
     {
         ArgumentException.ThrowIfNullOrEmpty(program);
         var folder = TestRun.ProjectFolder ?? Environment.CurrentDirectory;
-        var path = Path.GetFileName(program) == program
-            ? program
-            : Path.GetFullPath(program, folder);
+        var isBareName = Path.GetFileName(program) == program;
+        var path = isBareName ? program : Path.GetFullPath(program, folder);
         return StartFramework(new ProcessStartInfo(path, arguments) { WorkingDirectory = folder });
     }
 

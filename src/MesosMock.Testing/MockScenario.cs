@@ -57,7 +57,7 @@ public static class MockScenario
             var result = await Task.Run(() => runner.PlayAsync(scenario, cancellationToken))
                 .ConfigureAwait(false);
             cancellationToken.ThrowIfCancellationRequested();
-            var report = string.Join('\n', [.. lines, .. TextReport.End(result, [])]);
+            var report = string.Join('\n', [.. lines, .. TextReport.End(result, again: [])]);
             var hasFailed = result.Verdict switch
             {
                 Verdict.Fail or Verdict.Unclear => true,
@@ -107,7 +107,8 @@ public static class MockScenario
             throw new ArgumentException(string.Join(Environment.NewLine, loaded.Problems));
         }
 
-        if (options.Variables.Keys.Except(loaded.Variables).FirstOrDefault() is { } name)
+        var unknownNames = options.Variables.Keys.Except(loaded.Variables);
+        if (unknownNames.FirstOrDefault() is { } name)
         {
             throw new ArgumentException(
                 $"{file} has no variable \"{name}\"{NearestName.Suggest(name, loaded.Variables)}");

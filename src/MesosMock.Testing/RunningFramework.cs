@@ -59,7 +59,8 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
     /// <summary>Starts a framework in this process.</summary>
     /// <param name="name">Its name in reports.</param>
     /// <param name="run">Gets a log and a token. An exception counts as exit code 1.</param>
-    /// <param name="isOwn">Whether it is our code, whose exception the disposal throws.</param>
+    /// <param name="isOwn">Whether it is the mock's own code. If so, an exception is not caught,
+    /// and <see cref="DisposeAsync"/> throws it.</param>
     internal RunningFramework(
         string name, Func<Action<string>, CancellationToken, Task> run, bool isOwn = false)
     {

@@ -59,7 +59,8 @@ internal static class ServerOptions
     {
         foreach (var (principal, secret) in options.Credentials)
         {
-            if (principal is "" || $"{principal}{secret}".Contains(':'))
+            var hasColon = $"{principal}{secret}".Contains(':');
+            if (principal is "" || hasColon)
             {
                 throw new ArgumentException(
                     "Credentials: a principal must not be empty, and a master takes no colon in a "

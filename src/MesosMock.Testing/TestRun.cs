@@ -136,11 +136,15 @@ internal static class TestRun
     {
         var folder = new DirectoryInfo(Path.TrimEndingDirectorySeparator(AppContext.BaseDirectory));
         var options = new EnumerationOptions { IgnoreInaccessible = true };
-        while (folder is not null && !folder.EnumerateFiles("*.??proj", options).Any())
+        while (folder is not null && !HasProjectFile(folder))
         {
             folder = folder.Parent;
         }
 
         return folder?.FullName;
+
+        // The pattern matches .csproj, .fsproj and .vbproj.
+        bool HasProjectFile(DirectoryInfo candidate) =>
+            candidate.EnumerateFiles("*.??proj", options).Any();
     }
 }

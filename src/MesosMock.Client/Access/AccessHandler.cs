@@ -133,7 +133,7 @@ internal sealed class AccessHandler : DelegatingHandler
         };
     }
 
-    // It throws, since false would not say why.
+    // A bad certificate throws, since a result of false would not say what is wrong with it.
     private bool Validate(
         object sender, X509Certificate? presented, X509Chain? chain, SslPolicyErrors errors)
     {
@@ -174,8 +174,10 @@ internal sealed class AccessHandler : DelegatingHandler
         var flaws = chain.ChainStatus.Aggregate(
             X509ChainStatusFlags.NoError, (all, element) => all | element.Status);
         var caFile = _access.NameOf(nameof(ClientAccess.CaFile));
-        if (!isPinned && errors.HasFlag(SslPolicyErrors.RemoteCertificateChainErrors)
-            && flaws != X509ChainStatusFlags.NotTimeValid)
+        var hasChainErrors = errors.HasFlag(SslPolicyErrors.RemoteCertificateChainErrors);
+        var isOnlyTimeInvalid = flaws == X509ChainStatusFlags.NotTimeValid;
+        var isAuthorityUnknown = hasChainErrors && !isOnlyTimeInvalid;
+        if (!isPinned && isAuthorityUnknown)
         {
             var expected = _access.CaFile is null ? "trusted" : $"in {_access.CaFile}";
             return $"has a certificate of an authority that is not {expected}; "

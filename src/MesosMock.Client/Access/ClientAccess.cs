@@ -67,7 +67,8 @@ public sealed record ClientAccess
     {
         var access = this with { CaFile = CaFile ?? ReadVariable("CA_FILE") };
 
-        // A variable must not displace what is given, or be paired with it.
+        // A variable's token must not override a given credential, and a variable's key must not
+        // be paired with a given certificate.
         if (Token is null && Credential is null)
         {
             access = access with

@@ -89,6 +89,7 @@ internal static partial class MockAddress
     /// <summary>Messages repeat the URL, so it must not have a password.</summary>
     private static string WithoutUser(string url) => UserInfo().Replace(url, "");
 
+    // Matches "user:secret@" at the start of a URL, or after its scheme.
     [GeneratedRegex("(?<=^|://)[^/]*@")]
     private static partial Regex UserInfo();
 
