@@ -52,7 +52,8 @@ internal sealed record ConfigurationChanges(
             }
 
             var change = $"{path}: {old.Value ?? "(not set)"} -> {current.Value ?? "(not set)"}";
-            if (IsLive(path) || runningValues.GetValueOrDefault(path) == current)
+            var isBackAtStartValue = runningValues.GetValueOrDefault(path) == current;
+            if (IsLive(path) || isBackAtStartValue)
             {
                 live.Add(change);
             }

@@ -39,7 +39,8 @@ internal static partial class AclsText
                 }
 
                 var child = new JsonObject();
-                Add(open.Peek(), name, child, isRepeated: open.Count == 1);
+                var isRule = open.Peek() == root;
+                Add(open.Peek(), name, child, isRepeated: isRule);
                 open.Push(child);
             }
             else
@@ -95,12 +96,15 @@ internal static partial class AclsText
         };
     }
 
+    // Matches a first field, such as "permissive: " or "run_tasks {".
     [GeneratedRegex(@"\A\s*[a-z_]+(: | \{)")]
     private static partial Regex Start();
 
+    // Matches the next of: "}", "principals {", or a field with its value, such as "type: ANY".
     [GeneratedRegex("""\G\s*(\}|(?<name>[a-z_]+)( \{|: (?<value>\w+|"([^"\\]|\\.)*")))""")]
     private static partial Regex Part();
 
+    // Matches a run of octal bytes, such as \303\244, or one escaped character, such as \n.
     [GeneratedRegex(@"(\\(?<octal>[0-3][0-7]{2}))+|\\.")]
     private static partial Regex Escape();
 }

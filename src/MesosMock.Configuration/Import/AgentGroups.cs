@@ -32,7 +32,10 @@ internal static class AgentGroups
         return groups;
     }
 
-    /// <summary>A group has one port, and either knows all of its names or none.</summary>
+    /// <summary>
+    /// Clears the fields that may differ within a group. Of the host name, only the fact that it
+    /// is known remains, because a group lists either all of its names or none.
+    /// </summary>
     private static SavedAgent GroupKeyOf(SavedAgent agent) => agent with
     {
         Id = "",
@@ -60,7 +63,8 @@ internal static class AgentGroups
     /// <param name="first">The number of its first agent.</param>
     private static string NamesOf(string[] names, int first)
     {
-        if (names.Contains(""))
+        var hasUnknownName = names.Contains("");
+        if (hasUnknownName)
         {
             return new AgentGroupOptions().Hostname;
         }

@@ -21,7 +21,7 @@ internal sealed class ImportedFlags
         "log_dir", "external_log_file",
     ];
 
-    // With those that have a default, these are the flags that may be keys of [master].
+    // These flags may be keys of [master], in addition to the flags that have a default.
     private static readonly string[] FlagsWithoutDefault =
     [
         "acls", "cluster", "credentials", "fair_sharing_excluded_resource_names",
@@ -139,7 +139,8 @@ internal sealed class ImportedFlags
     private static (string Text, string? Problem) ContentOf(SavedFlag flag, string keys)
     {
         var path = NamedFile.PathOf(flag.Value);
-        if (path == flag.Value)
+        var namesFile = flag.Value.StartsWith(NamedFile.Scheme, StringComparison.Ordinal);
+        if (!namesFile)
         {
             return (flag.Value, null);
         }
@@ -281,21 +282,24 @@ internal sealed class ImportedFlags
     {
         var isOn = flags.Any(
             flag => flag.Name == "enabled" && NormalizeSwitch(flag.Value) == "true");
-        var missing = Array.FindAll(
-            flags, flag => isOn && TlsFiles.Contains(flag.Name) && !Path.Exists(flag.Value));
+        SavedFlag[] missing = isOn ? Array.FindAll(flags, NamesMissingTlsFile) : [];
 
         // A certificate is of no use without its key, and the other way round.
         string[] pair = ["cert_file", "key_file"];
-        var hasPair = !missing.Any(flag => pair.Contains(flag.Name));
+        var isPairIncomplete = missing.Any(flag => pair.Contains(flag.Name));
         foreach (var flag in flags.Except(missing))
         {
-            if (!_keyDefaults.ContainsKey($"tls.{flag.Name}") || flag.Name == "authority_file")
+            // Only the mock has authority_file, so a master's variable of that name is no key.
+            var key = $"tls.{flag.Name}";
+            var isKey = _keyDefaults.ContainsKey(key) && flag.Name != "authority_file";
+            var lacksItsPartner = isPairIncomplete && pair.Contains(flag.Name);
+            if (!isKey)
             {
                 _withoutEffect.Add(DisplayNameOf(flag));
             }
-            else if (hasPair || !pair.Contains(flag.Name))
+            else if (!lacksItsPartner)
             {
-                Set(flag, $"tls.{flag.Name}", flag.Value);
+                Set(flag, key, flag.Value);
             }
         }
 
@@ -307,6 +311,9 @@ internal sealed class ImportedFlags
                 + $"file (-c FILE) has {string.Join(", ", missing.Select(flag => flag.Name))}");
         }
     }
+
+    private static bool NamesMissingTlsFile(SavedFlag flag) =>
+        TlsFiles.Contains(flag.Name) && !Path.Exists(flag.Value);
 
     private void Set(SavedFlag flag, string key, string value, string? problem = null)
     {

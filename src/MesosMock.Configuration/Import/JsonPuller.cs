@@ -25,11 +25,11 @@ internal sealed class JsonPuller(Stream file)
     /// <param name="member">Called with the name of each member, to take its value.</param>
     public void ReadObject(Action<string> member)
     {
-        if (TryReadToken(JsonTokenType.StartObject, out _))
+        if (TryConsume(JsonTokenType.StartObject))
         {
-            while (!TryReadToken(JsonTokenType.EndObject, out var name))
+            while (!TryConsume(JsonTokenType.EndObject))
             {
-                member(name!); // a member of an object begins with its name
+                member(ReadMemberName());
             }
         }
         else
@@ -42,9 +42,9 @@ internal sealed class JsonPuller(Stream file)
     /// <param name="item">Called for each item, to take it.</param>
     public void ReadArray(Action item)
     {
-        if (TryReadToken(JsonTokenType.StartArray, out _))
+        if (TryConsume(JsonTokenType.StartArray))
         {
-            while (!TryReadToken(JsonTokenType.EndArray, out _))
+            while (!TryConsume(JsonTokenType.EndArray))
             {
                 item();
             }
@@ -59,7 +59,7 @@ internal sealed class JsonPuller(Stream file)
     public void ReadItems(Action<JsonElement> item) => ReadArray(() => ReadValue(item));
 
     /// <summary>Counts the items of a list, and skips them.</summary>
-    public int CountItems()
+    public int SkipAndCountItems()
     {
         var count = 0;
         ReadArray(() =>
@@ -118,26 +118,36 @@ internal sealed class JsonPuller(Stream file)
         }
     }
 
-    /// <summary>
-    /// Returns whether the next token is of a kind, and consumes it if so. The name of a member is
-    /// always consumed, and returned in <paramref name="name"/>.
-    /// </summary>
-    private bool TryReadToken(JsonTokenType kind, out string? name)
+    /// <summary>Consumes the next token if it is of the given kind.</summary>
+    private bool TryConsume(JsonTokenType kind)
     {
-        name = null;
+        var reader = PeekToken();
+        if (reader.TokenType != kind)
+        {
+            return false;
+        }
+
+        Consume(reader);
+        return true;
+    }
+
+    private string ReadMemberName()
+    {
+        var reader = PeekToken();
+        var name = reader.GetString()!; // a member of an object begins with its name
+        Consume(reader);
+        return name;
+    }
+
+    /// <summary>Returns a reader that stands on the next token, without consuming it.</summary>
+    private Utf8JsonReader PeekToken()
+    {
         while (true)
         {
             var reader = NewReader();
             if (reader.Read())
             {
-                var isWanted = reader.TokenType == kind;
-                name = reader.TokenType == JsonTokenType.PropertyName ? reader.GetString() : null;
-                if (isWanted || name is not null)
-                {
-                    Consume(reader);
-                }
-
-                return isWanted;
+                return reader;
             }
 
             Fill();
@@ -159,8 +169,8 @@ internal sealed class JsonPuller(Stream file)
     {
         if (_isAtEnd)
         {
-            throw new FormatException(
-                $"is cut off after {BytesConsumed + _end - _start:N0} bytes; save it again");
+            var fileLength = BytesConsumed + (_end - _start);
+            throw new FormatException($"is cut off after {fileLength:N0} bytes; save it again");
         }
 
         if (_start > 0)

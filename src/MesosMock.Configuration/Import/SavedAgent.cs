@@ -124,9 +124,12 @@ internal sealed class SavedAgentReader(ImportNotes notes, bool isForRun)
             case "pid":
                 // A pid has the form NAME@IP:PORT.
                 var endPoint = value.Text()?.Split('@')[^1] ?? "";
-                return IPEndPoint.TryParse(endPoint, out var address)
-                    ? agent with { Ip = $"{address.Address}", Port = address.Port }
-                    : agent;
+                if (IPEndPoint.TryParse(endPoint, out var address))
+                {
+                    return agent with { Ip = $"{address.Address}", Port = address.Port };
+                }
+
+                break;
             case "attributes":
                 return agent with { Attributes = AttributesOf(value) };
             case "domain":
@@ -154,7 +157,9 @@ internal sealed class SavedAgentReader(ImportNotes notes, bool isForRun)
 
                 break;
             default:
-                if (!DerivedFields.Contains(member.Name) && !member.Name.StartsWith("TASK_"))
+                var isTaskCount = member.Name.StartsWith("TASK_");
+                var isDerived = isTaskCount || DerivedFields.Contains(member.Name);
+                if (!isDerived)
                 {
                     notes.LeaveOut(Noun, member.Name);
                 }

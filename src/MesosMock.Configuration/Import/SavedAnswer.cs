@@ -31,17 +31,18 @@ internal static partial class SavedAnswer
         for (var count = 0; count < LayersMax; count++)
         {
             var head = layer.Peek(HeadBytesMax);
-            if (Unwrap(layer, head) is not { } inner)
+            if (Unwrap(layer, head) is { } inner)
             {
-                if (FindProblem(head) is { } problem)
-                {
-                    throw new FormatException(problem);
-                }
-
-                return layer;
+                layer = inner;
+                continue;
             }
 
-            layer = inner;
+            if (FindProblem(head) is { } problem)
+            {
+                throw new FormatException(problem);
+            }
+
+            return layer;
         }
 
         throw new FormatException("is packed too often");
@@ -170,13 +171,15 @@ internal sealed class PeekedStream(Stream inner) : SequentialStream(FileAccess.R
     private byte[] _head = [];
     private int _start;
 
+    private int PeekedCount => _head.Length - _start;
+
     /// <summary>Returns the next bytes, fewer at the end, and does not take them.</summary>
     public ReadOnlySpan<byte> Peek(int count)
     {
-        if (_head.Length - _start < count)
+        if (PeekedCount < count)
         {
             var longer = new byte[count];
-            var filled = _head.Length - _start;
+            var filled = PeekedCount;
             _head.AsSpan(_start).CopyTo(longer);
             filled += inner.ReadAtLeast(
                 longer.AsSpan(filled), count - filled, throwOnEndOfStream: false);
@@ -184,7 +187,7 @@ internal sealed class PeekedStream(Stream inner) : SequentialStream(FileAccess.R
             _start = 0;
         }
 
-        return _head.AsSpan(_start, Math.Min(count, _head.Length - _start));
+        return _head.AsSpan(_start, Math.Min(count, PeekedCount));
     }
 
     /// <summary>Drops bytes that were peeked.</summary>
@@ -192,12 +195,12 @@ internal sealed class PeekedStream(Stream inner) : SequentialStream(FileAccess.R
 
     public override int Read(Span<byte> buffer)
     {
-        if (_start == _head.Length)
+        if (PeekedCount == 0)
         {
             return inner.Read(buffer);
         }
 
-        var count = Math.Min(buffer.Length, _head.Length - _start);
+        var count = Math.Min(buffer.Length, PeekedCount);
         _head.AsSpan(_start, count).CopyTo(buffer);
         _start += count;
         return count;

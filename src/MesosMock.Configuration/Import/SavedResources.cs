@@ -22,7 +22,7 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
     private static readonly (string Name, string ZeroText)[] StandardResources =
         [("cpus", "cpus:0"), ("mem", "mem:0"), ("disk", "disk:0"), ("ports", "ports:[]")];
 
-    // A note counts agents or tasks, not their resources.
+    // The notes of the current agent or task. Each counts once, however many resources need it.
     private readonly HashSet<string> _noted = [];
 
     /// <summary>Returns an agent's resources as the configuration takes them, and the dynamic
@@ -38,8 +38,10 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
             .OfType<Resource>();
         var total = ResourceSet.FromWire([.. supported]);
         var checkpointed = CheckpointedResources.Of(total);
-        var configured =
-            total.Subtract(checkpointed).Add(CheckpointedResources.SourceOf(checkpointed));
+
+        // The configuration has the plain resources from which reservations and volumes were made.
+        var sources = CheckpointedResources.SourceOf(checkpointed);
+        var configured = total.Subtract(checkpointed).Add(sources);
         return (Write(configured), checkpointed);
     }
 
@@ -56,7 +58,7 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
         var allocated = new List<Resource>();
         foreach (var resource in all)
         {
-            if (Simplify(resource, isForRun) is { } simple)
+            if (Simplify(resource, keepsDynamic: isForRun) is { } simple)
             {
                 var allocation = resource.AllocationInfo ?? defaultAllocation;
                 allocated.Add(simple with { AllocationInfo = allocation });
@@ -174,7 +176,9 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
             return null;
         }
 
-        if (resource.Disk?.Source is { } disk && FlagRules.Validate(disk, resource) is not null)
+        var isUnsupportedDisk =
+            resource.Disk?.Source is { } disk && FlagRules.Validate(disk, resource) is not null;
+        if (isUnsupportedDisk)
         {
             Note("disks left out that are neither PATH nor MOUNT with a root, such as RAW ones");
             return null;

@@ -103,7 +103,7 @@ internal sealed class SavedStateReader
     public SavedState Read()
     {
         _json.ReadObject(ReadMember);
-        var running = _tasks?.Parts() ?? [];
+        var running = _tasks?.FinishInParts() ?? [];
         var checkpointed = _agents.Checkpointed
             .Chunk(SavedTasks.PartMax)
             .Select(part => new GetStateResponse { GetAgents = new() { Agents = [.. part] } });
@@ -134,7 +134,8 @@ internal sealed class SavedStateReader
         // The text of a reserved resource has its role in parentheses, or in JSON.
         var hasReserved = _agents.Checkpointed.Count > 0 || _state.Agents.Exists(
             agent => agent.Resources.Contains('(') || agent.Resources.Contains("\"role\""));
-        if (hasTasks && hasReserved && !_fieldNames.Contains("get_tasks"))
+        var isOfGetState = _fieldNames.Contains("get_tasks");
+        if (hasTasks && hasReserved && !isOfGetState)
         {
             Notes.Add("tasks take unreserved resources, since /state does not tell which "
                 + "reservations they hold; GET_STATE does");
@@ -181,7 +182,7 @@ internal sealed class SavedStateReader
                 _json.ReadItems(agent => _state.Agents.Add(_agents.Read(agent)));
                 break;
             case WireNames.RecoveredAgents:
-                Notes.Add("agent", "not registered again, so left out", _json.CountItems());
+                Notes.Add("agent", "not registered again, so left out", _json.SkipAndCountItems());
                 break;
             case "version":
                 _json.ReadValue(version => _state.Version = version.Text());
@@ -205,11 +206,11 @@ internal sealed class SavedStateReader
                 Notes.Add(
                     "framework",
                     "left out with its tasks, which --from-state starts --with-tasks",
-                    _json.CountItems());
+                    _json.SkipAndCountItems());
                 break;
             case "completed_frameworks" or "unregistered_frameworks" or "tasks" or "orphan_tasks"
                 or "completed_tasks" or "unreachable_tasks" or "pending_tasks":
-                Notes.LeaveOut(ImportNotes.NounOfList(name), _json.CountItems());
+                Notes.LeaveOut(ImportNotes.NounOfList(name), _json.SkipAndCountItems());
                 break;
             default:
                 if (!DerivedFields.Contains(name))

@@ -17,7 +17,9 @@ internal sealed class SavedTasks(ImportNotes notes)
 {
     private const string Noun = "task";
 
-    /// <summary>One command with a whole large cluster would be a line of gigabytes in a record.
+    /// <summary>
+    /// The most tasks or agents in one part. A large cluster in a single command would make a line
+    /// of gigabytes in a record.
     /// </summary>
     public const int PartMax = 1000;
 
@@ -31,8 +33,11 @@ internal sealed class SavedTasks(ImportNotes notes)
     private readonly List<GetExecutorsResponseExecutor> _executors = [];
     private readonly List<TaskRecord> _tasks = [];
 
-    /// <summary>The state in parts: the frameworks come first, then their tasks.</summary>
-    public IReadOnlyList<GetStateResponse> Parts()
+    /// <summary>
+    /// Drops frameworks without tasks and tasks without a framework, and returns the rest in parts:
+    /// the frameworks come first, then their tasks.
+    /// </summary>
+    public IReadOnlyList<GetStateResponse> FinishInParts()
     {
         var ids = _tasks.Select(task => task.FrameworkId).ToHashSet();
         var kept = _frameworks.Where(framework => ids.Contains(framework.Id ?? default)).ToArray();
@@ -81,7 +86,7 @@ internal sealed class SavedTasks(ImportNotes notes)
                     json.ReadItems(AddExecutor);
                     break;
                 case "unreachable_tasks" or "completed_tasks":
-                    notes.LeaveOut(ImportNotes.NounOfList(name), json.CountItems());
+                    notes.LeaveOut(ImportNotes.NounOfList(name), json.SkipAndCountItems());
                     break;
                 case "offers" or "inverse_offers":
                     json.Skip();
@@ -269,15 +274,15 @@ internal sealed class SavedTasks(ImportNotes notes)
 
         // /state has the bare list, and the message wraps it.
         var json = "{\"labels\":" + list.GetRawText() + "}";
-        return ReadShared<Labels>(json, "labels");
+        return ParseShared<Labels>(json, "labels");
     }
 
     private T? ReadShared<T>(JsonElement owner, string name)
         where T : class, IWireMessage<T> =>
-        owner.Find(name) is { } value ? ReadShared<T>(value.GetRawText(), name) : null;
+        owner.Find(name) is { } value ? ParseShared<T>(value.GetRawText(), name) : null;
 
     /// <summary>Tasks of one service have much in common, which is kept once.</summary>
-    private T? ReadShared<T>(string json, string name)
+    private T? ParseShared<T>(string json, string name)
         where T : class, IWireMessage<T>
     {
         if (_shared.TryGetValue(json, out var known) && known is T same)

@@ -159,7 +159,9 @@ internal static class AgentGroupReader
             ("region", TomlText.Quote(group.Region ?? "")),
             ("zone", TomlText.Quote(group.Zone ?? "")),
         ];
-        return keys.Where(key => key.Value is not ("" or "\"\""));
+        return keys.Where(key => !IsUnset(key.Value));
+
+        static bool IsUnset(string toml) => toml is "" or "\"\"";
     }
 
     /// <summary>Shows the agents of a saved state among the keys.</summary>
@@ -195,9 +197,7 @@ internal static class AgentGroupReader
         var portDefault = agentPort ?? AgentGroupOptions.PortDefault;
         var port = section.Read("port", portDefault, Port);
         var advertiseIp = section.Read("advertise_ip", fallback: null, AdvertiseIp);
-        var advertised = AgentTexts.Split(advertiseIp ?? "").Select(IPAddress.Parse);
-        var hasWildcard = advertiseIp is null ? IsWildcard(ip) : advertised.Any(IsWildcard);
-        if (hasWildcard)
+        if (AdvertisesWildcard(ip, advertiseIp))
         {
             var key = advertiseIp is null ? "ip" : "advertise_ip";
             section.Problem(
@@ -213,6 +213,16 @@ internal static class AgentGroupReader
         };
         var keepsAddress = section.Read(AdvertiseListening, fallback: true, OptionTypes.Boolean);
         return keepsAddress ? group : WithoutSavedAddress(group, agentPort);
+    }
+
+    private static bool AdvertisesWildcard(IPAddress? ip, string? advertiseIp)
+    {
+        if (advertiseIp is null)
+        {
+            return IsWildcard(ip);
+        }
+
+        return AgentTexts.Split(advertiseIp).Select(IPAddress.Parse).Any(IsWildcard);
     }
 
     private static bool IsWildcard(IPAddress? address) =>
@@ -232,11 +242,13 @@ internal static class AgentGroupReader
     /// <summary>Agents with one address have ports one after the other.</summary>
     private static void CheckPorts(SectionReader section, AgentGroupOptions group)
     {
-        if (AgentTexts.Split(group.AdvertiseIp ?? "").Length > 1)
+        var hasAddressForEach = AgentTexts.Split(group.AdvertiseIp ?? "").Length > 1;
+        if (hasAddressForEach)
         {
             return;
         }
 
+        // Both ranges, that of port and that of advertise_port, must fit. The higher one decides.
         var first = Math.Max(
             group.Port ?? AgentGroupOptions.PortDefault, group.AdvertisePort ?? 1);
         var last = first + group.Count - 1;
@@ -316,9 +328,11 @@ internal static class AgentGroupReader
         return null;
     }
 
-    private static bool IsHostname(string name) => name == AgentTexts.Loopback
-        || Uri.CheckHostName(name.Replace(AgentTexts.Number, "1", StringComparison.Ordinal))
-            != UriHostNameType.Unknown;
+    private static bool IsHostname(string name)
+    {
+        var example = name.Replace(AgentTexts.Number, "1", StringComparison.Ordinal);
+        return name == AgentTexts.Loopback || Uri.CheckHostName(example) != UriHostNameType.Unknown;
+    }
 
     /// <summary>
     /// The value of an agent's flag, which may be copied from a start script:
@@ -326,6 +340,7 @@ internal static class AgentGroupReader
     /// </summary>
     private static string ValueOf(string text, string flag)
     {
+        // Matches a prefix such as "--resources=", "--resources " or "MESOS_RESOURCES=".
         var named = Regex.Match(text, $@"^\s*(?:--{flag}[=\s]|MESOS_{flag.ToUpperInvariant()}=)");
         var value = named.Success ? text[named.Length..].Trim() : text;
         var trimmed = value.Trim();

@@ -37,14 +37,14 @@ internal static class AuthorizationReader
     {
         if (NamedFile.IsJson(value))
         {
-            return Check(section, value, "line ");
+            return Check(section, value, place: "line ");
         }
 
-        return NamedFile.Read(section, Acls, value) is { } file
-            ? Check(section, file.Text, $"{file.Path}:")
-            : null;
+        var file = NamedFile.Read(section, Acls, value);
+        return file is null ? null : Check(section, file.Text, place: $"{file.Path}:");
     }
 
+    /// <returns>The text if its ACLs are valid; null after a problem.</returns>
     private static string? Check(SectionReader section, string text, string place)
     {
         var reader = new AclReader(text);
@@ -68,6 +68,7 @@ internal static class AuthorizationReader
                 + """{"principals": {"type": "ANY"}, "agents": {"type": "ANY"}}""");
         }
 
-        return reader.Authorizer is null ? null : text;
+        var isValid = reader.Authorizer is not null;
+        return isValid ? text : null;
     }
 }

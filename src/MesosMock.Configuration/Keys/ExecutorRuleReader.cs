@@ -11,6 +11,7 @@ internal static class ExecutorRuleReader
     private static readonly OptionType<string> Match = OptionTypes.Text(
         "a selector such as \"framework(aurora)\", for the first task of an executor");
 
+    // The word "by id" is read as null, so "off" needs a value of its own: Never.
     private static readonly OptionType<TimeSpan?> IdleTimeout = OptionTypes.OrWord(
         OptionTypes.DurationOrOff,
         ById,

@@ -48,13 +48,13 @@ internal static class FaultReader
     {
         foreach (var setting in FaultSettings.InFiles)
         {
-            fault = Read(section, fault, setting);
+            fault = ReadSetting(section, fault, setting);
         }
 
         return fault;
     }
 
-    private static FaultOptions Read(
+    private static FaultOptions ReadSetting(
         SectionReader section, FaultOptions fault, FaultSetting setting)
     {
         return setting switch
@@ -83,16 +83,20 @@ internal static class FaultReader
     private static void Check(
         FaultOptions fault, SectionReader section, SectionReader parameters)
     {
-        if (fault.Fault.Length == 0)
+        var hasValidId = fault.Fault.Length > 0;
+        if (!hasValidId)
         {
             return;
         }
 
         foreach (var problem in FaultCatalogue.Check(fault))
         {
-            var message = problem.Given is { } given
-                ? problem.Message + NearestName.Suggest(given, problem.Known ?? [])
-                : problem.Message;
+            var message = problem.Message;
+            if (problem.Given is { } given)
+            {
+                message += NearestName.Suggest(given, problem.Known ?? []);
+            }
+
             if (problem.Key.StartsWith(ParameterPrefix, StringComparison.Ordinal))
             {
                 parameters.Problem(problem.Key[ParameterPrefix.Length..], message);

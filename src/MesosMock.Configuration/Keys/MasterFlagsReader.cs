@@ -129,8 +129,8 @@ internal static class MasterFlagsReader
     }
 
     /// <summary>
-    /// The mock sends no pings. Their flags give the time after which a master misses an agent,
-    /// unless <c>[emulation.agent]</c> does.
+    /// The mock sends no pings. The two ping flags only set how long a master takes to detect a
+    /// lost agent, and <c>[emulation.agent]</c> can override that time.
     /// </summary>
     private static ClusterOptions ReadTimeouts(SectionReader section, ClusterOptions cluster)
     {
@@ -155,7 +155,8 @@ internal static class MasterFlagsReader
         var timeout = givenTimeout ?? MasterConstants.PingTimeout;
         var count = givenCount ?? MasterConstants.PingTimeoutsMax;
         cluster = WithHostFlag(cluster, PingTimeoutKey, MasterFlags.Print(timeout));
-        return WithHostFlag(cluster, PingTimeoutsKey, $"{count}") with
+        cluster = WithHostFlag(cluster, PingTimeoutsKey, $"{count}");
+        return cluster with
         {
             Agent = cluster.Agent with
             {

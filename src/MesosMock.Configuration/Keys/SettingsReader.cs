@@ -67,12 +67,9 @@ internal static class SettingsReader
     private static readonly OptionType<int?> OptionalPort =
         OptionTypes.OrWord(OptionTypes.Port, Same, value => (int?)value);
 
-    // A header takes only these characters. Listings of the configuration hide the token.
+    // Listings of the configuration hide the token.
     private static readonly OptionType<string?> Token = OptionTypes.OptionalText(
-        "visible ASCII letters without spaces, or \"\"",
-        text => text.All(character => character is >= '!' and <= '~')
-            ? null
-            : "has a character that no header takes") with
+        "visible ASCII letters without spaces, or \"\"", FindTokenProblem) with
     {
         Format = value => value is null ? "\"\"" : "\"***\"",
     };
@@ -128,7 +125,8 @@ internal static class SettingsReader
         }
 
         CheckListeners(root, cluster);
-        cluster = EmulationReader.Read(root.Section("emulation"), cluster) with
+        cluster = EmulationReader.Read(root.Section("emulation"), cluster);
+        cluster = cluster with
         {
             Faults = [.. root.Sections("fault").Select(FaultReader.Read)],
             TaskRules = [.. root.Sections("task_rule").Select(TaskRuleReader.Read)],
@@ -143,6 +141,12 @@ internal static class SettingsReader
         var console = ReadConsole(root.Section("console"), root.Section("keys"));
         root.Finish();
         return new() { Server = server, Log = log, Console = console };
+    }
+
+    private static string? FindTokenProblem(string token)
+    {
+        var isVisibleAscii = token.All(character => character is >= '!' and <= '~');
+        return isVisibleAscii ? null : "has a character that no header takes";
     }
 
     private static string? FindThemeProblem(string name)
@@ -278,9 +282,9 @@ internal static class SettingsReader
 
         var hasConsecutivePorts =
             first > 0 && cluster.Agents.All(group => group is { Ip: null, Port: null });
-        var taken =
-            cluster.FollowerPorts.FirstOrDefault(port => port >= first && port < first + count);
-        if (hasConsecutivePorts && taken > 0)
+        var last = first + count - 1;
+        var clashes = cluster.FollowerPorts.Where(port => port >= first && port <= last).ToList();
+        if (hasConsecutivePorts && clashes is [var taken, ..])
         {
             root.Problem(
                 AgentPortKey,

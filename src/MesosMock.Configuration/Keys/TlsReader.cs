@@ -108,7 +108,7 @@ internal static class TlsReader
 
     private static IReadOnlyList<TlsCipherSuite> CiphersOf(string text) => text switch
     {
-        Modern => [],
+        Modern => [], // an empty list does not restrict the ciphers
         Mesos => TlsCiphers.OfMesos,
         _ =>
         [
@@ -154,6 +154,7 @@ internal static class TlsReader
             section.Problem(KeyFile, $"needs {CertFile}, too; both may name the same file");
         }
 
+        // Both files are read before any return, so that the problems of both are reported.
         var chain = certFile is null ? null : ReadText(section, CertFile, certFile);
         var certificates = chain is null ? null : ReadPem(section, CertFile, chain);
         var key = keyFile is null ? null : ReadText(section, KeyFile, keyFile);
@@ -230,15 +231,16 @@ internal static class TlsReader
         var isEncrypted = key.Text.Contains("BEGIN ENCRYPTED", StringComparison.Ordinal)
             || key.Text.Contains("4,ENCRYPTED", StringComparison.Ordinal);
         var hasKey = key.Text.Contains("PRIVATE KEY-----", StringComparison.Ordinal);
-        if (isEncrypted || !hasKey)
+        if (hasKey && !isEncrypted)
         {
-            var problem = isEncrypted
-                ? "is encrypted; decrypt it with: openssl pkey -in FILE -out NEW"
-                : "has no private key in PEM format (-----BEGIN PRIVATE KEY-----)";
-            section.Problem(KeyFile, $"{key.Path} {problem}");
+            return true;
         }
 
-        return hasKey && !isEncrypted;
+        var problem = isEncrypted
+            ? "is encrypted; decrypt it with: openssl pkey -in FILE -out NEW"
+            : "has no private key in PEM format (-----BEGIN PRIVATE KEY-----)";
+        section.Problem(KeyFile, $"{key.Path} {problem}");
+        return false;
     }
 
     private static void CheckCertificate(
@@ -330,9 +332,10 @@ internal static class TlsReader
         {
             section.Problem(
                 key, $"{file.Path} has no certificate in PEM format (-----BEGIN CERTIFICATE-----)");
+            return null;
         }
 
-        return all.Count > 0 ? all : null;
+        return all;
     }
 
     // The file's own text is not used, because it may hold a private key, too.

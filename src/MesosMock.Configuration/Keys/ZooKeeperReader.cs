@@ -10,7 +10,7 @@ internal static class ZooKeeperReader
 
     private static readonly OptionType<string?> Url = OptionTypes.OptionalText(
         "a URL such as \"zk://host:2181/mesos\", \"file://\" and a file that has one, or \"\"",
-        text => text.Length == 0 || IsFile(text) ? null : FindProblem(text)) with
+        text => IsUrl(text) ? FindProblem(text) : null) with
     {
         Format = value => TomlText.Quote(value is null ? "" : MaskPassword(value)),
     };
@@ -48,6 +48,8 @@ internal static class ZooKeeperReader
             },
         };
     }
+
+    private static bool IsUrl(string text) => text.Length > 0 && !IsFile(text);
 
     private static bool IsFile(string text) =>
         text.StartsWith(NamedFile.Scheme, StringComparison.Ordinal);

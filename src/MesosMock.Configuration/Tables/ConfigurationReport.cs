@@ -82,7 +82,8 @@ internal sealed class ConfigurationReport(
     public string LineOf(TomlSpan span) => $"{FileName}:{PositionOf(span).Line}";
 
     /// <summary>
-    /// Describes an unknown key. All tables are read by now: it may belong to one.
+    /// Describes an unknown key. This waits until all tables are read, because the key may belong
+    /// to another table.
     /// </summary>
     private (TomlSpan, string) DescribeUnknown(UnknownKey unknown)
     {

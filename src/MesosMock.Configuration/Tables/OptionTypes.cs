@@ -169,8 +169,8 @@ internal static class OptionTypes
     private static bool IsIpAddress(string text)
     {
         // .NET also accepts "1" and "127.1", which are probably errors.
-        return IPAddress.TryParse(text, out var address)
-            && (text.Contains(':', StringComparison.Ordinal) || address.ToString() == text);
+        var isIpv6 = text.Contains(':', StringComparison.Ordinal);
+        return IPAddress.TryParse(text, out var address) && (isIpv6 || address.ToString() == text);
     }
 }
 
@@ -194,6 +194,7 @@ internal sealed record OptionType<T>(
         var text = value is TomlArray array
             ? string.Join(',', array.Items.Select(TomlText.TextOf))
             : TomlText.TextOf(value)!; // no type takes a table
-        return Text.Read(text, out result) is { } error ? Text.Explain(error, text) : null;
+        var error = Text.Read(text, out result);
+        return error is null ? null : Text.Explain(error, text);
     }
 }

@@ -33,7 +33,8 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
                 report.Problem(flag, problem);
             }
 
-            if (type.Text.Read(flag.Value, out var converted) is { } error)
+            var error = type.Text.Read(flag.Value, out var converted);
+            if (error is not null)
             {
                 report.Problem(flag, type.Text.Explain(error, flag.Value));
             }
@@ -85,6 +86,7 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
                 Open($"{PathOf(key)}[{index}]", (TomlTable)item))];
         }
 
+        // An unreadable value has already been reported as a syntax error.
         if (value is not (null or TomlUnreadable))
         {
             Report(value.Span, $"{key}: is {value.TypeName}; allowed: tables [[{PathOf(key)}]]");
@@ -183,8 +185,9 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
     /// </summary>
     public void WarnOfOverriddenVariable(string key, string value)
     {
-        if (report.FindFlag(PathOf(key)) is { IsFallback: true } flag
-            && Find(key) is not null && flag.Text != value)
+        var flag = report.FindFlag(PathOf(key));
+        var isInFile = Find(key) is not null;
+        if (isInFile && flag is { IsFallback: true } && flag.Text != value)
         {
             Warning(key, $"overrides {flag.Flag}={flag.Text}; remove the line to use that");
         }

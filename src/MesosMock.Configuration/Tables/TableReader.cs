@@ -68,6 +68,8 @@ internal class TableReader(FileProblems file, TomlTable? table, string prefix)
     public TomlTable? Table(string key, string allowed = "a table")
     {
         var value = Find(key);
+
+        // An unreadable value has already been reported as a syntax error.
         if (value is not (null or TomlTable or TomlUnreadable))
         {
             Report(value.Span, $"{AsSubject(key)} is {value.TypeName}; allowed: {allowed}");

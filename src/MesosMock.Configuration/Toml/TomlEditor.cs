@@ -77,6 +77,7 @@ internal static class TomlEditor
             return Replace(document.Text, present, valueText);
         }
 
+        // Descend to the deepest table of the path that the document has.
         var depth = 0;
         var table = document.Root;
         while (depth < path.Count - 1 && Child(table, path[depth]) is TomlTable next)
@@ -87,7 +88,8 @@ internal static class TomlEditor
 
         var isParent = depth == path.Count - 1;
         var isParentInText = isParent && table.Insertion.Form != TomlInsertionForm.NewHeader;
-        return isParentInText || table.Origin == TomlTableOrigin.Inline
+        var goesIntoTable = isParentInText || table.Origin == TomlTableOrigin.Inline;
+        return goesIntoTable
             ? Insert(document.Text, table.Insertion, path.Skip(depth), valueText)
             : AppendTable(document.Text, path, valueText);
     }
@@ -97,10 +99,16 @@ internal static class TomlEditor
     private static string? InsertAtComment(
         TomlDocument document, IReadOnlyList<string> path, string valueText)
     {
-        if (document.Find(path) is not null
-            || document.Find([.. path.SkipLast(1)]) is not TomlTable table
-            || table.Origin != TomlTableOrigin.Header
-            || table.Insertion.Form == TomlInsertionForm.NewHeader)
+        var keyExists = document.Find(path) is not null;
+        var parent = document.Find([.. path.SkipLast(1)]);
+        if (keyExists || parent is not TomlTable table)
+        {
+            return null;
+        }
+
+        var hasOwnLines = table.Origin == TomlTableOrigin.Header
+            && table.Insertion.Form != TomlInsertionForm.NewHeader;
+        if (!hasOwnLines)
         {
             return null;
         }
@@ -109,6 +117,8 @@ internal static class TomlEditor
         var start = EndOfLine(document.Text, table.Span.End);
         var nextHeader = document.Text.IndexOf("\n[", start, StringComparison.Ordinal);
         var end = nextHeader < 0 ? document.Text.Length : nextHeader;
+
+        // Matches the start of a line such as "# port = 5050".
         var commentedKey = new Regex($@"\n[ \t]*#[ \t]*{Regex.Escape(key)}[ \t]*=");
         var comment = commentedKey.Match(document.Text, start, end - start);
         if (!comment.Success)
@@ -164,9 +174,9 @@ internal static class TomlEditor
         }
 
         var start = StartOfLine(text, offset);
-        while (start > 0 && IsComment(text, StartOfLine(text, start - 1)))
+        while (start > 0 && IsComment(text, StartOfPreviousLine(text, start)))
         {
-            start = StartOfLine(text, start - 1);
+            start = StartOfPreviousLine(text, start);
         }
 
         if (start == 0 && text.StartsWith(TextFile.ByteOrderMark))
@@ -198,6 +208,9 @@ internal static class TomlEditor
 
     private static int StartOfLine(string text, int offset) =>
         text.AsSpan(0, offset).LastIndexOf('\n') + 1;
+
+    private static int StartOfPreviousLine(string text, int lineStart) =>
+        StartOfLine(text, lineStart - 1);
 
     /// <summary>End of a line or of the text.</summary>
     private static int EndOfLine(string text, int offset)

@@ -22,7 +22,9 @@ internal static class TomlMistakes
         }
 
         // YAML has "key:" in the first line that is not blank, a comment or "---".
-        var yaml = Regex.Match(text, @"^\uFEFF?(?:[ \t\r]*(?:#.*|---.*)?\n)*([\w.-]+):(?:\s|$)");
+        const string SkippedLines = @"^\uFEFF?(?:[ \t\r]*(?:#.*|---.*)?\n)*";
+        const string KeyWithColon = @"([\w.-]+):(?:\s|$)";
+        var yaml = Regex.Match(text, SkippedLines + KeyWithColon);
         return yaml.Success ? new(yaml.Groups[1].Index, $"this is YAML; {UseToml}") : null;
     }
 
@@ -143,7 +145,9 @@ internal static class TomlMistakes
             return new(offset, "the table has no end: } is missing");
         }
 
-        if (!message.Contains("newline in a string") && !message.Contains("End-Of-File"))
+        var isUnclosedText =
+            message.Contains("newline in a string") || message.Contains("End-Of-File");
+        if (!isUnclosedText)
         {
             return null;
         }
@@ -188,7 +192,10 @@ internal static class TomlMistakes
     private static TomlMistake Describe(string message, string text, int offset)
     {
         var (start, line) = LineAt(text, offset);
-        if (Regex.IsMatch(line, """(?i)(token|\bzk|credentials?|secret\w*)["']?\s*[=:]"""))
+
+        // Matches a key such as token = or "secret":.
+        const string KeyOfSecret = """(?i)(token|\bzk|credentials?|secret\w*)["']?\s*[=:]""";
+        if (Regex.IsMatch(line, KeyOfSecret))
         {
             // The message may go into a log.
             return new(
@@ -245,12 +252,14 @@ internal static class TomlMistakes
     {
         var (start, line) = LineAt(text, offset);
         var equals = line.IndexOf('=');
-        if (equals >= 0 && start + equals < offset)
+        var isAfterEquals = equals >= 0 && start + equals < offset;
+        if (isAfterEquals)
         {
             return new(offset, "a value is missing after =");
         }
 
-        if (equals < 0 && !line.TrimStart().StartsWith('['))
+        var isHeader = line.TrimStart().StartsWith('[');
+        if (equals < 0 && !isHeader)
         {
             return new(offset, "a line is KEY = VALUE, [TABLE] or # COMMENT");
         }
@@ -275,6 +284,7 @@ internal static class TomlMistakes
             return new(start + slashes, "a comment begins with #");
         }
 
+        // An example is the value in: port = 5050, seed = 1
         var hasSecondKey = Regex.IsMatch(value, @"[;,\s]\s*[\w-]+\s*=");
         if (hasSecondKey)
         {

@@ -79,15 +79,7 @@ internal sealed class TomlReader(string text)
 
         foreach (var header in document.Tables)
         {
-            var start = StartOf(header.OpenBracket!); // never null in a header
-            if (_root.Insertion.Form == TomlInsertionForm.LineBefore)
-            {
-                _root.Insertion = _root.Insertion with
-                {
-                    Offset = Math.Min(_root.Insertion.Offset, start),
-                };
-            }
-
+            KeepRootInsertionAbove(header);
             if (header.Name?.Key is null || header.CloseBracket is null)
             {
                 continue;
@@ -101,6 +93,17 @@ internal sealed class TomlReader(string text)
                     ReadLine(table, pair);
                 }
             }
+        }
+    }
+
+    /// <summary>The first key that is added to the root must stand above all headers.</summary>
+    private void KeepRootInsertionAbove(TableSyntaxBase header)
+    {
+        var headerStart = StartOf(header.OpenBracket!); // never null in a header
+        var insertion = _root.Insertion;
+        if (insertion.Form == TomlInsertionForm.LineBefore && headerStart < insertion.Offset)
+        {
+            _root.Insertion = insertion with { Offset = headerStart };
         }
     }
 
@@ -252,7 +255,8 @@ internal sealed class TomlReader(string text)
             return;
         }
 
-        // The next key of each table on the path goes after this pair, behind the same dotted keys.
+        // A new key of any table on the path goes after this pair. After a.b.c = 1, a new key of
+        // the table a.b is written with the prefix "a.b.".
         table.Insertion = new TomlInsertion(form, value.Span.End, prefix);
         var keyStart = parts[0].Span.Start;
         foreach (var (child, part) in path.Skip(1).Zip(parts))
@@ -320,6 +324,8 @@ internal sealed class TomlReader(string text)
     {
         var afterBrace = EndOf(syntax.OpenBrace!); // an inline table begins with its brace
         var insertion = new TomlInsertion(TomlInsertionForm.FirstInBraces, afterBrace, Prefix: "");
+
+        // The table gets the origin Inline from Freeze, once it has all its keys.
         var table = new TomlTable(TomlTableOrigin.Header, span, insertion);
         foreach (var item in syntax.Items)
         {
