@@ -86,6 +86,7 @@ internal static class AccessFlags
 
     private sealed record Flag(string Name, string Value, string Property, string Help)
     {
+        /// <summary>For example <c>MESOSMOCK_CA_FILE</c> for <c>--ca-file</c>.</summary>
         public string Variable => $"MESOSMOCK_{Name[2..].Replace('-', '_').ToUpperInvariant()}";
     }
 }

@@ -26,7 +26,7 @@ internal static class CommandLineProgram
     {
         try
         {
-            // Lines contain options that the library would reject.
+            // ctl parses its own arguments: the library would reject the options of actions.
             if (arguments is [CtlCommand.Name, var first, ..]
                 && first is not ("--help" or "-h" or "-?"))
             {
@@ -230,7 +230,8 @@ internal sealed class ShutdownSignals : IDisposable
     {
         var now = _time.GetTimestamp();
         var first = Interlocked.CompareExchange(ref _firstSignalTimestamp, now, 0);
-        context.Cancel = first == 0 || _time.GetElapsedTime(first, now) < SameSignalTime;
+        var isFirst = first == 0;
+        context.Cancel = isFirst || _time.GetElapsedTime(first, now) < SameSignalTime;
         _source.Cancel();
     }
 }

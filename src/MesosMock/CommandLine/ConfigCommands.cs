@@ -75,7 +75,7 @@ internal static class ConfigCommands
 
     private static int Import(CommandContext context, string file, string path)
     {
-        var (state, problem) = StateOption.Read(file, Open);
+        var (state, problem) = StateOption.ReadFile(file, Open);
         if (state is null)
         {
             WriteLines(context.Error, [problem ?? ""]);
@@ -131,9 +131,10 @@ internal static class ConfigCommands
             // Never missing here: parsing reports a missing argument.
             var path = result.GetRequiredValue(file);
             var loaded = KeyLines.Check(ConfigurationLoader.Load(path, flags: []));
-            var atStart = loaded.Settings is { } settings ? StartChecks.FindProblems(settings) : [];
-            WriteLines(context.Error, [.. loaded.Problems, .. atStart, .. loaded.Warnings]);
-            if (loaded.Settings is null || atStart.Length > 0)
+            var startProblems =
+                loaded.Settings is { } settings ? StartChecks.FindProblems(settings) : [];
+            WriteLines(context.Error, [.. loaded.Problems, .. startProblems, .. loaded.Warnings]);
+            if (loaded.Settings is null || startProblems.Length > 0)
             {
                 return ExitCodes.Usage;
             }

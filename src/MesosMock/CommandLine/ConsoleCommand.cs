@@ -56,7 +56,7 @@ internal sealed class ConsoleCommand
         ParseResult result, CommandContext context, CancellationToken cancellationToken)
     {
         var loaded = LoadConfiguration(result);
-        var text = UrlOf(result, out var problem);
+        var (text, problem) = ReadUrl(result);
         var access = AccessFlags.Read(result);
         var address = MockAddress.Read(text, access);
         if (address is null)
@@ -96,19 +96,18 @@ internal sealed class ConsoleCommand
     }
 
     /// <summary>The last option wins, as for <c>ctl</c>.</summary>
-    private string UrlOf(ParseResult result, out string? problem)
+    private (string Url, string? Problem) ReadUrl(ParseResult result)
     {
-        problem = null;
         var last = result.Tokens
             .Where(token => token.Type == TokenType.Option)
             .LastOrDefault(token => token.Value == _url.Name || token.Value == _port.Name);
         if (last?.Value == _port.Name && result.GetValue(_port) is { } number)
         {
-            problem = MockAddress.FindProblem(number);
-            return MockAddress.OfPort(number);
+            return (MockAddress.OfPort(number), MockAddress.FindProblem(number));
         }
 
-        return result.GetValue(_address) ?? result.GetValue(_url) ?? MockAddress.Default;
+        var given = result.GetValue(_address) ?? result.GetValue(_url);
+        return (given ?? MockAddress.Default, null);
     }
 }
 

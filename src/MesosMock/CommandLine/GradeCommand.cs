@@ -68,12 +68,14 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
             () => (_options.Read(line, problems, warnings), ReadBaseline(line, problems)),
             CancellationToken.None).WaitAsync(cancellationToken);
         var failOn = TextOptions.Read(line, _failOn, FailOn, problems) ?? Verdict.Fail;
-        var shown = CheckCatalogue.All.FirstOrDefault(check => check.Id == line.GetValue(_show));
-        if (line.GetValue(_show) is { } id && shown is null)
+        var idToShow = line.GetValue(_show);
+        var shown = CheckCatalogue.All.FirstOrDefault(check => check.Id == idToShow);
+        var runsChecks = idToShow is null && !line.GetValue(_list);
+        if (idToShow is not null && shown is null)
         {
-            problems.Add($"{_show.Name}: {GradeOptions.DescribeUnknownCheck(id)}");
+            problems.Add($"{_show.Name}: {GradeOptions.DescribeUnknownCheck(idToShow)}");
         }
-        else if (shown is null && !line.GetValue(_list))
+        else if (runsChecks)
         {
             problems.AddRange(FindRunProblems(line, plan));
             problems.AddRange(_options.FindRunProblems(line, plan, framework));
@@ -120,12 +122,12 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         using (WorkflowCommands.Stop(context.Output, isGitHub))
         {
             grade = await GradeAsync(line, plan, cancellationToken);
+            var hasSkippedChecks = grade.Count(Verdict.Skipped) > 0;
             grade = grade with
             {
                 Baseline = plan.Known,
                 FailOn = failOn,
-                IsInterrupted =
-                    cancellationToken.IsCancellationRequested && grade.Count(Verdict.Skipped) > 0,
+                IsInterrupted = cancellationToken.IsCancellationRequested && hasSkippedChecks,
             };
             Print(context.Output, GradeText.Summary(grade));
         }
@@ -178,7 +180,8 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         };
     }
 
-    /// <summary>A baseline that is written again keeps its reasons.</summary>
+    /// <summary>Also reads the file of <c>--write-baseline</c>, to keep the reasons in it.
+    /// </summary>
     private Baseline ReadBaseline(ParseResult line, List<string> problems)
     {
         if (line.GetValue(_baseline) is { } path)
@@ -190,9 +193,12 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         return File.Exists(pathToWrite) ? Baseline.Load(pathToWrite, problems) : Baseline.None;
     }
 
+    /// <returns>False if writing failed; true also if there is nothing to write.</returns>
     private bool WriteBaseline(ParseResult line, GradeResult grade)
     {
-        if (line.GetValue(_writeBaseline) is not { } path || grade.Facts.Seen.Info is null)
+        var path = line.GetValue(_writeBaseline);
+        var hasSeenFramework = grade.Facts.Seen.Info is not null;
+        if (path is null || !hasSeenFramework)
         {
             return true;
         }

@@ -216,7 +216,8 @@ internal sealed class GradeOptions(string name)
             ? CheckCatalogue.All.Where(only.Contains)
             : CheckCatalogue.All.Where(check => check.Profile <= profile);
         var checks = wanted.Except(skipped).ToArray();
-        if (checks.Length == 0 && problems.Count == problemsBefore)
+        var arePatternsValid = problems.Count == problemsBefore;
+        if (checks.Length == 0 && arePatternsValid)
         {
             problems.Add($"{_skip.Name}: leaves no check");
         }

@@ -226,6 +226,7 @@ internal sealed record UsageError(string Problem, string Question = "")
 
         if (result.UnmatchedTokens.Count > 0 && result.Errors.Count > 0)
         {
+            // An unknown option that was read as an argument explains the words that are left over.
             var dashed = result.Tokens.FirstOrDefault(token =>
                 token.Type == TokenType.Argument
                 && token.Value.StartsWith("--", StringComparison.Ordinal));
@@ -255,10 +256,15 @@ internal sealed record UsageError(string Problem, string Question = "")
     /// <summary>Full name of a command, with its parent commands.</summary>
     public static string FullNameOf(Command command)
     {
+        if (command is RootCommand)
+        {
+            return CommandLineProgram.Name;
+        }
+
         var parent = command.Parents.OfType<Command>().FirstOrDefault();
         if (parent is null or RootCommand)
         {
-            return command is RootCommand ? CommandLineProgram.Name : command.Name;
+            return command.Name;
         }
 
         return $"{FullNameOf(parent)} {command.Name}";

@@ -38,12 +38,12 @@ internal static class HelpCommand
         if (Topics.Read(name) is { } page)
         {
             var plain = PageWriter.Write(page);
-            var isPaged = context.IsOutputTerminal() && Pager.TryShow(plain);
-            if (!isPaged)
+            if (context.IsOutputTerminal() && Pager.TryShow(plain))
             {
-                await context.Output.WriteAsync(plain);
+                return ExitCodes.Good;
             }
 
+            await context.Output.WriteAsync(plain);
             return ExitCodes.Good;
         }
 

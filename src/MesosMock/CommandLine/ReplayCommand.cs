@@ -26,9 +26,8 @@ internal static class ReplayCommand
             using var record = File.Open(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
             var result = Replay.Run(record);
             context.Output.WriteLine($"{path}{Describe(result)}");
-            return result.Difference is null || result.IsOfOtherVersion
-                ? ExitCodes.Good
-                : ExitCodes.Refused;
+            var differsUnexpectedly = result.Difference is not null && !result.IsOfOtherVersion;
+            return differsUnexpectedly ? ExitCodes.Refused : ExitCodes.Good;
         }
         catch (RecordException error)
         {
@@ -60,6 +59,7 @@ internal static class ReplayCommand
 
         if (result.Difference is { } difference)
         {
+            // With equal counts the text reads "had 3 effects, now 3 others".
             var others = difference.EffectsRecorded == difference.EffectsReplayed ? " others" : "";
             var entries = difference.Now.Select(entry => $"\n  now: {SafeText.Of(entry)}");
             return $":{difference.Line}: differs: {difference.Command} and the time after it "

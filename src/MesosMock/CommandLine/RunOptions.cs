@@ -161,7 +161,8 @@ internal sealed class RunOptions
         path ??= result.GetValue(_config);
         var flags = ReadOverrides(result);
         var (state, stateProblem) = _state.Read(result);
-        var loaded = _masterFlags.Load(result, fallbacks => Load(path, flags, state, fallbacks));
+        var loaded = _masterFlags.Load(
+            result, fallbacks => LoadFromSources(path, flags, state, fallbacks));
         loaded = _console.Complete(loaded, result);
         if (stateProblem is not null)
         {
@@ -206,7 +207,7 @@ internal sealed class RunOptions
             flags.Add(new FlagValue("realistic", _realistic.Name, "true", IsNumber: false));
         }
 
-        // An image sets it, since arguments of "docker run" replace those of the image.
+        // The Docker image sets this variable, since arguments of "docker run" would replace --ip.
         var ip = Environment.GetEnvironmentVariable(IpVariable)?.Trim();
         if (!string.IsNullOrEmpty(ip) && !flags.Exists(flag => flag.Key == IpKey))
         {
@@ -273,6 +274,7 @@ internal sealed class RunOptions
             .GroupBy(file => Path.GetFullPath(file.Path!)); // the line above excludes null
         foreach (var uses in usesByPath)
         {
+            // The list above has the written files last, so the last use tells if any one writes.
             var last = uses.Last();
             if (!UserFile.IsDevice(uses.Key) && uses.Count() > 1 && last.IsWritten)
             {
@@ -298,7 +300,7 @@ internal sealed class RunOptions
         }
     }
 
-    private static LoadedConfiguration Load(
+    private static LoadedConfiguration LoadFromSources(
         string? path,
         IReadOnlyList<FlagValue> flags,
         SavedState? state,

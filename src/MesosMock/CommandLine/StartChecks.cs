@@ -59,18 +59,24 @@ internal static class StartChecks
 
         if (settings.Log.File is { } log)
         {
-            // A run makes the folders of its log, so the outermost missing one is tried.
-            var missing = $"{Path.GetFullPath(log)}.new";
-            while (Path.GetDirectoryName(missing) is { } folder && !Path.Exists(folder))
-            {
-                missing = folder;
-            }
-
-            if (FindCreationProblem(missing) is { } problem)
+            // A run creates the missing folders of its log, so the test is whether it can begin to.
+            var firstToCreate = OutermostMissingPartOf($"{Path.GetFullPath(log)}.new");
+            if (FindCreationProblem(firstToCreate) is { } problem)
             {
                 yield return $"[log] file {log}: {problem}";
             }
         }
+    }
+
+    private static string OutermostMissingPartOf(string newFile)
+    {
+        var missing = newFile;
+        while (Path.GetDirectoryName(missing) is { } folder && !Path.Exists(folder))
+        {
+            missing = folder;
+        }
+
+        return missing;
     }
 
     private static string? FindProblem(string path)

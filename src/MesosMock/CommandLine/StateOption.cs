@@ -49,7 +49,7 @@ internal sealed class StateOption
             return (null, misuse);
         }
 
-        var (state, problem) = Read(path, () => File.OpenRead(path), withTasks, isForRun: true);
+        var (state, problem) = ReadFile(path, () => File.OpenRead(path), withTasks, isForRun: true);
         if (problem is not null)
         {
             return (null, $"{Name}: {problem}");
@@ -64,7 +64,7 @@ internal sealed class StateOption
     /// <param name="open">Opens it.</param>
     /// <param name="withTasks">Whether running tasks are wanted.</param>
     /// <param name="isForRun">Whether a mock starts from it; else a file is written.</param>
-    public static (SavedState? State, string? Problem) Read(
+    public static (SavedState? State, string? Problem) ReadFile(
         string path, Func<Stream> open, bool withTasks = false, bool isForRun = false)
     {
         if (path.Length == 0)

@@ -3,8 +3,8 @@ using System.Globalization;
 namespace MesosMock.Hosting;
 
 /// <summary>
-/// Checks the limit of <c>ulimit -v</c>. Below a certain one no thread can start at some moment,
-/// and the runtime then waits forever instead of failing.
+/// Checks the limit of <c>ulimit -v</c>. If it is too low, a new thread sooner or later cannot
+/// start, and the runtime then waits forever instead of failing.
 /// </summary>
 internal static class AddressSpace
 {

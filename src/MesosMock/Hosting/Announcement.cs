@@ -15,7 +15,7 @@ internal sealed class Announcement(
     /// <summary>The first master's URL for programs on this computer.</summary>
     public string Url => setup.Masters[0];
 
-    // With a certificate of the user, clients have their own authority.
+    // The CA file is announced only if the mock has made its own certificates.
     private string? CaFile => server.Authority is null ? null : setup.CaFile;
 
     private string? CertFile => settings.Server.Tls.ClientFile is null ? null : setup.CertFile;

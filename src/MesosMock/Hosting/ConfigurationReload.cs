@@ -40,20 +40,22 @@ internal sealed class ConfigurationReload(
 
         _problems = [];
         var changes = ConfigurationChanges.Between(_rows, loaded.Rows, settings.Rows);
-        var externalChanges = ConfigurationChanges.Between(
-            ratios.AsSaved(_rows), loaded.Rows, settings.Rows);
+
+        // What this run has saved to the file is applied too, but only edits by others are logged.
+        var rowsAsSaved = ratios.ConsumeSavedValues(_rows);
+        var externalChanges = ConfigurationChanges.Between(rowsAsSaved, loaded.Rows, settings.Rows);
         if (changes.Live.Count > 0)
         {
             await Reconfigure(LiveOptions.Of(changed.Cluster));
         }
 
-        // If the cluster failed to apply the changes, the next call tries again.
+        // The rows are stored only now, so that the next call tries again if Reconfigure throws.
         _rows = loaded.Rows;
         if (externalChanges.Live.Count + externalChanges.Restart.Count > 0)
         {
-            // If the change lowers the log level, it is still logged.
-            var lower = changed.Log.Level < _level ? changed.Log.Level : _level;
-            level.MinimumLevel = LevelConvert.ToSerilogLevel(lower);
+            // The changes are logged at the more verbose of the old and the new level.
+            var moreVerbose = changed.Log.Level < _level ? changed.Log.Level : _level;
+            level.MinimumLevel = LevelConvert.ToSerilogLevel(moreVerbose);
             LogChanges(externalChanges, loaded.Warnings);
         }
 

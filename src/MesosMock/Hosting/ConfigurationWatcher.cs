@@ -12,7 +12,10 @@ internal sealed class ConfigurationWatcher : IDisposable
     /// <summary>The time between two polls of the file.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>A shell empties a file before the program that fills it has started.</summary>
+    /// <summary>
+    /// The polls before an empty file is reloaded. With <c>program &gt; file</c>, a shell empties
+    /// the file before the program that fills it has started.
+    /// </summary>
     public const int PollsWhileEmpty = 50;
 
     private readonly SemaphoreSlim _reloadLock = new(1);

@@ -7,7 +7,7 @@ namespace MesosMock.Hosting;
 /// </summary>
 internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost, IAsyncDisposable
 {
-    // A mock that has failed never answers a check that wants to end.
+    // Limits the wait for a cancelled check, which never ends if the mock has failed.
     private static readonly TimeSpan EndTimeMax = TimeSpan.FromSeconds(2);
 
     private readonly Lock _lock = new();
@@ -27,6 +27,7 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
 
     public void Survey(FrameworkId framework)
     {
+        // Surveys run one after the other, so that the newest one sets the list last.
         var earlier = _survey;
         _survey = Task.Run(async () =>
         {
@@ -35,12 +36,16 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
         });
     }
 
-    public async Task<IReadOnlyList<CheckEntry>> ListAsync(FrameworkId framework) =>
-        [.. (await live.ListAsync(framework)).Select(EntryOf)];
+    public async Task<IReadOnlyList<CheckEntry>> ListAsync(FrameworkId framework)
+    {
+        var rows = await live.ListAsync(framework);
+        return [.. rows.Select(EntryOf)];
+    }
 
     public void Play(CheckEntry check, FrameworkView framework)
     {
-        if (Begin(check, framework) is null)
+        var started = Begin(check, framework);
+        if (started is null)
         {
             _refusal = "another check has just begun";
         }

@@ -22,8 +22,9 @@ internal static class JobControl
             var parent = StatusOf(FieldOf(leader, "PPid"));
             var ignored = ulong.Parse(
                 FieldOf(parent, "SigIgn"), NumberStyles.HexNumber, CultureInfo.InvariantCulture);
-            return FieldOf(parent, "NSsid") == FieldOf(own, "NSsid")
-                && (ignored & SigTstpMask) != 0;
+            var isInSameSession = FieldOf(parent, "NSsid") == FieldOf(own, "NSsid");
+            var controlsJobs = (ignored & SigTstpMask) != 0;
+            return isInSameSession && controlsJobs;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException
             or FormatException)

@@ -52,7 +52,7 @@ internal static class KeyLines
             return null;
         }
 
-        // Only the console can replace these words by IDs.
+        // Only the console can replace "selected" and "marked" by IDs, so "all" stands in for them.
         var actionWords = words.Select(word => word is "selected" or "marked" ? "all" : word);
         var action = string.Join(' ', actionWords);
         if (ActionCatalogue.Read(action, out _) is not { } info)

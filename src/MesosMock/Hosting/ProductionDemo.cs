@@ -3,8 +3,8 @@ using System.Security.Cryptography;
 namespace MesosMock.Hosting;
 
 /// <summary>
-/// What <c>demo --production</c> adds to a run: three masters, TLS, credentials and ACLs. What the
-/// configuration has of these stays. Its files are temporary.
+/// What <c>demo --production</c> adds to a run: three masters, TLS, credentials and ACLs. Settings
+/// that the configuration already has are kept. Its files are temporary.
 /// </summary>
 internal sealed class ProductionDemo : IDisposable
 {
@@ -52,7 +52,7 @@ internal sealed class ProductionDemo : IDisposable
                     : cluster.FollowerPorts,
                 Acls = cluster.Acls ?? Acls,
 
-                // An export names the keys with empty values as left out.
+                // The empty values make an exported scenario list these keys as left out.
                 ChangedKeys =
                 [
                     KeyValuePair.Create("tls.enabled", ""),

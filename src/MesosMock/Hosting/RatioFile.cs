@@ -9,8 +9,9 @@ internal sealed class RatioFile(string path)
 {
     private readonly ConcurrentDictionary<string, string> _saved = new(StringComparer.Ordinal);
 
-    /// <summary>Updates rows with the values that were saved here.</summary>
-    public IReadOnlyList<ConfigurationRow> AsSaved(IReadOnlyList<ConfigurationRow> rows) =>
+    /// <summary>Updates rows with the values that were saved here, and forgets those.</summary>
+    public IReadOnlyList<ConfigurationRow> ConsumeSavedValues(
+        IReadOnlyList<ConfigurationRow> rows) =>
         [.. rows.Select(ConsumeSavedValue)];
 
     /// <summary>Writes the values that differ from the file.</summary>
@@ -18,13 +19,13 @@ internal sealed class RatioFile(string path)
     public void Save(IReadOnlyList<SavedRatio> ratios)
     {
         var bytes = File.ReadAllBytes(path);
-        var document = Read(bytes);
+        var document = ParseDocument(bytes);
         var before = document.Text;
         var saved = new List<KeyValuePair<string, string>>();
         foreach (var (key, value, defaultValue) in ratios)
         {
             var written = document.Find(key.Split('.'));
-            var valueInFile = Read(written, defaultValue) ?? defaultValue;
+            var valueInFile = ReadValue(written, defaultValue) ?? defaultValue;
             if (valueInFile != value)
             {
                 document = WithValue(document, key, TextOf(value, written));
@@ -46,7 +47,7 @@ internal sealed class RatioFile(string path)
     private ConfigurationRow ConsumeSavedValue(ConfigurationRow row) =>
         _saved.TryRemove(row.Path, out var value) ? row with { Value = value } : row;
 
-    private TomlDocument Read(byte[] bytes)
+    private TomlDocument ParseDocument(byte[] bytes)
     {
         try
         {
@@ -78,7 +79,7 @@ internal sealed class RatioFile(string path)
     }
 
     /// <returns>The value; null if it is missing or invalid.</returns>
-    private static RatioValue? Read(TomlValue? written, RatioValue example)
+    private static RatioValue? ReadValue(TomlValue? written, RatioValue example)
     {
         if (written is null)
         {

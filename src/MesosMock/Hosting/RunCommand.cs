@@ -40,7 +40,7 @@ internal static class RunCommand
         try
         {
             var (exitCode, lastLine) =
-                await RunAsync(settings, production, owner, output, cancellationToken);
+                await ServeAsync(settings, production, owner, output, cancellationToken);
             output.WriteLine(lastLine);
             return exitCode;
         }
@@ -75,7 +75,7 @@ internal static class RunCommand
     };
 
     /// <returns>The exit code, and the last line to print after the terminal is restored.</returns>
-    private static async Task<(int ExitCode, string LastLine)> RunAsync(
+    private static async Task<(int ExitCode, string LastLine)> ServeAsync(
         Settings settings,
         ProductionDemo? production,
         Process? owner,
@@ -108,7 +108,7 @@ internal static class RunCommand
             new Announcement(settings with { Server = options }, server, setup, production);
         var live = new LiveConfiguration(server, LiveOptions.Of(settings.Cluster));
         using var demo = new DemoRun(settings, live, setup, loggers);
-        using var watcher = Watch(settings, ratios, live, level, loggers, console is null);
+        using var watcher = Watch(settings, ratios, live, level, loggers, reloadsOnHangUp);
         announcement.WriteForScripts();
         server.BeginRecord();
         var logger = loggers.CreateLogger("MesosMock");
@@ -201,7 +201,7 @@ internal static class RunCommand
         $"stopped by an internal error: {error.GetType().Name}: "
         + error.Message.ReplaceLineEndings(" ");
 
-    /// <returns>The exit code, and the findings that fail the run above its summary.</returns>
+    /// <returns>The exit code, and the last lines: failing findings, then the summary.</returns>
     private static (int ExitCode, string LastLines) Conclude(
         MasterServer server, TimeSpan uptime, Settings settings, RunLoggers loggers)
     {
@@ -262,7 +262,7 @@ internal static class RunCommand
         LiveConfiguration live,
         LoggingLevelSwitch level,
         RunLoggers loggers,
-        bool isHeadless)
+        bool reloadsOnHangUp)
     {
         if (settings is not { File: { } path, Read: { } read } || ratios is null)
         {
@@ -275,6 +275,7 @@ internal static class RunCommand
             Read = read,
             Reconfigure = live.ApplyAsync,
         };
-        return new ConfigurationWatcher(path, isHeadless, TimeProvider.System, reload.ReloadAsync);
+        return new ConfigurationWatcher(
+            path, reloadsOnHangUp, TimeProvider.System, reload.ReloadAsync);
     }
 }

@@ -11,6 +11,11 @@ internal static class SocketThreads
     /// than most responses. Slow work must move to another thread.
     /// </summary>
     /// <remarks>A value that the user has set is kept.</remarks>
-    public static void UseInlineCompletions() => Environment.SetEnvironmentVariable(
-        InlineCompletions, Environment.GetEnvironmentVariable(InlineCompletions) ?? "1");
+    public static void UseInlineCompletions()
+    {
+        if (Environment.GetEnvironmentVariable(InlineCompletions) is null)
+        {
+            Environment.SetEnvironmentVariable(InlineCompletions, "1");
+        }
+    }
 }

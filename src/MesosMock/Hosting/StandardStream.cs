@@ -40,7 +40,8 @@ internal sealed class StandardStream(int file, int timeout) : SequentialStream(F
     {
         while (buffer.Length > 0)
         {
-            if (NativeTerminal.Wait(file, NativeTerminal.PollOut, timeout) == 0)
+            var hasTimedOut = NativeTerminal.Wait(file, NativeTerminal.PollOut, timeout) == 0;
+            if (hasTimedOut)
             {
                 return;
             }
@@ -50,9 +51,12 @@ internal sealed class StandardStream(int file, int timeout) : SequentialStream(F
             if (count > 0)
             {
                 buffer = buffer[(int)count..];
+                continue;
             }
-            else if (Marshal.GetLastPInvokeError()
-                is not (NativeTerminal.TryAgain or NativeTerminal.Interrupted))
+
+            var error = Marshal.GetLastPInvokeError();
+            var canRetry = error is NativeTerminal.TryAgain or NativeTerminal.Interrupted;
+            if (!canRetry)
             {
                 // The reader has closed the stream.
                 return;

@@ -13,7 +13,8 @@ namespace MesosMock.Hosting;
 /// </summary>
 internal sealed class TerminalGuard : IDisposable
 {
-    // The guard ignores signals that end or stop the whole job.
+    // The guard ignores signals that end or stop the whole job. A line on its input dismisses it.
+    // If the input ends without one, it prints the escapes in $1 and restores the settings in $2.
     private const string Script =
         "trap '' HUP INT QUIT TERM TSTP TTIN TTOU; read -r word && exit 0; "
         + "printf '%b' \"$1\" >/dev/tty; stty \"$2\" </dev/tty || stty sane </dev/tty";
@@ -96,10 +97,12 @@ internal sealed class TerminalKeeper : ITerminalKeeper
             "/dev/tty",
             NativeTerminal.OpenReadWrite | NativeTerminal.OpenNoControl
                 | NativeTerminal.OpenNonBlocking | NativeTerminal.OpenCloseOnExec);
-        _settings = _file < 0 ? null : TerminalSettings.Read(_file);
+        _settings = HasTerminal ? TerminalSettings.Read(_file) : null;
         AppDomain.CurrentDomain.ProcessExit += OnExit;
         AppDomain.CurrentDomain.UnhandledException += OnExit;
     }
+
+    private bool HasTerminal => _file >= 0;
 
     public void Take()
     {
@@ -119,7 +122,7 @@ internal sealed class TerminalKeeper : ITerminalKeeper
     {
         lock (_lock)
         {
-            if (_file < 0)
+            if (!HasTerminal)
             {
                 return null;
             }
@@ -180,7 +183,8 @@ internal sealed class TerminalKeeper : ITerminalKeeper
         _ = NativeTerminal.Duplicate((int)nowhere.DangerousGetHandle(), StandardOutput);
         for (var i = 0; i < FlushesMax; i++)
         {
-            // Only new settings wake the thread that is still writing and holds the lock.
+            // A thread may be blocked in a write while it holds the lock. A flush makes room for
+            // it, but it wakes only when the settings are set again.
             _ = NativeTerminal.Flush(_file, NativeTerminal.FlushOutput);
             _settings?.Restore(_file);
             Thread.Yield();
@@ -234,8 +238,8 @@ internal sealed class TerminalKeeper : ITerminalKeeper
                 return false;
             }
 
-            NativeTerminal.Wait(
-                _file, NativeTerminal.PollOut, (int)left.TotalMilliseconds + 1);
+            var millisecondsRoundedUp = (int)left.TotalMilliseconds + 1;
+            NativeTerminal.Wait(_file, NativeTerminal.PollOut, millisecondsRoundedUp);
         }
 
         return true;

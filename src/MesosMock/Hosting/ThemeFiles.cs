@@ -11,7 +11,7 @@ internal sealed class ThemeFiles
     private string? _path;
     private DateTime _lastWriteTime;
 
-    /// <summary>Finds a theme.</summary>
+    /// <summary>Finds a theme, and makes it the current one for <see cref="Reload"/>.</summary>
     /// <param name="name">Name of a theme, or path of a file.</param>
     /// <returns>The theme and its errors; no theme if it is unusable.</returns>
     public (Theme? Theme, string Problem) Find(string name)

@@ -29,7 +29,7 @@ internal sealed class PageWriter
         var writer = new PageWriter();
         foreach (var block in Markdown.Parse(markdown, Pipeline))
         {
-            writer.Write(block, Step, Step);
+            writer.WriteBlock(block, first: Step, indent: Step);
         }
 
         return writer._text.ToString().TrimEnd() + '\n';
@@ -58,7 +58,8 @@ internal sealed class PageWriter
             return "";
         }
 
-        if (url.Contains(':', StringComparison.Ordinal))
+        var hasScheme = url.Contains(':', StringComparison.Ordinal);
+        if (hasScheme)
         {
             return $" ({url})";
         }
@@ -77,13 +78,13 @@ internal sealed class PageWriter
         return $" ({path.Replace("../", "", StringComparison.Ordinal)} in the source)";
     }
 
-    private static string TextOf(TableCell cell) =>
+    private static string TextOfCell(TableCell cell) =>
         string.Join(' ', cell.OfType<LeafBlock>().Select(block => TextOf(block.Inline))).Trim();
 
     /// <param name="block">The block.</param>
     /// <param name="first">What stands before its first line.</param>
     /// <param name="indent">What stands before its other lines.</param>
-    private void Write(Block block, string first, string indent)
+    private void WriteBlock(Block block, string first, string indent)
     {
         switch (block)
         {
@@ -110,7 +111,7 @@ internal sealed class PageWriter
             case ContainerBlock container:
                 foreach (var (index, child) in container.Index())
                 {
-                    Write(child, index == 0 ? first : indent, indent);
+                    WriteBlock(child, index == 0 ? first : indent, indent);
                 }
 
                 break;
@@ -146,7 +147,7 @@ internal sealed class PageWriter
         foreach (var item in list.OfType<ListItemBlock>())
         {
             var bullet = list.IsOrdered ? $"{item.Order}. " : "- ";
-            Write(item, indent + bullet, indent + new string(' ', bullet.Length));
+            WriteBlock(item, indent + bullet, indent + new string(' ', bullet.Length));
         }
     }
 
@@ -178,7 +179,8 @@ internal sealed class PageWriter
         _text.Append('\n');
     }
 
-    private static string[] CellsOf(TableRow row) => [.. row.OfType<TableCell>().Select(TextOf)];
+    private static string[] CellsOf(TableRow row) =>
+        [.. row.OfType<TableCell>().Select(TextOfCell)];
 
     private static int WidthOf(string[][] rows, int column) =>
         rows.Max(row => column < row.Length ? row[column].Length : 0);

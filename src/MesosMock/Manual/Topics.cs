@@ -33,9 +33,8 @@ internal static class Topics
     public static string? Read(string name)
     {
         var page = Aliases.GetValueOrDefault(name, name);
-        return Resources.FirstOrDefault(resource => NameOf(resource) == page) is { } found
-            ? Encoding.UTF8.GetString(EmbeddedFiles.Read(found))
-            : null;
+        var found = Resources.FirstOrDefault(resource => NameOf(resource) == page);
+        return found is null ? null : Encoding.UTF8.GetString(EmbeddedFiles.Read(found));
     }
 
     public static bool Mentions(string name, string text) =>

@@ -29,6 +29,7 @@ internal static class CompletionCommand
         };
         command.SetAction(result =>
         {
+            // A user asks for the script; only the script itself passes --line.
             if (result.GetValue(line) is not { } typed)
             {
                 return PrintScript(result.GetRequiredValue(shell), context);
@@ -66,7 +67,8 @@ internal static class CompletionCommand
     {
         var words = line.TrimStart().Split(' ');
         var prefix = words[^1];
-        var before = words.Skip(1).SkipLast(1).Where(word => word.Length > 0).ToArray();
+        var arguments = words.Skip(1);
+        var before = arguments.SkipLast(1).Where(word => word.Length > 0).ToArray();
         return Candidates(root, before, isOption: prefix.StartsWith('-'))
             .Where(word => word.StartsWith(prefix, StringComparison.Ordinal))
             .Distinct().Order(StringComparer.Ordinal);

@@ -58,7 +58,11 @@ internal static class CtlWords
 
     private static string[] LineOf(string[] words) => [.. new CtlArguments(words).Words];
 
-    private static ActionInfo? ActionOf(string[] line) =>
-        ActionCatalogue.Infos.FirstOrDefault(info =>
-            info.Name == string.Join(' ', line.Take(2)) || info.Name == line.FirstOrDefault());
+    private static ActionInfo? ActionOf(string[] line)
+    {
+        var firstWord = line.FirstOrDefault();
+        var nounAndVerb = string.Join(' ', line.Take(2));
+        return ActionCatalogue.Infos.FirstOrDefault(
+            info => info.Name == nounAndVerb || info.Name == firstWord);
+    }
 }

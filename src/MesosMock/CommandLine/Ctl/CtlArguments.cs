@@ -14,7 +14,7 @@ internal sealed class CtlArguments
 
     public CtlArguments(IReadOnlyList<string> arguments)
     {
-        _words = Split(arguments, IsConnectionOption, ReadOption);
+        _words = ExtractOptions(arguments, IsConnectionOption, ReadOption);
         IsJson = TryRemoveSwitch("--json");
         var isInsecure = TryRemoveSwitch(AccessFlags.Insecure);
         Access = AccessFlags.Read(_access.GetValueOrDefault, isInsecure);
@@ -22,7 +22,7 @@ internal sealed class CtlArguments
         // After other words --file belongs to the line, as in "record start".
         if (_words is [var first, ..] && IsFileOption(OptionNameOf(first)))
         {
-            _words = Split(_words, IsFileOption, ReadOption);
+            _words = ExtractOptions(_words, IsFileOption, ReadOption);
         }
         else if (_words is [CtlScript.StandardInput])
         {
@@ -68,7 +68,7 @@ internal sealed class CtlArguments
     /// <param name="isOption">Whether a name is that of an option.</param>
     /// <param name="onOption">Gets each option with its value; null if that is missing.</param>
     /// <returns>The other words.</returns>
-    public static List<string> Split(
+    public static List<string> ExtractOptions(
         IReadOnlyList<string> words, Func<string, bool> isOption, Action<string, string?> onOption)
     {
         var rest = new List<string>();

@@ -50,12 +50,15 @@ internal static class CtlCommand
                 [Name, "--help"], context, cancellationToken);
         }
 
+        // A whole line may be one quoted word: ctl 'agents kill --help'.
         if (parsed.Words is [var line] && line.EndsWith(" --help", StringComparison.Ordinal))
         {
             return CtlHelp.Print([.. line.Split(' ').SkipLast(1)], context);
         }
 
-        if (parsed.Words is [.., "--help" or "-h"] || parsed.Address is not { } address)
+        // An invalid address gets here only with --help. Otherwise it was the problem above.
+        var asksForHelp = parsed.Words is [.., "--help" or "-h"];
+        if (asksForHelp || parsed.Address is not { } address)
         {
             return CtlHelp.Print([.. parsed.Words.SkipLast(1)], context);
         }
@@ -86,7 +89,7 @@ internal static class CtlCommand
         {
             if (parsed.Words.Count > 0)
             {
-                var request = CtlRequest.Of(parsed.Words);
+                var request = CtlRequest.FromWords(parsed.Words);
                 if (request.Problem is { } mistake)
                 {
                     return Usage(mistake, context);

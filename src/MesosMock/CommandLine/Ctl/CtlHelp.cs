@@ -13,27 +13,17 @@ internal static class CtlHelp
         var name = string.Join(' ', words);
         if (words is [var first, ..] && CtlQuery.Find(first) is { } query)
         {
-            Print(query, context.Output);
+            PrintQuery(query, context.Output);
             return ExitCodes.Good;
         }
 
         if (words is ["fault", "add", var id, ..] && FaultCatalogue.Find(id) is { } fault)
         {
-            Print(fault, context.Output);
+            PrintFault(fault, context.Output);
             return ExitCodes.Good;
         }
 
-        // Selectors and options may follow the name, so words are dropped until one matches.
-        var found = ActionCatalogue.Infos
-            .Where(action => action.Name == name
-                || action.Name.StartsWith($"{name} ", StringComparison.Ordinal))
-            .ToArray();
-        for (var count = words.Count - 1; found.Length == 0 && count > 0; count--)
-        {
-            var shorter = string.Join(' ', words.Take(count));
-            found = [.. ActionCatalogue.Infos.Where(action => action.Name == shorter)];
-        }
-
+        var found = FindActions(words);
         if (found.Length == 0)
         {
             string[] names =
@@ -50,7 +40,7 @@ internal static class CtlHelp
 
         foreach (var action in found)
         {
-            Print(action, context.Output);
+            PrintAction(action, context.Output);
         }
 
         if (found is [{ Name: AddFault }])
@@ -65,7 +55,33 @@ internal static class CtlHelp
         return ExitCodes.Good;
     }
 
-    private static void Print(FaultDefinition fault, TextWriter output)
+    private static ActionInfo[] FindActions(IReadOnlyList<string> words)
+    {
+        var name = string.Join(' ', words);
+        var startingWithName = ActionCatalogue.Infos
+            .Where(action => action.Name == name
+                || action.Name.StartsWith($"{name} ", StringComparison.Ordinal))
+            .ToArray();
+        if (startingWithName.Length > 0)
+        {
+            return startingWithName;
+        }
+
+        // Selectors and options may follow the name, so words are dropped until one matches.
+        for (var count = words.Count - 1; count > 0; count--)
+        {
+            var shorter = string.Join(' ', words.Take(count));
+            var found = ActionCatalogue.Infos.Where(action => action.Name == shorter).ToArray();
+            if (found.Length > 0)
+            {
+                return found;
+            }
+        }
+
+        return [];
+    }
+
+    private static void PrintFault(FaultDefinition fault, TextWriter output)
     {
         output.WriteLine($"{AddFault} {fault.Id}");
         output.WriteLine($"  {fault.Title}. {fault.Does}");
@@ -79,7 +95,7 @@ internal static class CtlHelp
         output.WriteLine($"More: {FaultPage}");
     }
 
-    private static void Print(CtlQuery query, TextWriter output)
+    private static void PrintQuery(CtlQuery query, TextWriter output)
     {
         output.WriteLine(query.Name == CtlQuery.Wait
             ? $"{query.Name} EXPR"
@@ -94,7 +110,7 @@ internal static class CtlHelp
         output.WriteLine($"More: {Page}");
     }
 
-    private static void Print(ActionInfo action, TextWriter output)
+    private static void PrintAction(ActionInfo action, TextWriter output)
     {
         var selector = action.Targets is { } kind
             ? $" {kind}(…)".ToLowerInvariant()

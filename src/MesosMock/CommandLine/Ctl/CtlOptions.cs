@@ -14,7 +14,7 @@ internal sealed class CtlOptions
 
     public CtlOptions(CtlQuery query, IReadOnlyList<string> words)
     {
-        var rest = CtlArguments.Split(words, IsOption, (option, value) =>
+        var rest = CtlArguments.ExtractOptions(words, IsOption, (option, value) =>
         {
             var name = option["--".Length..];
             if (!query.OptionNames.Contains(name))
@@ -74,7 +74,8 @@ internal sealed class CtlOptions
 
         if (_values.TryGetValue(After, out var after))
         {
-            body[After] = IsNumber(after, out var number) ? number : after;
+            var isEntryNumber = TryParseNumber(after, out var number);
+            body[After] = isEntryNumber ? number : after;
         }
 
         return body;
@@ -82,7 +83,7 @@ internal sealed class CtlOptions
 
     private static bool IsOption(string word) => word.StartsWith("--", StringComparison.Ordinal);
 
-    private static bool IsNumber(string text, out long number) =>
+    private static bool TryParseNumber(string text, out long number) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out number);
 
     private string? FindProblem(CtlQuery query, List<string> rest)
@@ -91,7 +92,7 @@ internal sealed class CtlOptions
         if (_values.TryGetValue(After, out var after))
         {
             var isLastAction = isWait && after == LastAction;
-            if (!isLastAction && !IsNumber(after, out _))
+            if (!isLastAction && !TryParseNumber(after, out _))
             {
                 return $"--{After} needs the number of an entry, not \"{after}\"";
             }

@@ -34,11 +34,11 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
     }
 
     private int PrintLines(ControlResponse answer, Func<JsonElement, IEnumerable<string>> format) =>
-        Print(answer, root => format(root).ToList().ForEach(WriteLine));
+        PrintWith(answer, root => format(root).ToList().ForEach(WriteLine));
 
     /// <summary>Each file goes to the stream that it came from, as with <c>docker logs</c>.
     /// </summary>
-    private int PrintOutput(ControlResponse answer) => Print(answer, root =>
+    private int PrintOutput(ControlResponse answer) => PrintWith(answer, root =>
     {
         TaskOutput.LinesOf($"{root.GetProperty("stdout")}").ToList().ForEach(WriteLine);
         TaskOutput.LinesOf($"{root.GetProperty("stderr")}").ToList()
@@ -53,16 +53,16 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
             return code;
         }
 
-        if (request.FailOn is not { } least || !CtlLint.Fails(answer.Text, least))
+        if (request.FailOn is { } least && CtlLint.Fails(answer.Text, least))
         {
-            return code;
+            Context.Error.WriteLine($"{Place}: failed for --fail-on {Severities.NameOf(least)}");
+            return ExitCodes.Refused;
         }
 
-        Context.Error.WriteLine($"{Place}: failed for --fail-on {Severities.NameOf(least)}");
-        return ExitCodes.Refused;
+        return ExitCodes.Good;
     }
 
-    private int PrintAction(ControlResponse answer) => Print(answer, root =>
+    private int PrintAction(ControlResponse answer) => PrintWith(answer, root =>
     {
         WriteLine($"{root.GetProperty("seq")}: {root.GetProperty("effect")}");
         if (root.GetProperty("undo_action").GetString() is { } undo)
@@ -73,7 +73,7 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
 
     private int PrintWait(ControlResponse answer)
     {
-        var code = Print(answer, root => WriteLine($"holds at {root.GetProperty("seq")}"));
+        var code = PrintWith(answer, root => WriteLine($"holds at {root.GetProperty("seq")}"));
         var hasTimedOut = answer.Status == (int)HttpStatusCode.RequestTimeout;
         return hasTimedOut && IsUnclear(answer) ? ExitCodes.Broken : code;
     }
@@ -116,7 +116,7 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
             return ExitCodes.Good;
         }
 
-        return Print(answer, PrintParts);
+        return PrintWith(answer, PrintParts);
     }
 
     /// <summary>Names come from frameworks: nothing in them may act on the terminal, or begin a
@@ -127,12 +127,13 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
     private static bool IsJournal(string text) =>
         text.Length == 0 || text.StartsWith("{\"seq\"", StringComparison.Ordinal);
 
-    private int Print(ControlResponse answer, Action<JsonElement> print)
+    private int PrintWith(ControlResponse answer, Action<JsonElement> print)
     {
         if (IsJson)
         {
             Context.Output.WriteLine(answer.Text.TrimEnd('\n'));
-            if (!answer.IsGood && Place != CommandLineProgram.Name)
+            var isLineOfScript = Place != CommandLineProgram.Name;
+            if (!answer.IsGood && isLineOfScript)
             {
                 Context.Error.WriteLine($"{Place}: this line failed");
             }
@@ -263,7 +264,8 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
     {
         var whole = Array.ConvertAll(rows, row => Cell(row, column));
         var shortened = Array.ConvertAll(whole, ShortId.Shorten);
-        return shortened.Distinct().Count() == whole.Distinct().Count() ? shortened : whole;
+        var stayDistinct = shortened.Distinct().Count() == whole.Distinct().Count();
+        return stayDistinct ? shortened : whole;
     }
 
     private static string Cell(JsonElement row, string column) =>

@@ -23,11 +23,12 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
     public bool IsWait => Path == CtlQuery.Wait;
 
     /// <summary>Reads words that a shell has split; a single one may be a whole action.</summary>
-    public static CtlRequest Of(IReadOnlyList<string> words)
+    public static CtlRequest FromWords(IReadOnlyList<string> words)
     {
         if (IsList(words))
         {
-            return Of(["state", "--only", words[0], .. words.Skip(2)]);
+            // "tasks list OPTIONS" means "state --only tasks OPTIONS".
+            return FromWords(["state", "--only", words[0], .. words.Skip(2)]);
         }
 
         if (words is [CtlLint.Name, CtlLint.Rules])
@@ -40,9 +41,12 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
             return FromQuery(query, new CtlOptions(query, [.. words.Skip(1)]));
         }
 
-        return FindMeantQuery(words[0]) is { } meant
-            ? Refused($"\"{words[0]}\" is unknown; did you mean \"{meant}\"?")
-            : new(Actions, new JsonObject { ["action"] = ActionRequest.ToLine(words) });
+        if (FindMeantQuery(words[0]) is { } meant)
+        {
+            return Refused($"\"{words[0]}\" is unknown; did you mean \"{meant}\"?");
+        }
+
+        return new(Actions, new JsonObject { ["action"] = ActionRequest.ToLine(words) });
     }
 
     /// <summary>Reads a line of a file, and finds what is wrong whatever the cluster's state.
@@ -62,7 +66,13 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
 
         var action = parsed!.Action.Info; // a line that was not refused is parsed
         var problem = ActionLines.FindPairProblem(line, action);
-        return problem is null ? Of([line]) : Refused(problem);
+        if (problem is not null)
+        {
+            return Refused(problem);
+        }
+
+        // The action is passed as a single word, so that it is sent as it was written.
+        return FromWords([line]);
     }
 
     private static CtlRequest FromQuery(CtlQuery query, CtlOptions options)
@@ -93,14 +103,19 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
     {
         // Quotes inside of a word, as in task("a b"), belong to the expression.
         var unquoted = words.Select(word => word[0] == '"' ? ActionLexer.Unquote(word) : word);
-        var request = Of([.. unquoted]);
+        var request = FromWords([.. unquoted]);
         if (!request.IsWait)
         {
             return request;
         }
 
         var expression = $"{request.Body?["expr"]}";
-        return WaitExpression.TryParse(expression, out _, out var error) ? request : Refused(error);
+        if (!WaitExpression.TryParse(expression, out _, out var error))
+        {
+            return Refused(error);
+        }
+
+        return request;
     }
 
     /// <summary>Users who know <c>fault list</c> also try lines such as "tasks list".</summary>

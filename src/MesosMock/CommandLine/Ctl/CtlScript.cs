@@ -20,7 +20,7 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
     // Lines that were copied from the manual or from a shell begin with this.
     private const string Command = $"{CommandLineProgram.Name} {CtlCommand.Name} ";
 
-    private JsonNode? _lastAction;
+    private JsonNode? _lastActionSequence;
 
     /// <summary>Whether no line was run.</summary>
     public bool IsEmpty { get; private set; } = true;
@@ -96,6 +96,11 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
         _ => false,
     };
 
+    /// <summary>Reads on another thread, so that Ctrl-C can stop a read that blocks.</summary>
+    private static Task<string?> ReadLineAsync(
+        StreamReader input, CancellationToken cancellationToken) =>
+        Task.Run(() => ReadLine(input)).WaitAsync(cancellationToken);
+
     /// <returns>The line, which is cut if it is too long; null at the end.</returns>
     private static string? ReadLine(StreamReader input)
     {
@@ -157,13 +162,16 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
     {
         using var input = new StreamReader(context.OpenInput());
         var number = 0;
-        while (await Task.Run(() => ReadLine(input)).WaitAsync(cancellationToken) is { } line)
+        while (await ReadLineAsync(input, cancellationToken) is { } line)
         {
             number++;
             var place = $"standard input:{number}";
-            var code = line.Length > LineLengthMax
-                ? Refuse($"{place}: a line has at most {LineLengthMax} characters")
-                : await RunLineAsync(place, Read(line), cancellationToken);
+            if (line.Length > LineLengthMax)
+            {
+                return Refuse($"{place}: a line has at most {LineLengthMax} characters");
+            }
+
+            var code = await RunLineAsync(place, Read(line), cancellationToken);
             if (code != ExitCodes.Good)
             {
                 return code;
@@ -188,16 +196,16 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
         }
 
         // What an action causes may be over before the next line begins to wait for it.
-        if (request is { IsWait: true, Body: { } body } && _lastAction is not null)
+        if (request is { IsWait: true, Body: { } body } && _lastActionSequence is not null)
         {
-            body.TryAdd("after", _lastAction.DeepClone());
+            body.TryAdd("after", _lastActionSequence.DeepClone());
         }
 
         var answer = await sender.SendAsync(request, cancellationToken);
         var code = (printer with { Place = place }).Print(request, answer);
         if (code == ExitCodes.Good && request.IsAction)
         {
-            _lastAction = JsonNode.Parse(answer.Text)?["seq"];
+            _lastActionSequence = JsonNode.Parse(answer.Text)?["seq"];
         }
 
         return code;

@@ -20,10 +20,10 @@ internal sealed class CtlSender(ControlClient client, TimeProvider time)
     {
         var isFirst = !_hasSent;
         _hasSent = true;
-        if (isFirst && request is { IsWait: true, Body: { } body }
-            && TryReadTimeout(body, out var timeout))
+        var waitsForStart = isFirst && request.IsWait;
+        if (waitsForStart && request.Body is { } body && TryReadTimeout(body, out var timeout))
         {
-            return WaitAsync(body, timeout, cancellationToken);
+            return RetryUntilListeningAsync(body, timeout, cancellationToken);
         }
 
         return client.SendAsync(request.Path, request.Body, cancellationToken);
@@ -40,7 +40,7 @@ internal sealed class CtlSender(ControlClient client, TimeProvider time)
         return true;
     }
 
-    private async Task<ControlResponse> WaitAsync(
+    private async Task<ControlResponse> RetryUntilListeningAsync(
         JsonObject body, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var start = time.GetTimestamp();

@@ -31,6 +31,7 @@ internal static partial class ComposeFlags
 
     private static IEnumerable<Service> ServicesOf(YamlMappingNode root)
     {
+        // Old Compose files have their services at the top level.
         var services = Find(root, "services") as YamlMappingNode;
         foreach (var (name, value) in services ?? root)
         {
@@ -46,7 +47,7 @@ internal static partial class ComposeFlags
     {
         try
         {
-            // The library loads nested nodes by recursion.
+            // The library loads nested nodes by recursion, so the depth is checked first.
             var parser = new Parser(new StringReader(text));
             var depth = 0;
             while (parser.MoveNext())
@@ -84,7 +85,7 @@ internal static partial class ComposeFlags
             return [];
         }
 
-        // In YAML the first mapping of such a list wins, and here the last pair does.
+        // The list is reversed: in YAML its first mapping wins, but here the last pair does.
         return merged is YamlSequenceNode list ? list.Children.Reverse() : [merged];
     }
 
@@ -93,7 +94,7 @@ internal static partial class ComposeFlags
 
     private static List<SavedWord> WordsOf(YamlMappingNode service)
     {
-        // A name without a value is taken from the user's shell.
+        // A name without a value is left out, because Compose takes it from the user's shell.
         var variables = Find(service, "environment") switch
         {
             YamlMappingNode mapping =>
@@ -136,6 +137,7 @@ internal static partial class ComposeFlags
         };
     }
 
+    // Matches an indented key of a service, such as "  environment:".
     [GeneratedRegex(@"^[ \t]+(environment|command|entrypoint):(\s|$)", RegexOptions.Multiline)]
     private static partial Regex ServiceKey();
 

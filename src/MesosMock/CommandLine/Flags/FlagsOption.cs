@@ -37,14 +37,15 @@ internal sealed class FlagsOption
         string? problem = null;
         if (_flags is null)
         {
-            problem = Read(path);
+            problem = ImportFlags(path);
         }
 
         var keys = _flags?.Keys ?? [];
         var loaded = load(keys);
 
         // A list of ports says how many masters there are, and the file ranks above the quorum.
-        if (loaded.Rows.Any(row => row is { Path: "master.ports", Value: not "[]" }))
+        var hasPorts = loaded.Rows.Any(row => row is { Path: "master.ports", Value: not "[]" });
+        if (hasPorts)
         {
             loaded = load([.. keys.Where(key => key.Key != ImportedFlags.CountKey)]);
         }
@@ -71,7 +72,7 @@ internal sealed class FlagsOption
     }
 
     /// <returns>The problem; null if there is none.</returns>
-    private string? Read(string path)
+    private string? ImportFlags(string path)
     {
         if (path.Length == 0)
         {

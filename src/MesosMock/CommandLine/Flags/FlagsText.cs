@@ -22,6 +22,7 @@ internal static partial class FlagsText
             return ReadJson(text);
         }
 
+        // /proc/PID/cmdline and /proc/PID/environ separate their words by null characters.
         if (text.Contains('\0'))
         {
             return FlagsOf([.. text.Split('\0').Select(word => new SavedWord(word, Line: null))]);
@@ -134,7 +135,8 @@ internal static partial class FlagsText
         {
             var foundLines = linesByName[mentions.Key];
             var missed = mentions.ExceptBy(foundLines, mention => mention.Line).FirstOrDefault();
-            if (missed is not null && mentions.Count() > foundLines.Count())
+            var hasUnreadMention = mentions.Count() > foundLines.Count();
+            if (hasUnreadMention && missed is not null)
             {
                 yield return missed;
             }
@@ -211,6 +213,7 @@ internal static partial class FlagsText
     [GeneratedRegex(@"\A[a-z][a-z0-9_]{0,99}\z")]
     private static partial Regex Name();
 
+    // Matches a whole word such as MESOS_QUORUM=2, --quorum=2 or --no-hostname_lookup.
     [GeneratedRegex(
         @"\A(?<prefix>MESOS_|LIBPROCESS_SSL_|SSL_|--)(?<no>no-)?(?<name>[A-Za-z0-9_-]{1,100})"
         + @"(=(?<value>.*))?\z",
@@ -221,13 +224,15 @@ internal static partial class FlagsText
     [GeneratedRegex(@"\A(HTTP/[0-9.]+ .*\n(.*\S.*\n)*\r?\n)+")]
     private static partial Regex Headers();
 
-    // A master does not escape the quotes and line breaks of ACLs.
+    // Matches the next --name="value" of a log. A master does not escape the quotes and line breaks
+    // of ACLs, so a value ends only at a quote before the next flag or the end of the log entry.
     [GeneratedRegex(
         """\G (?<name>--\w+)="(?<value>.*?)"(?= --\w+="|[ \t]*(\n(?![ }])|\z))""",
         RegexOptions.Singleline)]
     private static partial Regex LoggedFlag();
 
-    // Other programs have flags, too; these names are most likely those of Mesos.
+    // Matches a name such as MESOS_QUORUM or --work_dir, but not $MESOS_HOME. Other programs have
+    // flags, too, so a flag counts only if it has an underscore or is one of the listed words.
     [GeneratedRegex(
         @"(?<![\w${-])((MESOS_|(?<tls>LIBPROCESS_SSL_))(?<name>[A-Z0-9_]{1,100})\b"
         + "|--(no-)?(?<name>quorum|cluster|roles|weights|whitelist|domain|acls|credentials"

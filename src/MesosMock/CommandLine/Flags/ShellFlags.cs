@@ -16,6 +16,12 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
     // The characters that a backslash escapes between double quotes.
     private const string EscapedInQuotes = "\"\\$`";
 
+    // What ends a value without quotes. Examples in order: --port or PORT=, 2>, nohup, a newline.
+    private const string NextAssignment = """["']?(--[a-z]|[A-Z][A-Z0-9_]*=)|-[a-zA-Z]\b""";
+    private const string ShellSyntax = "[#&|;<]|[0-9]?>";
+    private const string NextProgram = @"\S*mesos-master|(exec|nohup|sudo|env|setsid)[ \t]";
+    private const string EndOfLineOrCommand = @"\\?[ \t]*(\n|\z)|;(\s|\z)";
+
     // All other options of docker run take a value.
     private static readonly string[] DockerSwitches =
     [
@@ -25,7 +31,7 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
 
     private readonly List<SavedWord> _words = [];
 
-    // The words of containers that are agents or frameworks; they count only without others.
+    // The words of containers that run agents or frameworks. They are used if _words stays empty.
     private readonly List<SavedWord> _otherProgramWords = [];
 
     // Where the words of the current docker run begin; null outside of one.
@@ -48,6 +54,8 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
         Flags,
     }
 
+    private bool CanFlagFollow => _place is Place.LineStart or Place.Flags;
+
     private bool IsAmongDockerOptions => _place is Place.DockerOptions or Place.DockerValue;
 
     /// <param name="areArguments">Whether the text begins among the master's arguments.</param>
@@ -68,8 +76,11 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
     }
 
     /// <summary>Whether a value has something that a shell would replace.</summary>
-    public static bool HasVariable(string value) =>
-        !value.StartsWith('{') && Variable().IsMatch(value);
+    public static bool HasVariable(string value)
+    {
+        var isJson = value.StartsWith('{');
+        return !isJson && Variable().IsMatch(value);
+    }
 
     private void ReadNext()
     {
@@ -95,8 +106,7 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
                 _place = Place.DockerOptions;
             }
         }
-        else if (_place is Place.LineStart or Place.Flags
-            && FlagStart().Match(text, _position) is { Success: true } flag)
+        else if (CanFlagFollow && FlagStart().Match(text, _position) is { Success: true } flag)
         {
             ReadValue(flag, flag.Groups["name"].Value);
             _place = Place.Flags;
@@ -112,22 +122,33 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
         var pattern = IsAmongDockerOptions ? DockerWord() : Word();
         var word = pattern.Match(text, _position).Value;
         _position += word.Length;
-        _place = FindPlaceAfter(word);
+        var isDocker = word.EndsWith("docker", StringComparison.Ordinal) || word == "podman";
+        if (isDocker && !IsAmongDockerOptions)
+        {
+            SkipDockerRun();
+        }
+        else
+        {
+            _place = FindPlaceAfter(word);
+        }
+
         if (IsAmongDockerOptions)
         {
             _containerStart ??= _words.Count;
         }
 
+        var opensQuote = IsQuote(word[0]) && word.AsSpan().Count(word[0]) == 1;
         if (_outerQuote is { } outerQuote && word.Contains(outerQuote))
         {
             _outerQuote = null;
         }
-        else if (IsQuote(word[0]) && word.AsSpan().Count(word[0]) == 1)
+        else if (opensQuote)
         {
             _outerQuote = word[0];
         }
     }
 
+    /// <summary>Sets the words of a container aside if it runs an agent or a framework.</summary>
     private void EndCommand()
     {
         if (_containerStart is { } first && _words.Skip(first).Any(word => word.IsOfOtherProgram))
@@ -151,18 +172,14 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
             return FindPlaceAfterDockerWord(word);
         }
 
-        if (word.EndsWith("docker", StringComparison.Ordinal) || word == "podman")
-        {
-            return TrySkip(DockerRun()) ? Place.DockerOptions : Place.Other;
-        }
-
         if (Master().IsMatch(word) || word is "CMD" or "ENTRYPOINT")
         {
             return Place.Flags;
         }
 
         // The dash of a YAML list does not count as the first word of its line.
-        return _place == Place.LineStart && word != "-" ? Place.Other : _place;
+        var isFirstWord = _place == Place.LineStart && word != "-";
+        return isFirstWord ? Place.Other : _place;
     }
 
     private static Place FindPlaceAfterDockerWord(string word)
@@ -179,11 +196,12 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
 
     private static bool IsQuote(char character) => character is '"' or '\'';
 
-    private bool TrySkip(Regex pattern)
+    /// <summary>Skips "run" or "create" after "docker".</summary>
+    private void SkipDockerRun()
     {
-        var match = pattern.Match(text, _position);
-        _position += match.Length;
-        return match.Success;
+        var run = DockerRun().Match(text, _position);
+        _position += run.Length;
+        _place = run.Success ? Place.DockerOptions : Place.Other;
     }
 
     /// <summary>Reads the value that follows a name.</summary>
@@ -221,7 +239,8 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
 
     private string ReadBare(string name)
     {
-        if (!name.EndsWith('='))
+        var isSwitch = !name.EndsWith('=');
+        if (isSwitch)
         {
             return "";
         }
@@ -301,9 +320,11 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
     [GeneratedRegex(@"\G.[^ \t\n,]*", RegexOptions.Singleline)]
     private static partial Regex Word();
 
+    // Matches a word whose quoted parts may contain blanks, such as --label="a b".
     [GeneratedRegex("""\G("[^"\n]*"|'[^'\n]*'|[^ \t\n])+""")]
     private static partial Regex DockerWord();
 
+    // Matches a variable up to its value, such as MESOS_QUORUM= or Environment="MESOS_QUORUM=.
     // A Dockerfile also has the form ENV NAME VALUE.
     [GeneratedRegex(
         """\G(Environment=|--env=)?(?<quote>["'])?(?<name>(MESOS|LIBPROCESS_SSL|SSL)_\w+)"""
@@ -325,13 +346,13 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
     [GeneratedRegex(@"\s|\z")]
     private static partial Regex WordEnd();
 
-    // A value without quotes ends before whatever cannot be a part of a name with blanks.
+    // A value without quotes may contain blanks, as in --cluster=My Cluster. This finds its end.
     [GeneratedRegex(
-        """(?<![ \t])([ \t]+(["']?(--[a-z]|[A-Z][A-Z0-9_]*=)|-[a-zA-Z]\b|[#&|;<]|[0-9]?>"""
-        + @"|\S*mesos-master|(exec|nohup|sudo|env|setsid)[ \t])"
-        + @"|(?>[ \t]*)(\\?[ \t]*(\n|\z)|;(\s|\z)))")]
+        @"(?<![ \t])([ \t]+(" + NextAssignment + "|" + ShellSyntax + "|" + NextProgram + ")"
+        + @"|(?>[ \t]*)(" + EndOfLineOrCommand + "))")]
     private static partial Regex ValueEnd();
 
+    // Matches the start of $NAME, ${NAME}, $(command) or `command`, unless it is escaped.
     [GeneratedRegex(@"(?<![\\$])(\$[({A-Za-z_]|`)")]
     private static partial Regex Variable();
 }
