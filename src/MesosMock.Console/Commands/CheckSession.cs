@@ -6,7 +6,7 @@ namespace MesosMock.Console.Commands;
 /// the verdicts so far.</summary>
 internal sealed class CheckSession(ConsoleContext context)
 {
-    // A survey goes through the framework's tasks.
+    // Surveys are spaced out, because each one reads all tasks of the framework.
     private static readonly TimeSpan SurveyInterval = TimeSpan.FromSeconds(1);
 
     private FrameworkId? _chosen;
@@ -108,8 +108,9 @@ internal sealed class CheckSession(ConsoleContext context)
     {
         if (Playing is null && Candidates is { Count: > 0 } all)
         {
-            var place = all.TakeWhile(candidate => candidate.Id != Framework?.Id).Count();
-            _chosen = all[(place + 1) % all.Count].Id;
+            var current = all.TakeWhile(candidate => candidate.Id != Framework?.Id).Count();
+            var next = (current + 1) % all.Count;
+            _chosen = all[next].Id;
             Survey();
         }
     }
@@ -205,14 +206,15 @@ internal sealed class CheckSession(ConsoleContext context)
 
     private void ReadRuns()
     {
-        var awaited = Playing?.Number;
+        var playingBefore = Playing?.Number;
         Runs = Runner?.Runs ?? [];
 
         // Another console may have begun the check.
         _chosen = Playing?.FrameworkId ?? _chosen;
-        if (Runs.LastOrDefault(run => run.Number == awaited) is { IsOver: true } ended)
+        var awaited = Runs.LastOrDefault(run => run.Number == playingBefore);
+        if (awaited is { IsOver: true })
         {
-            Conclude(ended);
+            Conclude(awaited);
         }
 
         if (Runner?.TakeRefusal() is { } refusal)
@@ -258,10 +260,13 @@ internal sealed class CheckSession(ConsoleContext context)
 
     private void Conclude(CheckRun run)
     {
-        var next = !context.IsReadOnly && Next is { } check
-            ? $" · {Key} Enter plays {check.Id}"
-            : "";
-        context.Notify(CheckText.TextOf(run) + next, CheckText.ToneOf(run.State));
+        var text = CheckText.TextOf(run);
+        if (!context.IsReadOnly && Next is { } check)
+        {
+            text += $" · {Key} Enter plays {check.Id}";
+        }
+
+        context.Notify(text, CheckText.ToneOf(run.State));
         Survey();
     }
 

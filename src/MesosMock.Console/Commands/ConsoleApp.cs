@@ -6,7 +6,7 @@ internal sealed class ConsoleApp
 {
     private const string AltPrefix = "Alt-";
 
-    private static readonly TimeSpan SuspendTime = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan SuspendConfirmTime = TimeSpan.FromSeconds(2);
 
     private readonly Dictionary<Pane, IReadOnlyList<KeyBinding>> _bindings = [];
     private long? _suspendAsked;
@@ -143,7 +143,7 @@ internal sealed class ConsoleApp
         {
             case ReplyContent.Action { Result: var result }:
                 Context.Sources.CheckRunner?.NoteUserAction(result.Sequence);
-                Context.Show(EchoOf(result));
+                ShowResult(result);
                 break;
             case ReplyContent.Refusal { Reason: var refusal }:
                 Context.Refuse(line, refusal.Message);
@@ -177,8 +177,11 @@ internal sealed class ConsoleApp
         if (Deck.TryLeaveDrillDown())
         {
             Show(Pane);
+            return;
         }
-        else if (!Pane.Back())
+
+        var wasHandledByPane = Pane.Back();
+        if (!wasHandledByPane)
         {
             Deck.IsZoomed = false;
         }
@@ -213,7 +216,6 @@ internal sealed class ConsoleApp
 
     public void AskToSuspend()
     {
-        var time = Context.Time;
         if (!Context.Facts.CanSuspend)
         {
             Context.Notify(
@@ -221,37 +223,44 @@ internal sealed class ConsoleApp
                     + "undoes an action",
                 Tone.Lost);
         }
-        else if (Context.Facts.IsRemote
-            || (_suspendAsked is { } asked && time.GetElapsedTime(asked) <= SuspendTime))
+        else if (Context.Facts.IsRemote || WasSuspendJustAsked())
         {
             _suspendAsked = null;
             Context.Send(new Intent.Suspend());
         }
         else
         {
-            _suspendAsked = time.GetTimestamp();
+            _suspendAsked = Context.Time.GetTimestamp();
             Context.Notify(
                 $"this also stops the mock master; press {KeyOf("suspend")} again to confirm",
                 Tone.Lost);
         }
     }
 
-    private LastAction EchoOf(ActionResult result)
+    private bool WasSuspendJustAsked() =>
+        _suspendAsked is { } asked && Context.Time.GetElapsedTime(asked) <= SuspendConfirmTime;
+
+    private void ShowResult(ActionResult result)
+    {
+        var noun = ActionCatalogue.Read(result.Line, out _)?.Noun;
+        if (noun != "time")
+        {
+            _lastUndoable = result.UndoAction is null ? null : result.Sequence;
+        }
+
+        Context.Show(EchoOf(result, noun));
+    }
+
+    private LastAction EchoOf(ActionResult result, string? noun)
     {
         var key = KeyOf(GlobalKeys.Undo);
         var remark = Context.Remark.Length > 0 ? $"{Context.Remark} · " : "";
-        var noun = ActionCatalogue.Read(result.Line, out _)?.Noun;
         var line = noun == "undo" ? "undo" : ShortId.Shorten(result.Line);
         var effect = $"✓ {remark}{ShortId.Words(result.Effect)}";
         var echo = new LastAction(line, effect, Undo: "", IsRefused: false);
 
         // A user who steps through the effects of an action wants to undo that, not the steps.
-        var isTimeAction = noun == "time";
-        if (!isTimeAction)
-        {
-            _lastUndoable = result.UndoAction is null ? null : result.Sequence;
-        }
-        else if (_lastUndoable is { } earlier)
+        if (noun == "time" && _lastUndoable is { } earlier)
         {
             return echo with { Undo = $"{key} undoes #{earlier}", UndoLine = $"undo {earlier}" };
         }
@@ -283,13 +292,13 @@ internal sealed class ConsoleApp
 
         var isCancelKey = key is "Esc" or "Ctrl-C";
         var isConfirmKey = dialog is Question question && question.ConfirmKeys.Contains(key);
-        if (isConfirmKey || !isCancelKey)
+        if (isCancelKey && !isConfirmKey)
         {
-            return dialog.Press(key, Context);
+            Context.Close(dialog);
+            return true;
         }
 
-        Context.Close(dialog);
-        return true;
+        return dialog.Press(key, Context);
     }
 
     private bool PressInFilter(string key)

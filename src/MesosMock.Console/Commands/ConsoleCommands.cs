@@ -8,6 +8,10 @@ internal sealed class ConsoleCommands(
 {
     private const int TargetsMax = 8;
 
+    // Matches the whole words selected and marked, as in: tasks kill marked. It also matches a
+    // quoted text as a whole, so that such words inside quotes are not replaced.
+    private const string QuotedTextOrSelectorWord = @"""[^""]*""|(?<!\S)(selected|marked)(?!\S)";
+
     // Common words for actions, so that users find them without knowing the names.
     private static readonly Dictionary<string, string> Synonyms = new(StringComparer.Ordinal)
     {
@@ -61,8 +65,8 @@ internal sealed class ConsoleCommands(
                 context.Notify(context.IsReadOnly ? "actions are disabled" : "actions are enabled");
                 break;
             case "scenario":
-                ScenarioExport.Run(
-                    rest, deck.Panes.SelectMany(pane => pane.MarkedEntries).ToHashSet(), context);
+                var marked = deck.Panes.SelectMany(pane => pane.MarkedEntries).ToHashSet();
+                ScenarioExport.Run(rest, marked, context);
                 break;
             case "pane":
                 ShowPane(rest);
@@ -77,7 +81,8 @@ internal sealed class ConsoleCommands(
     public void GoInto(string line)
     {
         var before = deck.Focused;
-        if (ShowPane(line) && deck.Focused != before)
+        ShowPane(line);
+        if (deck.Focused != before)
         {
             deck.BeginDrillDown();
         }
@@ -104,7 +109,7 @@ internal sealed class ConsoleCommands(
     /// <summary>Replaces the words <c>selected</c> and <c>marked</c> by selectors.</summary>
     public string Prepare(string line) => Regex.Replace(
         line,
-        @"""[^""]*""|(?<!\S)(selected|marked)(?!\S)",
+        QuotedTextOrSelectorWord,
         word => word.Value switch
         {
             "selected" => deck.Focused.SelectedSelector ?? word.Value,
@@ -125,7 +130,7 @@ internal sealed class ConsoleCommands(
         }
     }
 
-    private bool ShowPane(string text)
+    private void ShowPane(string text)
     {
         var words = text.Split('/', 2, StringSplitOptions.TrimEntries);
         if (deck.Panes.FirstOrDefault(pane => pane.IsCalled(words[0])) is not { } found)
@@ -133,7 +138,7 @@ internal sealed class ConsoleCommands(
             var names = deck.Panes.Select(pane => pane.Title.ToLowerInvariant());
             context.Notify($"unknown pane {words[0]}{NearestName.Suggest(words[0], names)}",
                 Tone.Failed);
-            return false;
+            return;
         }
 
         show(found);
@@ -141,8 +146,6 @@ internal sealed class ConsoleCommands(
         {
             found.UseFilter(words[1]);
         }
-
-        return true;
     }
 
     private void StartDemo()
@@ -206,7 +209,8 @@ internal sealed class ConsoleCommands(
     private PaletteEntry EntryOf(ActionInfo info, string? selector)
     {
         var keys = info.Key is { } key && info.Targets is not null ? $"x {key}" : "";
-        var selected = info.Targets is { } kind && deck.Focused.Targets == kind ? selector : null;
+        var appliesToPane = info.Targets is not null && info.Targets == deck.Focused.Targets;
+        var selected = appliesToPane ? selector : null;
         return new(info.Name, info.Help, keys)
         {
             Synonyms = Synonyms.GetValueOrDefault(info.Name, ""),

@@ -196,13 +196,13 @@ internal sealed class ConsoleContext(TimeProvider time)
         {
             Notify("no action is suggested", Tone.Lost);
         }
-        else if (!wasShown || ActionCatalogue.Read(line, out _) is { Danger: Danger.Final })
+        else if (wasShown && !IsFinal(line))
         {
-            Act(line);
+            SendAction(line);
         }
         else
         {
-            SendAction(line);
+            Act(line);
         }
     }
 
@@ -343,24 +343,26 @@ internal sealed class ConsoleContext(TimeProvider time)
     private void Ask(
         string line, Func<Action, Question> questionOf, ChaosRequest? request = null)
     {
-        if (IsReadOnly)
+        if (RefusesChanges())
         {
-            SendAction(line);
             return;
         }
 
         var question = questionOf(() => SendAction(line, request));
         Open(question);
-        Send(new Intent.Check(
-            [line],
-            reasons =>
+        Send(new Intent.Check([line], WithdrawIfRefused, ShowEffect));
+
+        void WithdrawIfRefused(IReadOnlyList<string?> reasons)
+        {
+            if (reasons is [{ } reason, ..] && _dialogs.Contains(question))
             {
-                if (reasons is [{ } reason, ..] && _dialogs.Remove(question))
-                {
-                    Refuse(line, reason);
-                }
-            },
-            effects => question.Effect = ShortId.Words(effects[0] ?? "")));
+                _dialogs.Remove(question);
+                Refuse(line, reason);
+            }
+        }
+
+        void ShowEffect(IReadOnlyList<string?> effects) =>
+            question.Effect = ShortId.Words(effects[0] ?? "");
     }
 
     private Question CreateFinalQuestion(
@@ -382,6 +384,9 @@ internal sealed class ConsoleContext(TimeProvider time)
         LastRequest = request ?? LastRequest;
         Send(new Intent.Act(line));
     }
+
+    private static bool IsFinal(string line) =>
+        ActionCatalogue.Read(line, out _) is { Danger: Danger.Final };
 
     private static void SetReasons(Choice[] choices, IReadOnlyList<string?> reasons)
     {

@@ -33,14 +33,19 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
         if (pane != Focused)
         {
             _visits.Add((Focused, Focused.Filter));
-            _visits.RemoveRange(0, Math.Max(0, _visits.Count - VisitsMax));
+            if (_visits.Count > VisitsMax)
+            {
+                _visits.RemoveAt(0);
+            }
+
             Focus(pane);
         }
     }
 
     public void BeginDrillDown() => _drillDown = (Focused, Focused.Filter);
 
-    /// <summary>Leaves what Enter opened, if pane and filter are still the same.</summary>
+    /// <summary>Leaves what Enter opened, if pane and filter are still the same. If they
+    /// are not, the drill-down is forgotten. An open detail must be closed first.</summary>
     public bool TryLeaveDrillDown()
     {
         if (_drillDown is not null && Focused is ListPane { IsDetailed: true })

@@ -26,10 +26,18 @@ internal sealed class RatioValues(TimeProvider time)
     public bool[] Locks => [.. RatioRow.Shares.Select(_locked.Contains)];
 
     /// <summary>The ratio of a row from 0 to 1; null for a delay or a switch.</summary>
-    public double? ShareOf(RatioRow row) => row == RatioRow.Rest
-        ? (Whole - Shares.Sum()) / (double)Whole
-        : (_values.GetValueOrDefault(row.Key) as RatioValue.Share)?.Value;
+    public double? ShareOf(RatioRow row)
+    {
+        if (row == RatioRow.Rest)
+        {
+            var remaining = Whole - Shares.Sum();
+            return remaining / (double)Whole;
+        }
 
+        return _values.GetValueOrDefault(row.Key) is RatioValue.Share share ? share.Value : null;
+    }
+
+    /// <summary>The ratio of a row as an integer, where <see cref="Whole"/> is 100%.</summary>
     public int WholeOf(RatioRow row) => (int)Math.Round((ShareOf(row) ?? 0) * Whole);
 
     public string TextOf(RatioRow row) => TextOf(_values[row.Key]);
@@ -47,7 +55,8 @@ internal sealed class RatioValues(TimeProvider time)
     public void Update(ClusterView view)
     {
         _view = view;
-        if (_asked is not { } asked || time.GetElapsedTime(asked) > AnswerTime)
+        var awaitsAnswer = _asked is { } asked && time.GetElapsedTime(asked) <= AnswerTime;
+        if (!awaitsAnswer)
         {
             foreach (var (key, value) in view.RatioValues)
             {
@@ -86,11 +95,11 @@ internal sealed class RatioValues(TimeProvider time)
                 Set(row, WholeOf(row) + (tenths * RatioShares.Percent / 10), context);
                 break;
             case RatioValue.Switch:
-                Set(row, new RatioValue.Switch(tenths > 0), context);
+                SetValue(row, new RatioValue.Switch(tenths > 0), context);
                 break;
             case RatioValue.Delay { Value: { IsConstant: true } delay }:
                 var ticks = delay.Sample(0).Ticks + (tenths * TimeSpan.TicksPerSecond / 10);
-                Set(row, Constant(Math.Clamp(ticks, 0, DurationText.Max.Ticks)), context);
+                SetValue(row, Constant(Math.Clamp(ticks, 0, DurationText.Max.Ticks)), context);
                 break;
             default:
                 context.Notify("press Enter to type a random delay", Tone.Lost);
@@ -99,7 +108,7 @@ internal sealed class RatioValues(TimeProvider time)
     }
 
     /// <summary>Sets a value to 0 or off.</summary>
-    public void Clear(RatioRow row, ConsoleContext context) => Set(
+    public void Clear(RatioRow row, ConsoleContext context) => SetValue(
         row,
         _values[row.Key] switch
         {
@@ -112,7 +121,8 @@ internal sealed class RatioValues(TimeProvider time)
     /// <summary>Sets a ratio, limited to what the others leave of 100%.</summary>
     public void Set(RatioRow row, int value, ConsoleContext context)
     {
-        var room = row.IsShare ? Whole - Shares.Sum() + WholeOf(row) : Whole;
+        var takenByOthers = row.IsShare ? Shares.Sum() - WholeOf(row) : 0;
+        var room = Whole - takenByOthers;
         var fitting = Math.Clamp(value, 0, room);
         if (value > room && fitting == WholeOf(row))
         {
@@ -121,7 +131,7 @@ internal sealed class RatioValues(TimeProvider time)
         }
 
         context.Remark = fitting < value ? "limited to what was left; + takes from the others" : "";
-        Set(row, ShareOf(fitting), context);
+        SetValue(row, ToShare(fitting), context);
     }
 
     public void Set(IEnumerable<(RatioRow Row, int Value)> values, ConsoleContext context)
@@ -133,7 +143,7 @@ internal sealed class RatioValues(TimeProvider time)
             return;
         }
 
-        Act([.. changed.Select(change => (change.Row, ShareOf(change.Value)))], context);
+        Act([.. changed.Select(change => (change.Row, ToShare(change.Value)))], context);
     }
 
     /// <summary>Sets a typed value, permanently or for a time. The time may follow a value:
@@ -143,6 +153,7 @@ internal sealed class RatioValues(TimeProvider time)
         var space = span.LastIndexOf(' ');
         if (space > 0)
         {
+            // The field of the time holds a value too, which replaces the given one.
             text = span[..space].Replace(" for", "", StringComparison.Ordinal);
             span = span[(space + 1)..];
         }
@@ -162,10 +173,10 @@ internal sealed class RatioValues(TimeProvider time)
                 return;
             }
 
-            text = ShareOf(value).ToString();
+            text = ToShare(value).ToString();
         }
 
-        var line = ActionRequest.ToLine("ratio set", null, [new(row.Key, text)]);
+        var line = ActionRequest.ToLine("ratio set", targets: null, [new(row.Key, text)]);
         if (span.Length > 0)
         {
             // Earlier key presses were meant to be temporary, too: restore the value before them.
@@ -173,7 +184,8 @@ internal sealed class RatioValues(TimeProvider time)
             var before = BeforeOf(row);
             if (before != _values[row.Key])
             {
-                line += ActionRequest.ToLine("", null, [new("then", before.ToString())]);
+                var thenPair = KeyValuePair.Create("then", before.ToString());
+                line += ActionRequest.ToLine(action: "", targets: null, [thenPair]);
             }
         }
 
@@ -181,7 +193,7 @@ internal sealed class RatioValues(TimeProvider time)
         context.Act(line);
     }
 
-    private static RatioValue.Share ShareOf(int value) => new(value / (double)Whole);
+    private static RatioValue.Share ToShare(int value) => new(value / (double)Whole);
 
     private static RatioValue.Delay Constant(long ticks) =>
         new(DurationDistribution.Constant(TimeSpan.FromTicks(ticks)));
@@ -189,7 +201,7 @@ internal sealed class RatioValues(TimeProvider time)
     private RatioValue BeforeOf(RatioRow row) =>
         _before.GetValueOrDefault(row.Key, _values[row.Key]);
 
-    private void Set(RatioRow row, RatioValue value, ConsoleContext context)
+    private void SetValue(RatioRow row, RatioValue value, ConsoleContext context)
     {
         if (value != _values[row.Key])
         {
@@ -211,7 +223,7 @@ internal sealed class RatioValues(TimeProvider time)
 
         var pairs = changes.Select(
             change => KeyValuePair.Create(change.Row.Key, change.Value.ToString()));
-        context.Act(ActionRequest.ToLine("ratio set", null, pairs));
+        context.Act(ActionRequest.ToLine("ratio set", targets: null, pairs));
     }
 }
 

@@ -16,9 +16,13 @@ internal readonly record struct ScreenLayout(
     private const int ActiveChangesWidth = 36;
     private const int ActiveChangesHeight = 8;
 
-    // Below these heights, a pane needs all rows, or a list leaves one line to the newest story.
+    // Below this height, the pane takes all rows and no story is shown.
     private const int StoriesHeightMin = 14;
+
+    // Below this height, a list leaves only one line to the newest story.
     private const int ListHeightMin = 28;
+
+    // The height of a panel with one line of text inside its frame.
     private const int OneLine = 3;
 
     // The height of the panels below a pane.
@@ -34,8 +38,8 @@ internal readonly record struct ScreenLayout(
     {
         if (!isZoomed && body is { Width: >= LargeWidth, Height: >= LargeHeight })
         {
-            var (board, below) = SplitRows(body, body.Height * 3 / 5);
-            var (list, right) = SplitColumns(below, body.Width * 2 / 5);
+            var (board, below) = SplitRows(body, bottom: body.Height * 3 / 5);
+            var (list, right) = SplitColumns(below, right: body.Width * 2 / 5);
             var (stories, active) = SplitRows(right, ActiveChangesHeight);
             return new(board, list, stories, active);
         }

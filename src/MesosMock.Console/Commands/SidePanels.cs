@@ -21,9 +21,9 @@ internal sealed class SidePanels(
             return WriteCheck(run, view, size);
         }
 
-        if (size.Height == 1 && view.Stories is [.., var only])
+        if (size.Height == 1 && view.Stories is [.., var newest])
         {
-            return [Suggest() ?? Summarize(only)];
+            return [ShowSuggestion() ?? Summarize(newest)];
         }
 
         var hasStories = view.Stories.Count > 0;
@@ -53,7 +53,8 @@ internal sealed class SidePanels(
             var isNewest = ReferenceEquals(story, view.Stories[^1]);
             var room = size with { Height = height - lines.Count };
             var isOfCheck = Context.Checks.FindByStory(story.Sequence) is not null;
-            var isShownWhole = room.Height > story.Steps.Count + 2 && !isOfCheck;
+            const int HeadAndEndLines = 2;
+            var isShownWhole = room.Height > story.Steps.Count + HeadAndEndLines && !isOfCheck;
             if (isNewest || isShownWhole)
             {
                 lines.AddRange(WriteStory(story, view.Now, room, isNewest));
@@ -125,11 +126,18 @@ internal sealed class SidePanels(
         return failure?.Sequence ?? story.Sequence;
     }
 
-    private ToneText Summarize(ActionStory story) =>
-        Context.Checks.FindByStory(story.Sequence) is { } run
-            ? new TextLine().Add(Tone.Dim, $"#{NumberOf(story)}")
-                .Add(CheckText.LineOf(run)).Finish()
-            : SummarizeEnd(story);
+    private ToneText Summarize(ActionStory story)
+    {
+        if (Context.Checks.FindByStory(story.Sequence) is not { } run)
+        {
+            return SummarizeEnd(story);
+        }
+
+        return new TextLine()
+            .Add(Tone.Dim, $"#{NumberOf(story)}")
+            .Add(CheckText.LineOf(run))
+            .Finish();
+    }
 
     private static ToneText SummarizeEnd(ActionStory story)
     {
@@ -145,7 +153,7 @@ internal sealed class SidePanels(
     {
         var end = ToneText.Of(StoryText.ToneOf(story.Outcome), $"  {StoryText.EndOf(story)}");
         List<ToneText> footer = [.. end.Wrap(room.Width, wrap).Take(2)];
-        if (isNewest && Suggest() is { } suggestion)
+        if (isNewest && ShowSuggestion() is { } suggestion)
         {
             footer.AddRange(suggestion.Wrap(room.Width, wrap));
         }
@@ -154,7 +162,8 @@ internal sealed class SidePanels(
         return [StoryText.HeadOf(story, now), .. steps.Select(StoryText.LineOf), .. footer];
     }
 
-    private ToneText? Suggest()
+    /// <summary>Writes the newest story's suggestion, and records that it was shown.</summary>
+    private ToneText? ShowSuggestion()
     {
         if (Context.View?.Stories is not [.., var story] || story.Suggestion is not { } suggestion)
         {
@@ -162,8 +171,10 @@ internal sealed class SidePanels(
         }
 
         Context.SuggestingStory = story.Sequence;
-        return new TextLine().Add(Tone.Changing, $"  {suggestion.Reason}; ")
-            .Add(Tone.Key, app.KeyOf(GlobalKeys.Suggested)).Add(Tone.Text, $" {suggestion.Text}")
+        return new TextLine()
+            .Add(Tone.Changing, $"  {suggestion.Reason}; ")
+            .Add(Tone.Key, app.KeyOf(GlobalKeys.Suggested))
+            .Add(Tone.Text, $" {suggestion.Text}")
             .Finish();
     }
 
@@ -171,11 +182,12 @@ internal sealed class SidePanels(
     private IEnumerable<ToneText> WriteWarnings(ClusterView view, int width)
     {
         // The story of a disconnection already says that the framework is away.
-        FrameworkWait[] waits = [.. view.Waits.Where(
-            wait => wait.Kind != WaitKind.Subscribe || view.Stories.Count == 0)];
+        var hasStories = view.Stories.Count > 0;
+        bool IsInStory(FrameworkWait wait) => hasStories && wait.Kind == WaitKind.Subscribe;
+        FrameworkWait[] waits = [.. view.Waits.Where(wait => !IsInStory(wait))];
 
-        // Beside stories there may be one line only, and the status line counts the findings.
-        var showsFinding = view.Stories.Count == 0 || waits.Length == 0;
+        // Stories may leave only one line. A wait gets it, as the status line counts the findings.
+        var showsFinding = !hasStories || waits.Length == 0;
         if (showsFinding && view.Lint.From(Severity.Warning).FirstOrDefault() is { } worst)
         {
             yield return new TextLine()

@@ -6,7 +6,7 @@ internal static class StatusLine
 {
     private const string ReadOnly = " RO ";
 
-    // Ranks of the parts that are not dropped by rank.
+    // The parts with the highest rank are dropped first. Parts with these two ranks are kept.
     private const int Essential = 0;
     private const int Summary = -1;
 
@@ -134,7 +134,8 @@ internal static class StatusLine
         var line = new TextLine();
         foreach (var (severity, count) in lint.From(Severity.Warning).CountBy(row => row.Severity))
         {
-            line.Add(FindingText.ToneOf(severity), line.Span.Length == 0 ? "lint " : " ")
+            var prefix = line.Span.Length == 0 ? "lint " : " ";
+            line.Add(FindingText.ToneOf(severity), prefix)
                 .Add(FindingText.SignOf(severity)).AddCount(count);
         }
 

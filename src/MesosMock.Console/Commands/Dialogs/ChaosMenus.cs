@@ -17,6 +17,9 @@ internal static class ChaosMenus
 
     private const char More = '+';
 
+    // The kind of targets of an action that takes none.
+    private const string NoTargets = "";
+
     public static readonly IReadOnlyList<(char Letter, string State)> States =
     [
         ('f', "FAILED"), ('l', "LOST"), ('d', "DROPPED"), ('k', "KILLED"), ('n', "FINISHED"),
@@ -46,9 +49,10 @@ internal static class ChaosMenus
         TargetKind kind, IReadOnlyList<TargetKey> ids, ConsoleContext context)
     {
         var noun = NounOf(kind);
-        var infos = ActionCatalogue.Infos.Where(info => info.Takes(kind)
-            && info.Key is not null)
-            .OrderBy(info => RareActions.Contains(info.Name)).ToArray();
+        var infos = ActionCatalogue.Infos
+            .Where(info => info.Takes(kind) && info.Key is not null)
+            .OrderBy(info => RareActions.Contains(info.Name))
+            .ToArray();
         var note = infos.Any(info => info.Danger == Danger.Final)
             ? $"! asks first · else {Note(ids)}"
             : Note(ids);
@@ -98,26 +102,31 @@ internal static class ChaosMenus
             .. ActionCatalogue.Infos
                 .Where(info => info.Name.StartsWith(noun + " ", StringComparison.Ordinal)
                     && info is { Targets: null, Key: not null })
-                .Select(info => EntryOf(info, "", [], context)),
+                .Select(info => EntryOf(info, NoTargets, [], context)),
         ];
         context.Check(entries);
         return new(title, "Esc closes", entries);
     }
 
-    public static Form FormOf(string name, ConsoleContext context) =>
-        FormOf(ActionCatalogue.Infos.Single(info => info.Name == name), "", [], context, "");
+    public static Form FormOf(string name, ConsoleContext context)
+    {
+        var info = ActionCatalogue.Infos.Single(action => action.Name == name);
+        return FormOf(info, NoTargets, ids: [], context, firstValue: "");
+    }
 
     /// <summary>A menu that shows its first entries, and the others on request.</summary>
     private static Menu Fold(
         string title, string note, MenuEntry[] entries, int shown, int first,
         ConsoleContext context)
     {
-        var whole = new Menu(title, note, entries) { First = Math.Max(first, shown) };
-        if (entries.Length - shown < 2 || first >= shown)
+        var foldedCount = entries.Length - shown;
+        var wouldHideSelection = first >= shown;
+        if (foldedCount < 2 || wouldHideSelection)
         {
             return new(title, note, entries) { First = first };
         }
 
+        var whole = new Menu(title, note, entries) { First = shown };
         var more = new MenuEntry(More, "more…", () => context.Open(whole))
         {
             Help = string.Join(", ", entries[shown..].Select(row => $"{row.Letter} {row.Title}")),
@@ -146,7 +155,7 @@ internal static class ChaosMenus
             {
                 OpenForm();
             }
-            else if (kind.Length == 0)
+            else if (kind == NoTargets)
             {
                 context.Act(info.Name);
             }
@@ -171,7 +180,7 @@ internal static class ChaosMenus
         {
             Help = info.Help,
             Note = string.Join(' ', defaults.Take(2)),
-            Check = kind.Length == 0 ? info.Name : CheckLineOf(request),
+            Check = kind == NoTargets ? info.Name : CheckLineOf(request),
             Tone = isFinal ? Tone.Danger : Tone.Text,
             Edit = info.Parameters.Count > 0 ? OpenForm : null,
         };
@@ -190,11 +199,11 @@ internal static class ChaosMenus
             fields[0] = fields[0] with { Preset = firstValue };
         }
 
-        var title = kind.Length == 0 ? info.Title : $"{info.Title} · {Describe(kind, ids)}";
+        var title = kind == NoTargets ? info.Title : $"{info.Title} · {Describe(kind, ids)}";
         return new Form(title, fields, filled =>
         {
             var arguments = ArgumentsOf(info, filled);
-            if (kind.Length == 0)
+            if (kind == NoTargets)
             {
                 context.Act($"{info.Name} {arguments}".TrimEnd());
             }
@@ -207,7 +216,8 @@ internal static class ChaosMenus
 
     private static FormField FieldOf(ActionInfo info, ActionParameter parameter)
     {
-        var name = parameter.Name.Length > 1 ? parameter.Name : parameter.Help;
+        var hasReadableName = parameter.Name.Length > 1;
+        var name = hasReadableName ? parameter.Name : parameter.Help;
         var help = parameter.Help;
         if (parameter.Range is { } range)
         {
@@ -292,17 +302,27 @@ internal sealed record ChaosRequest(
 
     /// <summary>Selectors of the targets: one, or one per framework if frameworks must be
     /// named.</summary>
-    public static string SelectorOf(string kind, IReadOnlyList<TargetKey> targets) =>
-        string.Join(' ', targets.GroupBy(target => target.Framework, target => target.Id)
-            .Select(group => $"{kind}({MatchesOf(group)})"));
+    public static string SelectorOf(string kind, IReadOnlyList<TargetKey> targets)
+    {
+        var idsByFramework = targets.GroupBy(target => target.Framework, target => target.Id);
+        var selectors = idsByFramework.Select(ids => $"{kind}({MatchesOf(ids.Key, ids)})");
+        return string.Join(' ', selectors);
+    }
 
     /// <summary>Quotes text unless it is plain, as IDs usually are.</summary>
     public static string Quote(string text) =>
         text.Length > 0 && text.All(IsPlain) ? text : QuotedText.Of(text);
 
-    private static string MatchesOf(IGrouping<string, string> ids) => ids.Key.Length == 0
-        ? string.Join(',', ids.Select(Quote))
-        : string.Join(',', ids.Select(id => $"id={Quote(id)}")) + $",framework={Quote(ids.Key)}";
+    private static string MatchesOf(string framework, IEnumerable<string> ids)
+    {
+        if (framework.Length == 0)
+        {
+            return string.Join(',', ids.Select(Quote));
+        }
+
+        var idMatches = string.Join(',', ids.Select(id => $"id={Quote(id)}"));
+        return $"{idMatches},framework={Quote(framework)}";
+    }
 
     private static bool IsPlain(char character) =>
         char.IsLetterOrDigit(character) || "-_.:/".Contains(character);

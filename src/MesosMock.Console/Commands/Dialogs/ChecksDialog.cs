@@ -52,6 +52,8 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
 
     public override int Count => _found.Count;
 
+    private CheckEntry? DefaultCheck => checks.Playing?.Entry ?? checks.Next;
+
     private bool IsSelectedPlaying =>
         checks.Playing is { } run && run.Entry.Id == _found.ElementAtOrDefault(Selected)?.Id;
 
@@ -91,7 +93,7 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
             var wanted = _found.ElementAtOrDefault(Selected);
             _all = entries;
             Search();
-            Select(wanted);
+            SelectCheck(wanted ?? DefaultCheck);
         }
 
         base.Synchronize();
@@ -129,7 +131,7 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
 
         checks.ChooseNextFramework();
         Synchronize();
-        Select(check: null);
+        SelectCheck(DefaultCheck);
         return true;
     }
 
@@ -158,7 +160,7 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
 
         // An exact id comes first, and checks that do not apply come last.
         _found = _all.Where(MatchesAllWords)
-            .OrderBy(check => check.Id != Text.Trim())
+            .OrderByDescending(check => check.Id == Text.Trim())
             .ThenBy(check => check.Obstacle is not null)
             .ToList();
     }
@@ -170,10 +172,9 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
     private CheckRun? FindRun(CheckEntry check) =>
         checks.Playing is { } run && run.Entry.Id == check.Id ? run : checks.FindVerdict(check);
 
-    /// <param name="check">Null for the check that plays, or else the next one.</param>
-    private void Select(CheckEntry? check)
+    /// <summary>Selects a check, or the first row if the check is not listed.</summary>
+    private void SelectCheck(CheckEntry? wanted)
     {
-        var wanted = check ?? checks.Playing?.Entry ?? checks.Next;
         var place = _found.FindIndex(row => row.Id == wanted?.Id);
         Select(Math.Max(0, place));
     }

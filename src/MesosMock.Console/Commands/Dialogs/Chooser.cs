@@ -161,7 +161,9 @@ internal sealed class Palette(
 
         var isCommand = _all.Any(entry => line == entry.Name
             || line.StartsWith(entry.Name + " ", StringComparison.Ordinal));
-        if (!isCommand && Selected < Count && !line.Contains('('))
+        var hasSelector = line.Contains('(');
+        var runsAsTyped = isCommand || hasSelector;
+        if (!runsAsTyped && Selected < Count)
         {
             var chosen = _found[Selected];
             if (chosen.NeedsMore)
@@ -183,9 +185,7 @@ internal sealed class Palette(
         context.Close(this);
         if (line.Length > 0)
         {
-            history.Remove(line);
-            history.Add(line);
-            history.RemoveRange(0, Math.Max(0, history.Count - HistoryMax));
+            AddToHistory(line);
             run(line);
         }
     }
@@ -200,13 +200,23 @@ internal sealed class Palette(
             .Where(match => match.Score > 0)
             .OrderByDescending(match => match.Score)
             .Select(match => match.Entry);
-        var found = typed.Length > 1 ? findTargets(typed).ToArray() : [];
-        _found = [.. found, .. names];
+        var targets = typed.Length > 1 ? findTargets(typed).ToArray() : [];
+        _found = [.. targets, .. names];
         if (_found.Count == 0)
         {
             var near = NearestName.FindAll(
                 typed, _all.Select(entry => entry.Name));
             _found = [.. _all.Where(entry => near.Contains(entry.Name))];
+        }
+    }
+
+    private void AddToHistory(string line)
+    {
+        history.Remove(line);
+        history.Add(line);
+        if (history.Count > HistoryMax)
+        {
+            history.RemoveRange(0, history.Count - HistoryMax);
         }
     }
 
@@ -317,9 +327,10 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all) : Chooser
     protected override void Search() => _found = Text.Length == 0 ? _all : [.. _all.Where(Matches)];
 
     private bool Matches(HelpLine line) =>
-        !line.IsTitle && (Matches(line.Keys) || Matches(line.Text));
+        !line.IsTitle && (HasSearchText(line.Keys) || HasSearchText(line.Text));
 
-    private bool Matches(string text) => text.Contains(Text, StringComparison.OrdinalIgnoreCase);
+    private bool HasSearchText(string text) =>
+        text.Contains(Text, StringComparison.OrdinalIgnoreCase);
 
     private static HelpLine[] Section(string title, IEnumerable<HelpLine> lines)
     {

@@ -74,7 +74,8 @@ internal sealed class Menu(string title, string note, IReadOnlyList<MenuEntry> e
         line.Add(isPossible ? entry.Tone : Tone.Dim, $"{entry.Letter}  {entry.Title}");
         var end = line.Room - 1;
         var text = isPossible ? entry.CurrentNote : entry.Reason;
-        var room = Math.Max(0, end - line.Span.Length - 3);
+        const int GapAndEllipsis = 3;
+        var room = Math.Max(0, end - line.Span.Length - GapAndEllipsis);
         if (text.Length > room)
         {
             text = $"{text[..room]}…";
@@ -88,20 +89,25 @@ internal sealed class Menu(string title, string note, IReadOnlyList<MenuEntry> e
     public override bool Press(string key, ConsoleContext context)
     {
         var run = FindHandler(key);
-        if (run is null)
+        if (run is not null)
         {
-            var moveKey = key switch
-            {
-                "Tab" => "Down",
-                "Shift-Tab" => "Up",
-                _ => key,
-            };
-            return !KeyNames.IsCharacter(key) && Move(moveKey);
+            context.Close(this);
+            run();
+            return true;
         }
 
-        context.Close(this);
-        run();
-        return true;
+        if (KeyNames.IsCharacter(key))
+        {
+            return false;
+        }
+
+        var moveKey = key switch
+        {
+            "Tab" => "Down",
+            "Shift-Tab" => "Up",
+            _ => key,
+        };
+        return Move(moveKey);
     }
 
     private Action? FindHandler(string key)

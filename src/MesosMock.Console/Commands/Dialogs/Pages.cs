@@ -37,8 +37,9 @@ internal abstract class Page : ListDialog
     /// <summary>Handles a key during a search; false if the text field should handle it.</summary>
     public bool PressInSearch(string key)
     {
-        IsSearching = key is not ("Enter" or "Esc" or "Ctrl-C");
-        return !IsSearching;
+        var endsSearch = key is "Enter" or "Esc" or "Ctrl-C";
+        IsSearching = !endsSearch;
+        return endsSearch;
     }
 
     /// <summary>Searches from the selected line on.</summary>
@@ -139,22 +140,26 @@ internal sealed class LogPage(ConsoleContext context) : Page
     public override void Fit(int width, Func<string, int, IReadOnlyList<string>> wrap)
     {
         var dropped = context.LogLinesDropped;
-        var gone = _rows.RemoveAll(row => row.Entry < dropped || width != _width);
+        var rowsBefore = _rows.Count;
+        _rows.RemoveAll(row => row.Entry < dropped);
         if (width != _width)
         {
+            _rows.Clear();
             _width = width;
             _wrapped = 0;
         }
 
+        var removedRows = rowsBefore - _rows.Count;
         _wrapped = Math.Max(_wrapped, dropped);
         for (; _wrapped < dropped + context.LogLines.Count; _wrapped++)
         {
             var entry = context.LogLines[(int)(_wrapped - dropped)];
-            var line = new TextLine().In(Tone.Dim).Add(entry.Time, "HH:mm:ss.fff").Add(' ')
+            var line = new TextLine()
+                .In(Tone.Dim).Add(entry.Time, "HH:mm:ss.fff").Add(' ')
                 .Add(entry.Tone, entry.Text);
             _rows.AddRange(line.Finish().Wrap(width, wrap).Select(text => (_wrapped, text)));
         }
 
-        base.Select(Selected - gone);
+        base.Select(Selected - removedRows);
     }
 }

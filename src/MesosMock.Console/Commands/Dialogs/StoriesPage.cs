@@ -15,7 +15,8 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
     public override void Fit(int width, Func<string, int, IReadOnlyList<string>> wrap)
     {
         var checks = context.Checks;
-        if (_linesMadeFor == (context.View, checks.Runs, width) || context.View is not { } view)
+        var isUpToDate = _linesMadeFor == (context.View, checks.Runs, width);
+        if (isUpToDate || context.View is not { } view)
         {
             return;
         }
@@ -32,7 +33,7 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
 
         foreach (var run in checks.Runs)
         {
-            sections.Add((run.LastEntry, LinesOf(run, view)));
+            sections.Add((run.LastEntry, CheckLinesOf(run, view)));
         }
 
         _lines.Clear();
@@ -55,13 +56,13 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
         ToneText.Of(StoryText.ToneOf(story.Outcome), $"  {StoryText.EndOf(story)}");
 
     /// <summary>A check that has run no action has only its verdict.</summary>
-    private IEnumerable<ToneText> LinesOf(CheckRun run, ClusterView view) =>
+    private IEnumerable<ToneText> CheckLinesOf(CheckRun run, ClusterView view) =>
         CheckStory.Of(run, view.Stories) is { } story
-            ? LinesOf(story, view.Now).Concat(EndOf(run))
-            : EndOf(run);
+            ? LinesOf(story, view.Now).Concat(VerdictOf(run))
+            : VerdictOf(run);
 
     /// <summary>The newest verdict is followed by the next check.</summary>
-    private IEnumerable<ToneText> EndOf(CheckRun run)
+    private IEnumerable<ToneText> VerdictOf(CheckRun run)
     {
         yield return CheckText.LineOf(run);
         if (run == context.Checks.Runs[^1] && context.Checks.Suggest() is { } next)

@@ -10,6 +10,9 @@ namespace MesosMock.Console.Commands;
 internal sealed record KeyBinding(
     string Name, string Keys, string Word, string Help, Action<ConsoleContext> Run)
 {
+    /// <summary>The row that the End key asks for, however long the list is.</summary>
+    public const int EndOfList = int.MaxValue;
+
     /// <summary>Whether it is enabled now. If not, its key goes to a later binding.</summary>
     public Func<bool> Applies { get; init; } = () => true;
 
@@ -33,7 +36,7 @@ internal sealed record KeyBinding(
         Rare("page-down", "PgDn", "moves a page down",
             context => select(list().Selected + list().PageSize, context)),
         Rare("first", "Home g", "moves to the start", context => select(0, context)),
-        Rare("last", "End G", "moves to the end", context => select(int.MaxValue, context)),
+        Rare("last", "End G", "moves to the end", context => select(EndOfList, context)),
     ];
 }
 
@@ -62,7 +65,8 @@ internal sealed class KeyMap(IReadOnlyDictionary<string, string> configured)
     public KeyBinding? Find(string key, IReadOnlyList<KeyBinding> bindings)
     {
         var name = NameIn(configured.GetValueOrDefault(key));
-        if (name == None || bindings.Any(binding => binding.Name == name))
+        var isRebound = name == None || bindings.Any(binding => binding.Name == name);
+        if (isRebound)
         {
             return bindings.FirstOrDefault(binding => binding.Name == name && binding.Applies());
         }
@@ -82,7 +86,8 @@ internal sealed class KeyMap(IReadOnlyDictionary<string, string> configured)
             }
 
             var name = NameIn(line);
-            return name is null or None || bindings.Any(other => other.Name == name);
+            var runsCommand = name is null;
+            return runsCommand || name == None || bindings.Any(other => other.Name == name);
         }
 
         return

@@ -204,7 +204,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     protected virtual void Select(int place, ConsoleContext context)
     {
         // Going to the newest row ends the pause.
-        if (Follows && place == int.MaxValue)
+        if (Follows && place == KeyBinding.EndOfList)
         {
             _isPaused = false;
         }
@@ -218,7 +218,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         List<KeyBinding> bindings = [];
         if (Targets is { } kind)
         {
-            bindings.Add(OpenMenuOf(kind));
+            bindings.Add(CreateMenuBinding(kind));
         }
 
         bindings.AddRange(CreateOwnBindings());
@@ -292,7 +292,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         }
     }
 
-    private KeyBinding OpenMenuOf(TargetKind kind) => new(
+    private KeyBinding CreateMenuBinding(TargetKind kind) => new(
         "chaos", "x", "chaos", "opens the menu of actions",
         OnTargets((keys, context) => context.Open(ChaosMenus.ForTargets(kind, keys, context))));
 
@@ -319,7 +319,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
             _ => IsDetailed = !IsDetailed),
         new("freeze", "p", "", "pauses the list, not the cluster", _ => _isPaused = !_isPaused),
         new("write", "w", "", "writes the shown or marked rows to a file: .csv or .jsonl",
-            OnRow((_, context) => context.Open(TextOf(RowsToWrite()).FileFormOf(Title, context)))),
+            OnRow((_, context) => OpenFileForm(context))),
         new("copy", "y", "", "copies the row, in a format that you choose",
             OnRow((_, context) => OpenCopyMenu(context))),
     ];
@@ -332,11 +332,11 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         KeyBinding.Rare("reverse", "S", "reverses the order",
             _ => Model.Ask(Model.Query with { IsDescending = !Model.Query.IsDescending })),
         KeyBinding.Rare(
-            "columns", "o", "chooses the columns", context => ChooseColumns(0, context)),
+            "columns", "o", "chooses the columns", context => ChooseColumns(selected: 0, context)),
         KeyBinding.Rare("next-match", "n", "goes to the next match of the last filter or search",
-            context => FindNext(1, context)),
+            context => FindNext(step: 1, context)),
         KeyBinding.Rare("previous-match", "N", "goes to the previous match",
-            context => FindNext(-1, context)),
+            context => FindNext(step: -1, context)),
     ];
 
     private void SortByNextColumn()
@@ -344,6 +344,12 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         const int DefaultOrder = -1;
         var next = Model.Query.SortColumn + 1;
         Sort(next == Columns.Count ? DefaultOrder : next);
+    }
+
+    private void OpenFileForm(ConsoleContext context)
+    {
+        var text = TextOf(RowsToWrite());
+        context.Open(text.FileFormOf(Title, context));
     }
 
     private IReadOnlyList<TRow> RowsToWrite() => Model.Marks > 0

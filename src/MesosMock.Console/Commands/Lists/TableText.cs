@@ -69,12 +69,13 @@ internal sealed class TableText<TRow>(
             });
     }
 
-    private string Markdown() => Lines(
-    [
-        $"| {string.Join(" | ", columns.Select(column => column.Title))} |",
-        $"|{string.Concat(columns.Select(_ => "---|"))}",
-        .. rows.Select(row => $"| {Line(row, " | ", Escape)} |"),
-    ]);
+    private string Markdown()
+    {
+        var titles = string.Join(" | ", columns.Select(column => column.Title));
+        var dashes = string.Concat(Enumerable.Repeat("---|", columns.Count));
+        var body = rows.Select(row => $"| {Line(row, " | ", Escape)} |");
+        return Lines([$"| {titles} |", $"|{dashes}", .. body]);
+    }
 
     private string Line(TRow row, string separator, Func<string, string>? escape = null)
     {
@@ -86,8 +87,13 @@ internal sealed class TableText<TRow>(
         }));
     }
 
-    /// <summary>Text that Markdown shows as it is.</summary>
-    private static string Escape(string text) => Regex.Replace(text, @"[|\\<*`[]", @"\$&");
+    /// <summary>Escapes the signs of Markdown: <c>a|b</c> becomes <c>a\|b</c>.</summary>
+    private static string Escape(string text)
+    {
+        // The signs are: | \ < * ` [
+        const string MarkdownSign = @"[|\\<*`[]";
+        return Regex.Replace(text, MarkdownSign, sign => @"\" + sign.Value);
+    }
 
     private static string Lines(IEnumerable<string> lines) => string.Join('\n', lines);
 
@@ -178,8 +184,13 @@ internal sealed class TableText<TRow>(
         var isFormula = text is ['=' or '+' or '-' or '@' or '\t', ..]
             && !double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out _);
         var cell = isFormula ? $"'{text}" : text;
-        return cell.AsSpan().IndexOfAny("\",\r\n") < 0
-            ? cell
-            : $"\"{cell.Replace("\"", "\"\"")}\"";
+        var needsQuotes = cell.AsSpan().IndexOfAny("\",\r\n") >= 0;
+        if (!needsQuotes)
+        {
+            return cell;
+        }
+
+        var withDoubledQuotes = cell.Replace("\"", "\"\"");
+        return $"\"{withDoubledQuotes}\"";
     }
 }
