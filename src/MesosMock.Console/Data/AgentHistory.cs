@@ -10,6 +10,9 @@ internal sealed class AgentHistory
     private const int AgentsMax = 1_000;
     private const int TasksMax = 200;
 
+    // The tone of a second without a record, which is drawn blank.
+    private const Tone Unrecorded = Tone.Text;
+
     private readonly Dictionary<string, Tone[]> _cells = new(StringComparer.Ordinal);
     private readonly HashSet<string> _failed = new(StringComparer.Ordinal);
     private Instant _last;
@@ -30,14 +33,14 @@ internal sealed class AgentHistory
             _cells.Clear();
         }
 
-        FindFailed(view);
+        UpdateFailedAgents(view);
         foreach (var agent in view.AllAgents.Take(AgentsMax))
         {
             if (!_cells.TryGetValue(agent.Id.Value, out var cells))
             {
                 cells = new Tone[SecondsMax];
                 _cells[agent.Id.Value] = cells;
-                Array.Fill(cells, Tone.Text);
+                Array.Fill(cells, Unrecorded);
             }
 
             cells[_seconds % SecondsMax] = ToneOf(agent);
@@ -58,7 +61,7 @@ internal sealed class AgentHistory
         var room = Math.Min(line.Room, SecondsMax);
         for (var i = _seconds - room; i < _seconds; i++)
         {
-            WriteCell(i < 0 ? Tone.Text : cells[i % SecondsMax], line);
+            WriteCell(i < 0 ? Unrecorded : cells[i % SecondsMax], line);
         }
     }
 
@@ -82,7 +85,7 @@ internal sealed class AgentHistory
     private static void WriteCell(Tone tone, TextLine line) =>
         line.In(tone, RowLook.Normal).Add(tone switch
         {
-            Tone.Text => " ",
+            Unrecorded => " ",
             Tone.Dim => "·",
             Tone.Failed => "✖",
             Tone.Lost or Tone.Unreachable => "?",
@@ -103,13 +106,15 @@ internal sealed class AgentHistory
             return Tone.Failed;
         }
 
-        // Tones are ordered by severity, except for the one of successful outcomes.
-        return agent.Tasks.Take(TasksMax).Select(task => TaskStateText.ToneOf(task.State))
-            .DefaultIfEmpty(Tone.Dim).MaxBy(tone => tone == Tone.Away ? Tone.Text : tone);
+        var tones = agent.Tasks.Take(TasksMax).Select(task => TaskStateText.ToneOf(task.State));
+        return tones.DefaultIfEmpty(Tone.Dim).MaxBy(SeverityOf);
     }
 
-    /// <summary>Finds the agents on which a task failed since the last second.</summary>
-    private void FindFailed(ClusterView view)
+    /// <summary>Tones are ordered by severity, except for that of successful outcomes.</summary>
+    private static Tone SeverityOf(Tone tone) => tone == Tone.Away ? Tone.Text : tone;
+
+    /// <summary>Records the agents on which a task failed since the last second.</summary>
+    private void UpdateFailedAgents(ClusterView view)
     {
         _failed.Clear();
         foreach (var framework in view.Frameworks)

@@ -13,8 +13,9 @@ internal sealed class ArmedFaults<TRow>(
         _view = view;
         _faults =
         [
-            .. view.Faults.Where(fault => fault.State is FaultState.Armed or FaultState.Spent
-                && fault.Selector?.Kind == kind),
+            .. view.Faults
+                .Where(fault => fault.State is FaultState.Armed or FaultState.Spent)
+                .Where(fault => fault.Selector?.Kind == kind),
         ];
     }
 

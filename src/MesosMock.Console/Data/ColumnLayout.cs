@@ -16,7 +16,8 @@ internal static class ColumnLayout
             // Narrow the columns before an important one is dropped.
             var highest = kept.Max(place => columns[place].Priority);
             var slack = kept.Sum(place => SlackOf(columns[place]));
-            if (highest == 0 && TotalWidth() - slack <= width)
+            var areAllImportant = highest == 0;
+            if (areAllImportant && TotalWidth() - slack <= width)
             {
                 break;
             }
@@ -26,13 +27,16 @@ internal static class ColumnLayout
 
         var widths = new int[columns.Count];
         var spare = width - TotalWidth();
-        foreach (var place in kept.OrderBy(place => columns[place].IsWide))
+        var wideLast = kept.OrderBy(place => columns[place].IsWide);
+        foreach (var place in wideLast)
         {
             var column = columns[place];
             var growth = 0;
             if (spare < 0)
             {
-                growth = Math.Max(spare, -SlackOf(column));
+                var missing = -spare;
+                var shrinkage = Math.Min(missing, SlackOf(column));
+                growth = -shrinkage;
             }
             else if (column.IsWide)
             {

@@ -48,7 +48,12 @@ internal static class Graphs
         this TextLine line, int width, double share, Tone tone, double? mark = null)
     {
         var eighths = (int)Math.Round(Math.Clamp(share, 0, 1) * width * 8);
-        var marked = mark is { } place ? (int)(Math.Clamp(place, 0, 1) * (width - 1)) : -1;
+        int? marked = null;
+        if (mark is { } place)
+        {
+            marked = (int)(Math.Clamp(place, 0, 1) * (width - 1));
+        }
+
         for (var i = 0; i < width; i++)
         {
             var part = Math.Clamp(eighths - (8 * i), 0, 8);
@@ -75,13 +80,15 @@ internal static class Graphs
         var full = (int)Math.Ceiling(Math.Clamp(share, 0, 1) * width);
 
         // Only a bar that is nearly full gets the colour of a warning.
-        return line.InHeat(Math.Pow(share, 6)).Add(new string('■', full))
+        var heat = Math.Pow(share, 6);
+        return line.InHeat(heat).Add(new string('■', full))
             .Add(Tone.Dim, new string('·', width - full));
     }
 
     public static TextLine AddSparkline(
         this TextLine line, int width, History history, GraphSymbols symbols)
     {
+        // The lower bound avoids a division by zero.
         var max = Math.Max(history.Max, 1e-9);
         for (var steps = width - 1; steps >= 0; steps--)
         {

@@ -29,10 +29,12 @@ internal static class JournalTrail
     public static IReadOnlyList<JournalEntry> CausesOf(JournalEntry entry, IClusterJournal journal)
     {
         List<JournalEntry> chain = [entry];
-        while (chain.Count < DepthMax
-            && chain[^1].Cause > 0
-            && FindEntry(chain[^1].Cause, journal) is { } found)
+        while (chain.Count < DepthMax && chain[^1].Cause > 0)
         {
+            if (FindEntry(chain[^1].Cause, journal) is not { } found)
+            {
+                break;
+            }
             chain.Add(found);
         }
 
@@ -162,10 +164,15 @@ internal static class JournalTrail
     }
 
     /// <summary>
-    /// Whether a line contains the ID, not just a longer one that starts with it.
+    /// Whether a line contains the ID, not just a longer one that starts with it:
+    /// <c>kill web-1</c> mentions <c>web-1</c>, but <c>kill web-10</c> does not.
     /// </summary>
-    private static bool Mentions(string line, string id) =>
-        Regex.IsMatch(line, $@"(?<![\w.-]){Regex.Escape(id)}(?![\w.-])");
+    private static bool Mentions(string line, string id)
+    {
+        const string NoIdCharacterBefore = @"(?<![\w.-])";
+        const string NoIdCharacterAfter = @"(?![\w.-])";
+        return Regex.IsMatch(line, NoIdCharacterBefore + Regex.Escape(id) + NoIdCharacterAfter);
+    }
 
     /// <summary>False for a refused action. Its result is in a note that follows before any other
     /// input.</summary>
@@ -190,7 +197,9 @@ internal static class JournalTrail
             }
         }
 
-        return next.Count == WindowSize;
+        // If the action's effects fill the window, its note lies beyond it.
+        var isAssumedDone = next.Count == WindowSize;
+        return isAssumedDone;
     }
 
     private static bool IsStateOf(in JournalEntry entry, string task) =>

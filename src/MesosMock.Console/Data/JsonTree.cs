@@ -12,7 +12,7 @@ internal sealed class JsonTree
     private static readonly JsonSerializerOptions Indented =
         new() { WriteIndented = true, Encoder = Relaxed };
 
-    private readonly List<(string Text, int Depth, int End, int Children)> _all = [];
+    private readonly List<Line> _all = [];
     private readonly HashSet<int> _folded = [];
     private readonly List<int> _shown = [];
 
@@ -47,10 +47,10 @@ internal sealed class JsonTree
     public string LineAt(int place)
     {
         var index = _shown[place];
-        var (text, depth, end, children) = _all[index];
+        var (text, depth, _, children) = _all[index];
         var isFolded = _folded.Contains(index);
         var arrow = isFolded ? "▸ " : "▾ ";
-        var mark = end > index ? arrow : "  ";
+        var mark = CanFold(index) ? arrow : "  ";
         var closing = text.EndsWith('[') ? "]" : "}";
         var rest = isFolded ? $" {children} {closing}" : "";
         return new string(' ', depth * 2) + mark + text + rest;
@@ -58,7 +58,7 @@ internal sealed class JsonTree
 
     public bool Toggle(int place)
     {
-        if (place >= _shown.Count || _all[_shown[place]].End <= _shown[place])
+        if (place >= _shown.Count || !CanFold(_shown[place]))
         {
             return false;
         }
@@ -72,6 +72,8 @@ internal sealed class JsonTree
         Arrange();
         return true;
     }
+
+    private bool CanFold(int index) => _all[index].End > index;
 
     private void Arrange()
     {
@@ -94,7 +96,7 @@ internal sealed class JsonTree
             var value = element.ValueKind == JsonValueKind.String
                 ? $"\"{JsonEncodedText.Encode(element.GetString() ?? "", Relaxed)}\""
                 : element.GetRawText();
-            _all.Add((name + value + comma, depth, _all.Count, 0));
+            _all.Add(new Line(name + value + comma, depth, End: _all.Count, Children: 0));
             return;
         }
 
@@ -102,7 +104,7 @@ internal sealed class JsonTree
         var count = isObject ? element.GetPropertyCount() : element.GetArrayLength();
         var opening = isObject ? "{" : "[";
         var closing = isObject ? "}" : "]";
-        _all.Add((name + opening, depth, start, count));
+        _all.Add(new Line(name + opening, depth, End: start, Children: count));
         var left = count;
         if (isObject)
         {
@@ -122,8 +124,12 @@ internal sealed class JsonTree
         }
 
         _all[start] = _all[start] with { End = _all.Count };
-        _all.Add((closing + comma, depth, _all.Count, 0));
+        _all.Add(new Line(closing + comma, depth, End: _all.Count, Children: 0));
     }
 
     private static string CommaBefore(int siblings) => siblings > 0 ? "," : "";
+
+    /// <summary>If a line opens an object or an array, <c>End</c> is the index of the line that
+    /// closes it. For other lines it is their own index.</summary>
+    private readonly record struct Line(string Text, int Depth, int End, int Children);
 }

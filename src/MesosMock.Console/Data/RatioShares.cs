@@ -22,6 +22,7 @@ internal static class RatioShares
     /// <summary>Makes all unlocked ratios equal, including FINISHED.</summary>
     public static int[] Even(IReadOnlyList<int> values, IReadOnlyList<bool> isLocked)
     {
+        // FINISHED is not among the values, and gets one more part.
         var parts = isLocked.Count(locked => !locked) + 1;
         var lockedSum = values.Where((_, i) => isLocked[i]).Sum();
         var part = (Whole - lockedSum) / parts;
@@ -54,14 +55,16 @@ internal static class RatioShares
         }
 
         var left = sum;
-        var parts = others.Select(i => (Row: i, Exact: (long)values[i] * sum)).ToArray();
-        foreach (var (row, exact) in parts)
+        List<(int Row, long Remainder)> parts = [];
+        foreach (var row in others)
         {
-            values[row] -= (int)(exact / all);
-            left -= (int)(exact / all);
+            var (taken, remainder) = Math.DivRem((long)values[row] * sum, all);
+            values[row] -= (int)taken;
+            left -= (int)taken;
+            parts.Add((row, remainder));
         }
 
-        foreach (var (row, _) in parts.OrderByDescending(part => part.Exact % all).Take(left))
+        foreach (var (row, _) in parts.OrderByDescending(part => part.Remainder).Take(left))
         {
             values[row]--;
         }

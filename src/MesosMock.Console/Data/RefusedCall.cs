@@ -27,8 +27,7 @@ internal static class RefusedCall
     public static string? SenderOf(TrafficRecord record, ClusterView view)
     {
         var id = ReadFrameworkId(record);
-        var stream = record.StreamId ?? record.Headers.FirstOrDefault(header =>
-            header.Key.Equals(StreamHeader, StringComparison.OrdinalIgnoreCase)).Value;
+        var stream = record.StreamId ?? FindStreamHeader(record);
         foreach (var framework in view.Frameworks)
         {
             if (framework.Id.Value == id || (stream is not null && framework.StreamId == stream))
@@ -39,6 +38,10 @@ internal static class RefusedCall
 
         return id;
     }
+
+    private static string? FindStreamHeader(TrafficRecord record) => record.Headers
+        .FirstOrDefault(pair => pair.Key.Equals(StreamHeader, StringComparison.OrdinalIgnoreCase))
+        .Value;
 
     private static string? ReadType(TrafficRecord record)
     {
@@ -76,13 +79,20 @@ internal static class RefusedCall
         {
             while (reader.Read())
             {
-                if (reader.CurrentDepth != depth || reader.TokenType != JsonTokenType.PropertyName
-                    || !reader.ValueTextEquals(wanted))
+                var isWantedProperty = reader.CurrentDepth == depth
+                    && reader.TokenType == JsonTokenType.PropertyName
+                    && reader.ValueTextEquals(wanted);
+                if (!isWantedProperty)
                 {
                     continue;
                 }
 
-                if (!reader.Read() || reader.TokenType != JsonTokenType.StartObject)
+                if (!reader.Read())
+                {
+                    return null;
+                }
+
+                if (reader.TokenType != JsonTokenType.StartObject)
                 {
                     return reader.TokenType == JsonTokenType.String ? reader.GetString() : null;
                 }

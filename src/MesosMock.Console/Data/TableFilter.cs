@@ -75,7 +75,7 @@ internal sealed class TableFilter<TRow>
         {
             if (_columns[i].Title.StartsWith(text[..colon], StringComparison.OrdinalIgnoreCase))
             {
-                return Read(text[(colon + 1)..], isNegated, i);
+                return ReadForColumn(text[(colon + 1)..], isNegated, i);
             }
         }
 
@@ -91,7 +91,7 @@ internal sealed class TableFilter<TRow>
         return new(text, isNegated, AllColumns);
     }
 
-    private Word Read(string text, bool isNegated, int place)
+    private Word ReadForColumn(string text, bool isNegated, int place)
     {
         var column = _columns[place];
         if (text is not ['>' or '<', ..])
@@ -105,7 +105,8 @@ internal sealed class TableFilter<TRow>
         }
         else if (text.Length > 1)
         {
-            if (TryParseNumber(text[1..], column.IsDuration, out var bound))
+            var bound = column.IsDuration ? ParseMilliseconds(text[1..]) : ParseNumber(text[1..]);
+            if (bound is not null)
             {
                 return new(text, isNegated, place, bound);
             }
@@ -127,7 +128,7 @@ internal sealed class TableFilter<TRow>
             return word.Text[0] == '>' ? number > bound : number < bound;
         }
 
-        if (word.Column >= 0)
+        if (word.Column != AllColumns)
         {
             return word.Text is ['=', .. var exact]
                 ? CellEquals(_columns[word.Column], row, exact)
@@ -168,31 +169,40 @@ internal sealed class TableFilter<TRow>
         return false;
     }
 
-    private static bool TryParseNumber(string text, bool isDuration, out double number)
+    private static double? ParseMilliseconds(string text)
+    {
+        // A number without a unit is in milliseconds, like the column.
+        if (double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number))
+        {
+            return number;
+        }
+
+        if (DurationText.TryParse(text, out TimeSpan time, out _))
+        {
+            return time.TotalMilliseconds;
+        }
+
+        return null;
+    }
+
+    /// <summary>Parses <c>1.5</c>, <c>10k</c> or <c>2m</c>; null for other text.</summary>
+    private static double? ParseNumber(string text)
     {
         var digits = text.TrimEnd('k', 'm', 'K', 'M');
         var isNumber = double.TryParse(
-            digits, NumberStyles.Float, CultureInfo.InvariantCulture, out number);
-        if (isDuration)
+            digits, NumberStyles.Float, CultureInfo.InvariantCulture, out var number);
+        if (!isNumber || double.IsNaN(number))
         {
-            // A number without a unit is in milliseconds, like the column.
-            if (!isNumber || digits.Length < text.Length)
-            {
-                isNumber = DurationText.TryParse(text, out TimeSpan time, out _);
-                number = time.TotalMilliseconds;
-            }
-
-            return isNumber;
+            return null;
         }
 
-        number *= text[digits.Length..] switch
+        return text[digits.Length..] switch
         {
-            "" => 1,
-            "k" or "K" => 1_000,
-            "m" or "M" => 1_000_000,
-            _ => double.NaN,
+            "" => number,
+            "k" or "K" => number * 1_000,
+            "m" or "M" => number * 1_000_000,
+            _ => null,
         };
-        return isNumber && !double.IsNaN(number);
     }
 
     /// <summary>A word of a filter. Without a bound the text counts.</summary>

@@ -144,8 +144,14 @@ internal sealed class TableModel<TRow>(
     /// <summary>Returns the selected row; false if no row is shown.</summary>
     public bool TrySelected(out TRow row)
     {
-        row = Count > 0 ? _index[Selected] : default!; // nobody looks at it then
-        return Count > 0;
+        if (Count == 0)
+        {
+            row = default!; // Callers do not read the row after false.
+            return false;
+        }
+
+        row = _index[Selected];
+        return true;
     }
 
     /// <summary>The marked rows that still exist, or the selected row if none is marked.</summary>
@@ -303,14 +309,17 @@ internal sealed class TableModel<TRow>(
         {
             var start = Stopwatch.GetTimestamp();
             var index = TableIndex<TRow>.Build(rows, columns, query);
+
+            // The marks that remain after this loop belong to rows that have vanished.
             for (var i = 0; i < rows.Count && marks.Count > 0; i++)
             {
                 marks.Remove(keyOf(rows[i]));
             }
 
             place = PlaceOf(index, key, place);
-            int? named = isNewFilter ? index.PlaceNamed(columns) : null;
-            return new(index, key, place, named, marks, Stopwatch.GetElapsedTime(start));
+            var named = isNewFilter ? index.PlaceNamed(columns) : -1;
+            var cost = Stopwatch.GetElapsedTime(start);
+            return new Outcome(index, key, place, named, marks, cost) { IsNewFilter = isNewFilter };
         }
     }
 
@@ -338,17 +347,18 @@ internal sealed class TableModel<TRow>(
         }
 
         var isThere = IsAt(index, place, key);
-        var prefersNamedRow = key == wanted && named is >= 0;
+        var prefersNamedRow = key == wanted && named >= 0;
         var leavesRow = prefersNamedRow || !isThere;
-        if (named is { } first && leavesRow)
+        if (outcome.IsNewFilter && leavesRow)
         {
             Top = 0;
-            MoveSelection(first);
+            MoveSelection(Math.Max(0, named));
             return;
         }
 
         if (isThere)
         {
+            // The list scrolls with the row, which so stays on the same line of the screen.
             Top += place - Selected;
             Selected = place;
             return;
@@ -356,7 +366,8 @@ internal sealed class TableModel<TRow>(
 
         if (before.Count > 0 && before.Query == index.Query)
         {
-            MoveSelection(Keep(before[Selected]));
+            var keptPlace = Keep(before[Selected]);
+            MoveSelection(keptPlace);
         }
         else
         {
@@ -418,7 +429,10 @@ internal sealed class TableModel<TRow>(
         TableIndex<TRow> Index,
         TargetKey? Wanted,
         int Place,
-        int? Named,
+        int Named,
         HashSet<TargetKey> VanishedMarks,
-        TimeSpan Cost);
+        TimeSpan Cost)
+    {
+        public bool IsNewFilter { get; init; }
+    }
 }

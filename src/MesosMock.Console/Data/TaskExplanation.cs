@@ -21,8 +21,10 @@ internal static class TaskExplanation
         lines.Add("");
         lines.Add("states, the newest first:");
         var line = new TextLine();
-        for (var i = 0; TaskHistory.WriteState(task, i, line.Clear()); i++)
+        var stateCount = task.History.Count;
+        for (var i = 0; i < stateCount; i++)
         {
+            TaskHistory.WriteState(task, i, line.Clear());
             lines.Add($"  {line}");
         }
 

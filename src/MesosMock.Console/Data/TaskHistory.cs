@@ -88,7 +88,8 @@ internal static class TaskHistory
         line.Add(TaskStateText.ToneOf(state), TaskStateText.WordOf(state));
         if (time is { } held)
         {
-            AddTime(line.Add(Tone.Text, " "), held);
+            line.Add(Tone.Text, " ");
+            AddTime(line, held);
         }
     }
 

@@ -127,15 +127,15 @@ internal sealed class FrameworkTasks
 
         _framework = framework;
         _withEnded = withEnded;
-        Ended = SortEnded(framework, view, now);
+        UpdateEnded(framework, view, now);
         TaskView[] living = [.. framework.Tasks, .. framework.UnreachableTasks];
-        Listed = _justEnded.Count > 0 ? WithJustEnded(living) : living;
+        Listed = _justEnded.Count > 0 ? MoveJustEndedAmong(living) : living;
         return true;
     }
 
-    /// <summary>Finds the recently ended tasks and when they leave their positions. Returns the
+    /// <summary>Finds the recently ended tasks and when they leave their positions. Lists the
     /// other ended tasks if requested.</summary>
-    private TaskView[] SortEnded(FrameworkView framework, ClusterView view, TimeSpan now)
+    private void UpdateEnded(FrameworkView framework, ClusterView view, TimeSpan now)
     {
         List<TaskView> ended = [];
         Dictionary<TaskView, TimeSpan> leaveAt = [];
@@ -169,19 +169,25 @@ internal sealed class FrameworkTasks
         }
 
         _leaveAt = leaveAt;
-        return [.. ended];
+        Ended = [.. ended];
     }
 
     /// <summary>Real time since a task ended, at most the time that it keeps its
     /// position.</summary>
     private static TimeSpan AgeOf(TaskView task, ClusterView view)
     {
-        var last = task.Statuses.Count - 1;
-        var age = last < 0 ? TimeSpan.MaxValue : view.Now - task.ReachedAt(last);
-        return age < StayTime * view.Clock.Speed ? age / view.Clock.Speed : StayTime;
+        if (task.Statuses.Count == 0)
+        {
+            return StayTime;
+        }
+
+        var simulatedAge = view.Now - task.ReachedAt(task.Statuses.Count - 1);
+        var simulatedStay = StayTime * view.Clock.Speed;
+        return simulatedAge < simulatedStay ? simulatedAge / view.Clock.Speed : StayTime;
     }
 
-    private TaskView[] WithJustEnded(TaskView[] living)
+    /// <summary>Puts each recently ended task where it was listed before, or else last.</summary>
+    private TaskView[] MoveJustEndedAmong(TaskView[] living)
     {
         List<TaskView> rows = new(living.Length + _justEnded.Count);
         var next = 0;

@@ -34,6 +34,8 @@ internal sealed record ToneText(string Text, TextRun[] Runs)
             var indent = end > 0 ? Indent : "";
             var start = Text.IndexOf(part, end, StringComparison.Ordinal);
             end = start + part.Length;
+
+            // The runs move with the part. Those that began before it now begin with its line.
             var shiftedRuns = Runs.Select(run => run with
             {
                 Start = run.Start <= start ? 0 : run.Start - start + indent.Length,
@@ -86,13 +88,14 @@ internal sealed class TextLine
         return this;
     }
 
-    public TextLine In(Tone tone) => In(new TextRun(_length, tone));
+    public TextLine In(Tone tone) => StartRun(new TextRun(_length, tone));
 
     public TextLine In(Tone tone, RowLook look) =>
-        In(new TextRun(_length, tone) { RowLook = look });
+        StartRun(new TextRun(_length, tone) { RowLook = look });
 
     /// <summary>Colours the following text like a graph at a height from 0 to 1.</summary>
-    public TextLine InHeat(double share) => In(new TextRun(_length, Tone.Graph, (float)share));
+    public TextLine InHeat(double share) =>
+        StartRun(new TextRun(_length, Tone.Graph, (float)share));
 
     public TextLine Add(ReadOnlySpan<char> text)
     {
@@ -112,10 +115,14 @@ internal sealed class TextLine
     {
         foreach (var (place, run) in text.Runs.Index())
         {
-            var end = place + 1 < text.Runs.Length ? text.Runs[place + 1].Start : int.MaxValue;
+            var isLast = place == text.Runs.Length - 1;
+            var nextStart = isLast ? text.Text.Length : text.Runs[place + 1].Start;
+
+            // A wrapped line may have runs that start beyond its end.
             var start = Math.Min(run.Start, text.Text.Length);
-            In(run with { Start = _length })
-                .Copy(text.Text.AsSpan(start, Math.Min(end, text.Text.Length) - start));
+            var end = Math.Min(nextStart, text.Text.Length);
+            StartRun(run with { Start = _length });
+            Copy(text.Text.AsSpan(start, end - start));
         }
 
         return this;
@@ -178,7 +185,7 @@ internal sealed class TextLine
 
     public override string ToString() => Span.ToString();
 
-    private TextLine In(TextRun run)
+    private TextLine StartRun(TextRun run)
     {
         if (_runs.Count > 0 && _runs[^1].Start == _length)
         {

@@ -50,10 +50,12 @@ internal sealed class TimelineFeed(int rowsMax)
     {
         foreach (ref readonly var entry in entries)
         {
-            if (!withoutFrequent || !IsFrequent(entry))
+            if (withoutFrequent && IsFrequent(entry))
             {
-                Add(entry);
+                continue;
             }
+
+            AddEntry(entry);
         }
 
         if (_rows.Count > rowsMax)
@@ -77,69 +79,98 @@ internal sealed class TimelineFeed(int rowsMax)
         _rows.RemoveRange(0, _rows.Count - rowsMax);
     }
 
-    private void Add(in JournalEntry entry)
+    private void AddEntry(in JournalEntry entry)
     {
         if (_action is not null && _action.TryAddEffect(entry))
         {
             _action = null;
         }
 
-        if (!IsAll && IsUpdate(entry) && IsRepeated(entry))
+        if (IsAll)
         {
+            AddOwnRow(entry);
             return;
         }
 
-        var isCounted = IsNotable(entry) || entry is { Kind: JournalKind.Note, Agent: not null };
-        if (isCounted && !IsAll)
+        if (IsUpdate(entry))
         {
-            Count(entry);
-        }
-        else if (IsAll || IsImportant(entry))
-        {
-            _counted.Clear();
-            var row = new TimelineRow(entry);
-            if (entry.Kind == JournalKind.Action)
+            var isRepeated = IsRepeated(entry);
+            RememberUpdate(entry);
+            if (isRepeated)
             {
-                _action = row;
+                return;
             }
+        }
+        else if (IsDrawnProblem(entry))
+        {
+            Remember(entry, LastOf(entry).State, isDrawn: true);
+        }
 
-            Add(row);
+        if (IsNotable(entry) || entry is { Kind: JournalKind.Note, Agent: not null })
+        {
+            AddToSharedRow(entry);
+        }
+        else if (IsImportant(entry))
+        {
+            AddOwnRow(entry);
         }
     }
 
-    private void Add(TimelineRow row)
+    private void AddOwnRow(in JournalEntry entry)
+    {
+        _counted.Clear();
+        var row = new TimelineRow(entry);
+        if (entry.Kind == JournalKind.Action)
+        {
+            _action = row;
+        }
+
+        AppendRow(row);
+    }
+
+    private void AppendRow(TimelineRow row)
     {
         _rows.Add(row);
         Made++;
     }
 
-    private void Count(in JournalEntry entry)
+    private void AddToSharedRow(in JournalEntry entry)
     {
         var isOfAgent = entry.Kind == JournalKind.Note;
         var kind = (entry.Framework, entry.State ?? AgentChange.TextOf(entry), entry.Reason);
-        if (_counted.TryGetValue(kind, out var row)
-            && (!isOfAgent || entry.Time - row.Entry.Time < NotesTimeMax))
+        if (_counted.TryGetValue(kind, out var row))
         {
-            row.Add(entry);
-            return;
+            var isLateNote = isOfAgent && entry.Time - row.Entry.Time >= NotesTimeMax;
+            if (!isLateNote)
+            {
+                row.Add(entry);
+                return;
+            }
         }
 
-        row = new(entry);
+        row = new TimelineRow(entry);
         _counted[kind] = row;
-        Add(row);
+        AppendRow(row);
     }
 
     /// <summary>Whether an update is a retry, or its outcome was already reported by the random
     /// draw.</summary>
     private bool IsRepeated(in JournalEntry entry)
     {
-        var (state, isDrawn) = _states.GetValueOrDefault((entry.Framework, entry.Task));
-        var isProblem = IsProblem(entry.State);
-        Remember(entry, entry.State, isDrawn && !isProblem);
+        var (state, isDrawn) = LastOf(entry);
 
         // A TASK_ERROR is never retried: another one is about another task with the same ID.
         var isRetry = state == entry.State && state != "TASK_ERROR";
-        return isRetry || (isDrawn && isProblem);
+        return isRetry || (isDrawn && IsProblem(entry.State));
+    }
+
+    private (string? State, bool IsDrawn) LastOf(in JournalEntry entry) =>
+        _states.GetValueOrDefault((entry.Framework, entry.Task));
+
+    private void RememberUpdate(in JournalEntry entry)
+    {
+        var awaitsDrawnOutcome = LastOf(entry).IsDrawn && !IsProblem(entry.State);
+        Remember(entry, entry.State, awaitsDrawnOutcome);
     }
 
     private void Remember(in JournalEntry entry, string? state, bool isDrawn)
@@ -152,7 +183,10 @@ internal sealed class TimelineFeed(int rowsMax)
         _states[(entry.Framework, entry.Task)] = (state, isDrawn);
     }
 
-    private bool IsImportant(in JournalEntry entry)
+    private static bool IsDrawnProblem(in JournalEntry entry) =>
+        entry is { Kind: JournalKind.Draw, State: not "TASK_FINISHED" };
+
+    private static bool IsImportant(in JournalEntry entry)
     {
         switch (entry.Kind)
         {
@@ -162,10 +196,8 @@ internal sealed class TimelineFeed(int rowsMax)
             case JournalKind.Note when entry.Type != ProcessEntries.Type:
                 return entry.Framework is not null || entry.Agent is not null
                     || entry.Type == JournalEntry.OfMaster;
-            case JournalKind.Draw when entry.State != "TASK_FINISHED":
-                var (state, _) = _states.GetValueOrDefault((entry.Framework, entry.Task));
-                Remember(entry, state, isDrawn: true);
-                return true;
+            case JournalKind.Draw:
+                return IsDrawnProblem(entry);
             default:
                 return entry is { Kind: JournalKind.Event, Type: "ERROR" };
         }

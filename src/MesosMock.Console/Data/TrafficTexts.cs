@@ -84,8 +84,8 @@ internal static class TrafficTexts
             var body = record.Path.EndsWith("/scheduler", StringComparison.Ordinal)
                 ? Subscribe
                 : Watch;
-            return $"# {Json(record).ReplaceLineEndings("\n# ")}\n"
-                + $"{start} \\\n  --data-raw {Quote(body)}";
+            var eventAsComment = "# " + Json(record).ReplaceLineEndings("\n# ");
+            return $"{eventAsComment}\n{start} \\\n  --data-raw {Quote(body)}";
         }
 
         var text = new StringBuilder(start);
@@ -116,5 +116,6 @@ internal static class TrafficTexts
         return $"{offset:x6}  {numbers,-47}  {string.Concat(characters)}";
     }
 
+    /// <summary>Quotes for a shell: <c>it's</c> becomes <c>'it'\''s'</c>.</summary>
     private static string Quote(string text) => $"'{text.Replace("'", "'\\''")}'";
 }

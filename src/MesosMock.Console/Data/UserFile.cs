@@ -2,8 +2,8 @@ namespace MesosMock.Console.Data;
 
 /// <summary>
 /// Writes files that belong to the user. What was there stays whole until the new content is on
-/// the disk: a full disk or a killed process loses nothing. Only a file whose folder takes no other
-/// one, such as a single mounted file, is written in place.
+/// the disk: a full disk or a killed process loses nothing. A file is written in place only if it
+/// cannot be replaced by a new one, as with a single mounted file.
 /// </summary>
 internal static class UserFile
 {
@@ -32,8 +32,11 @@ internal static class UserFile
     /// <exception cref="IOException">It exists, or cannot be written; then there is none.
     /// </exception>
     /// <exception cref="UnauthorizedAccessException">The same, without permission.</exception>
-    public static void Create(string path, ReadOnlySpan<byte> content) =>
+    public static void Create(string path, ReadOnlySpan<byte> content)
+    {
+        // With nothing to replace, every failure throws, so the result is always true.
         TryWriteBeside(path, content, replaces: false);
+    }
 
     /// <summary>Whether a path stands for a stream, not for a file.</summary>
     public static bool IsDevice(string path)
@@ -71,7 +74,8 @@ internal static class UserFile
         {
             File.Delete(beside);
 
-            // Report the user's path, not the temporary one. The second exception is a size limit.
+            // Report the user's path, not the temporary one.
+            // .NET throws ArgumentOutOfRangeException if the file exceeds a size limit.
             throw new IOException(
                 error.Message.Replace(beside, path, StringComparison.Ordinal), error);
         }
