@@ -70,9 +70,13 @@ internal sealed class AgentsPane : TablePane<AgentView>
 
     public override bool Back()
     {
-        var wasMap = IsMap;
-        Model.OtherColumns = null;
-        return wasMap || base.Back();
+        if (IsMap)
+        {
+            Model.OtherColumns = null;
+            return true;
+        }
+
+        return base.Back();
     }
 
     public override void WriteNote(TextLine line)
@@ -109,7 +113,8 @@ internal sealed class AgentsPane : TablePane<AgentView>
         {
             case 0:
                 line.Add(row.Hostname).Add("  ").Add(row.Ip).Add(':').Add(row.Port);
-                WriteState(row, line.Add("  "));
+                line.Add("  ");
+                WriteState(row, line);
                 if (row.ReturnsAt is { } back && View is { } view && back > view.Now)
                 {
                     line.Add(Tone.Dim, "  back in ").In(Tone.Text).AddTime(back - view.Now);

@@ -67,8 +67,8 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
                 }
                 else
                 {
-                    line.Add(Tone.Dim, "  registered for ").In(Tone.Text)
-                        .AddTime((View?.Now ?? row.RegisteredAt) - row.RegisteredAt);
+                    var duration = View is null ? TimeSpan.Zero : View.Now - row.RegisteredAt;
+                    line.Add(Tone.Dim, "  registered for ").In(Tone.Text).AddTime(duration);
                 }
 
                 line.Add(Tone.Dim, "  stream ").Add(Tone.Text, row.StreamId ?? "none");
@@ -108,6 +108,8 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
     private static void Open(FrameworkView row, ConsoleContext context)
     {
         var words = SafeText.Of(row.Info.Name).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+
+        // A filter has no quotes, so only a name of one word can be matched exactly.
         var column = words.Length == 1 ? "framework:=" : "framework:";
         context.Goto("tasks /" + string.Join(' ', words.Select(word => column + word)));
     }
@@ -140,7 +142,8 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
         }
         else
         {
-            _faults.WriteMark(framework, line.Add(Tone.Running, "● connected"));
+            line.Add(Tone.Running, "● connected");
+            _faults.WriteMark(framework, line);
         }
     }
 

@@ -49,6 +49,8 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
     {
         var count = View?.Lint.Dropped ?? 0;
         var dropped = count > 0 ? $" · {count:N0} dropped" : "";
+
+        // The usual note must leave room for this suffix.
         line.Room -= dropped.Length;
         base.WriteNote(line);
         line.Room += dropped.Length;
@@ -148,11 +150,14 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
             && entry.Framework == row.Framework
             && entry.Detail == row.Message;
 
-        var showsEvidence = row.Evidence is [.., var last]
-            && timeline.Reveal(entry => entry.Sequence == last);
+        if (row.Evidence is [.., var last] && timeline.TryReveal(entry => entry.Sequence == last))
+        {
+            context.Goto("timeline");
+            return;
+        }
 
         // The finding's own entry stays in the timeline longer than calls and events.
-        if (showsEvidence || timeline.Reveal(IsOwnEntry))
+        if (timeline.TryReveal(IsOwnEntry))
         {
             context.Goto("timeline");
         }

@@ -60,14 +60,7 @@ internal sealed class MessagePage(
             _ => Show((_view + 1) % Views.Length)),
         KeyBinding.Rare("previous-view", "Shift-Tab Left", "shows the previous view",
             _ => Show((_view + Views.Length - 1) % Views.Length)),
-        new("fold", "Enter Space", "folds", "folds or unfolds the JSON object", context =>
-        {
-            var isToggled = _tree is not null && _tree.Toggle(Selected);
-            if (!isToggled && Selected < Count)
-            {
-                context.Open(new TextPage(row.Type, LineAt(Selected).Trim()));
-            }
-        }),
+        new("fold", "Enter Space", "folds", "folds or unfolds the JSON object", FoldOrOpenLine),
         new("whole", "b", "full body", "shows all of a large message", _ =>
         {
             _isWhole = true;
@@ -76,6 +69,19 @@ internal sealed class MessagePage(
         new("copy", "y", "copies", "copies the row, in a format that you choose",
             context => context.Open(CopyMenuOf(row, context))),
     ];
+
+    private void FoldOrOpenLine(ConsoleContext context)
+    {
+        if (_tree is not null && _tree.Toggle(Selected))
+        {
+            return;
+        }
+
+        if (Selected < Count)
+        {
+            context.Open(new TextPage(row.Type, LineAt(Selected).Trim()));
+        }
+    }
 
     private string LineAt(int place)
     {
@@ -96,12 +102,13 @@ internal sealed class MessagePage(
         "headers" => HeaderLines(),
         "conversation" => [.. conversation.Select(TrafficTexts.LineOf)],
         _ when !_isWhole => [$"{row.Record.Size:N0} bytes: b shows all of them"],
-        "JSON" => JsonLines(),
+        "JSON" => LoadJson(),
         "raw" => RawLines(),
         _ => TrafficTexts.Curl(row.Record, url).Split('\n'),
     };
 
-    private IReadOnlyList<string> JsonLines()
+    /// <summary>Builds the tree. Returns the lines to show if the text is not JSON.</summary>
+    private IReadOnlyList<string> LoadJson()
     {
         var text = TrafficTexts.Json(row.Record);
         _tree = JsonTree.Read(text);

@@ -44,10 +44,13 @@ internal sealed class RatiosPane : TablePane<RatioRow>
 
     public override void Watch(ClusterView view) => _seen.Watch(view);
 
-    public override void WriteNote(TextLine line) => line
-        .Add(_values.Shares.Sum() / (double)RatioShares.Percent, "0.##")
-        .Add("% set · ┃ marks the ")
-        .AddCount(_seen.Total).Add(_seen.Total == 1 ? " outcome drawn" : " outcomes drawn");
+    public override void WriteNote(TextLine line)
+    {
+        var percentSet = _values.Shares.Sum() / (double)RatioShares.Percent;
+        var noun = _seen.Total == 1 ? " outcome" : " outcomes";
+        line.Add(percentSet, "0.##").Add("% set · ");
+        line.Add("┃ marks the ").AddCount(_seen.Total).Add(noun).Add(" drawn");
+    }
 
     public override void Point(int place, int column, double share, ConsoleContext context)
     {

@@ -83,7 +83,7 @@ internal sealed class TasksPane : TablePane<TaskView>
         {
             if (_unmatched.View != View || _unmatched.Filter != Model.Query.Filter)
             {
-                _unmatched = (View, Model.Query.Filter, CountEnded());
+                _unmatched = (View, Model.Query.Filter, DescribeEndedMatches());
             }
 
             return _unmatched.Text;
@@ -141,7 +141,7 @@ internal sealed class TasksPane : TablePane<TaskView>
         word.StartsWith("state:", StringComparison.OrdinalIgnoreCase)
         && EndedStates.Any(state => word.Contains(state, StringComparison.OrdinalIgnoreCase));
 
-    private Placeholder CountEnded()
+    private Placeholder DescribeEndedMatches()
     {
         if (_withEnded || View is null)
         {
@@ -166,7 +166,7 @@ internal sealed class TasksPane : TablePane<TaskView>
     protected override IReadOnlyList<TargetKey> SelectorKeysOf(IReadOnlyList<TaskView> rows) =>
         TaskRows.NamesOf(rows, View is { } view ? RowsOf(view) : []);
 
-    // A list with a row has a snapshot.
+    // View is not null in OnRow, because rows come with a snapshot.
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
         new("force", "f", "force", "opens a menu to force any task state",
@@ -254,9 +254,13 @@ internal sealed class TasksPane : TablePane<TaskView>
 
         remaining--;
         var facts = TaskFacts.RowsOf(row, View);
-        return remaining < facts.Count
-            ? WriteFacts(facts[remaining], line)
-            : TaskHistory.WriteState(row, remaining - facts.Count, line);
+        if (remaining < facts.Count)
+        {
+            WriteFacts(facts[remaining], line);
+            return true;
+        }
+
+        return TaskHistory.WriteState(row, remaining - facts.Count, line);
     }
 
     private void WriteSummary(TaskView task, TextLine line)
@@ -295,15 +299,13 @@ internal sealed class TasksPane : TablePane<TaskView>
         }
     }
 
-    private static bool WriteFacts((string Label, string Value)[] facts, TextLine line)
+    private static void WriteFacts((string Label, string Value)[] facts, TextLine line)
     {
         for (var i = 0; i < facts.Length; i++)
         {
             line.Add(Tone.Dim, i > 0 ? "  " : "").Add(facts[i].Label).Add(' ')
                 .Add(Tone.Text, facts[i].Value);
         }
-
-        return true;
     }
 
     private TimeSpan SinceOf(TaskView task)

@@ -90,14 +90,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
                 return end - _last;
             }
 
-            if (_counted.After != _last)
-            {
-                _next.Begin(isAll: false);
-                _counted = (_last, _last);
-            }
-
-            Read(_next, _counted.Last, end);
-            _counted.Last = end;
+            ReadUnshownUpTo(end);
             return _next.Made;
         }
     }
@@ -114,7 +107,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
     /// <summary>Selects the newest such entry. For that it clears the filter, and switches between
     /// all entries and the important ones. False if neither has it.</summary>
-    public bool Reveal(Func<JournalEntry, bool> isWanted)
+    public bool TryReveal(Func<JournalEntry, bool> isWanted)
     {
         bool IsMatch(TimelineRow row) => row.Entries.Any(isWanted);
         Show(ReadNew());
@@ -154,6 +147,19 @@ internal sealed class TimelinePane(ConsoleSources sources)
         return _shown;
     }
 
+    private void ReadUnshownUpTo(long end)
+    {
+        var hasListAdvanced = _counted.After != _last;
+        if (hasListAdvanced)
+        {
+            _next.Begin(isAll: false);
+            _counted = (After: _last, Last: _last);
+        }
+
+        Read(_next, _counted.Last, end);
+        _counted.Last = end;
+    }
+
     private void Read(TimelineFeed feed, long after, long end)
     {
         var countMax = feed.IsAll ? RowsMax : EntriesMax;
@@ -170,7 +176,8 @@ internal sealed class TimelinePane(ConsoleSources sources)
             var next = _page.AsSpan(0, count);
             after = next[^1].Sequence;
             var beyondEnd = (int)Math.Clamp(after - end, 0, count);
-            feed.Add(next[..^beyondEnd], withoutFrequent: after <= end - EntriesAtOnceMax);
+            var isFarBehind = end - after >= EntriesAtOnceMax;
+            feed.Add(next[..^beyondEnd], withoutFrequent: isFarBehind);
         }
     }
 

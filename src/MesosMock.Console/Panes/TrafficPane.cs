@@ -81,7 +81,9 @@ internal sealed class TrafficPane(ConsoleSources sources)
         }
     }
 
-    protected override long Newer => (sources.Traffic?.Totals.Messages ?? _seen) - _seen;
+    protected override long Newer => sources.Traffic is { } traffic
+        ? traffic.Totals.Messages - _seen
+        : 0;
 
     public override void Watch(ClusterView view) => _meter.Update();
 
@@ -97,7 +99,8 @@ internal sealed class TrafficPane(ConsoleSources sources)
 
         if (_acknowledged is { } update && line.Span.Length + DelayRoom <= line.Room)
         {
-            WriteDelay(update, line.Add(" · last acknowledged in "));
+            line.Add(" · last acknowledged in ");
+            WriteDelay(update, line);
         }
     }
 
@@ -283,12 +286,13 @@ internal sealed class TrafficPane(ConsoleSources sources)
 
         var interference = row.Record.Interference?.Kind;
         var isLost = interference is InterferenceKind.Lost or InterferenceKind.Swallowed;
-        if (!row.Record.IsCall && !isLost)
+        var isDeliveredUpdate = !row.Record.IsCall && !isLost;
+        var isAcknowledgement = row.Record.IsCall && row.IsUndisturbed;
+        if (isDeliveredUpdate)
         {
             _unacknowledged[uuid] = row;
         }
-        else if (row is { Record.IsCall: true, IsUndisturbed: true }
-            && _unacknowledged.Remove(uuid, out var update))
+        else if (isAcknowledgement && _unacknowledged.Remove(uuid, out var update))
         {
             update.Delay = row.Record.Time - update.Record.Time;
             row.IsFolded = true;
@@ -358,7 +362,8 @@ internal sealed class TrafficPane(ConsoleSources sources)
         }
         else if (row is { Record.IsCall: false, Delay: not null })
         {
-            WriteDelay(row, line.Add(Tone.Running, "✓ ").Add(Tone.Dim, "acknowledged in "));
+            line.Add(Tone.Running, "✓ ").Add(Tone.Dim, "acknowledged in ");
+            WriteDelay(row, line);
         }
         else if (record is { IsCall: false, Interference: null, Message.UpdateUuid: not null })
         {

@@ -30,6 +30,7 @@ internal sealed class RemoteChecks(
     {
         try
         {
+            // Only the checks are wanted here, so the request skips all runs.
             var listing = await control
                 .GetChecksAsync(framework.Value, after: long.MaxValue, cancellation)
                 .ConfigureAwait(false);

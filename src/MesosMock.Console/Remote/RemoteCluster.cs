@@ -113,21 +113,25 @@ internal sealed class RemoteCluster : IClusterConsole, ITaskOutputs, IAsyncDispo
         ThreadPool.UnsafeQueueUserWorkItem(_ => take(answer), null);
 
     private void PostRequest(Func<CancellationToken, Task> request) =>
-        Post(() => request(_stop.Token));
+        Enqueue(() => request(_stop.Token));
 
     private void Post<T>(Func<Task<T>> call, Action<T> take) =>
-        Post(async () => take(await call().ConfigureAwait(false)));
+        Enqueue(async () =>
+        {
+            var answer = await call().ConfigureAwait(false);
+            take(answer);
+        });
 
-    // One at a time, so that quick key presses are handled in order.
-    private void Post(Func<Task> call)
+    // Calls run one at a time, so that quick key presses are handled in order.
+    private void Enqueue(Func<Task> call)
     {
         lock (_lock)
         {
-            _lastCall = PostAsync(_lastCall, call);
+            _lastCall = RunAfterAsync(_lastCall, call);
         }
     }
 
-    private static async Task PostAsync(Task before, Func<Task> call)
+    private static async Task RunAfterAsync(Task before, Func<Task> call)
     {
         await before.ConfigureAwait(
             ConfigureAwaitOptions.ForceYielding | ConfigureAwaitOptions.SuppressThrowing);
@@ -141,7 +145,8 @@ internal sealed class RemoteCluster : IClusterConsole, ITaskOutputs, IAsyncDispo
         {
             var feed = new SnapshotFeed(_snapshots, _address);
             var problem = await FollowAsync(feed).ConfigureAwait(false);
-            if (feed.Run.Length > 0)
+            var wasConnected = feed.Run.Length > 0;
+            if (wasConnected)
             {
                 pause = PauseMin;
             }
@@ -161,7 +166,8 @@ internal sealed class RemoteCluster : IClusterConsole, ITaskOutputs, IAsyncDispo
     {
         try
         {
-            // With this connection open, the user can still end a fault of the certificate.
+            // An empty check opens the connection for actions early. Through it, the user can
+            // still end a later fault of the certificate.
             if (_address.IsHttps)
             {
                 Check([], _ => { });

@@ -46,7 +46,8 @@ internal sealed class SnapshotFeed(ControlClient control, RemoteAddress address)
         while (snapshots.Count == 0)
         {
             var bytes = await ReadPartAsync(cancellation).ConfigureAwait(false);
-            if (_reader.Read(bytes, snapshots) != bytes.Length)
+            var consumed = _reader.Read(bytes, snapshots);
+            if (consumed != bytes.Length)
             {
                 throw new FormatException("the answer is cut off");
             }
@@ -68,8 +69,8 @@ internal sealed class SnapshotFeed(ControlClient control, RemoteAddress address)
         timeout.CancelAfter(ReadTimeout);
         using var response = await control.OpenAsync($"console?after={_part}", timeout.Token)
             .ConfigureAwait(false);
-        if (response.StatusCode != HttpStatusCode.OK
-            || HeaderOf(response, SnapshotHeaders.Format) is not { } format)
+        var format = HeaderOf(response, SnapshotHeaders.Format);
+        if (response.StatusCode != HttpStatusCode.OK || format is null)
         {
             throw new ConnectionProblemException(
                 await ExplainAsync(response, timeout.Token).ConfigureAwait(false));

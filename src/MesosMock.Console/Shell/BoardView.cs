@@ -8,6 +8,8 @@ namespace MesosMock.Console.Shell;
 /// <summary>The board on the screen.</summary>
 internal sealed class BoardView : FramedView
 {
+    private static readonly int[] AllRows = [];
+
     private readonly BoardPane _pane;
     private readonly ConsoleApp _app;
     private readonly TextLine _line = new();
@@ -17,7 +19,7 @@ internal sealed class BoardView : FramedView
     private int[] _hashes = [];
 
     // The rows to draw next; empty for all. Drawing all rows of cells takes longer than a frame.
-    private int[] _changed = [];
+    private int[] _changed = AllRows;
 
     public BoardView(BoardPane pane, ConsoleApp app, Func<Look> look)
         : base(look)
@@ -37,7 +39,7 @@ internal sealed class BoardView : FramedView
         int[] hashes = [.. Enumerable.Range(0, area.Height).Select(HashOf)];
         int[] changed = [.. Enumerable.Range(0, hashes.Length)
             .Where(y => hashes[y] != _hashes.ElementAtOrDefault(y))];
-        _changed = NeedsDraw ? [] : changed;
+        _changed = NeedsDraw ? AllRows : changed;
         _hashes = hashes;
         if (changed.Length > 0)
         {
@@ -48,7 +50,7 @@ internal sealed class BoardView : FramedView
     }
 
     /// <summary>Redraws everything next time, because a dialog covered it.</summary>
-    public void RedrawAll() => _changed = [];
+    public void RedrawAll() => _changed = AllRows;
 
     /// <summary>Not needed: each row is cleared when it is drawn.</summary>
     protected override bool OnClearingViewport() => true;
@@ -56,7 +58,7 @@ internal sealed class BoardView : FramedView
     protected override bool OnDrawingContent(DrawContext? context)
     {
         var look = CurrentLook();
-        var rowsToDraw = _changed.Length > 0 ? _changed : Enumerable.Range(0, Viewport.Height);
+        var rowsToDraw = _changed.Length == 0 ? Enumerable.Range(0, Viewport.Height) : _changed;
         foreach (var y in rowsToDraw)
         {
             Move(0, y);
@@ -71,7 +73,7 @@ internal sealed class BoardView : FramedView
             }
         }
 
-        _changed = [];
+        _changed = AllRows;
         return true;
     }
 
@@ -85,7 +87,7 @@ internal sealed class BoardView : FramedView
         }
 
         _app.Show(_pane);
-        if (_pane.Point(place.X, place.Y) && isRight)
+        if (_pane.TryMoveCursorTo(place.X, place.Y) && isRight)
         {
             _app.Run("chaos");
         }

@@ -58,6 +58,7 @@ internal sealed class ConsoleHost : IDisposable
     public const int LogLinesWaitingMax = 10_000;
 
     // Terminals ignore longer texts: the smallest known limit is 74,994 bytes of text.
+    // This is their length in Base64.
     private const int CopyLengthMax = 99_992;
 
     private const int CopiedShownMax = 100;
@@ -128,7 +129,8 @@ internal sealed class ConsoleHost : IDisposable
         IClusterConsole cluster, IClusterTraffic traffic, IClusterJournal journal, string url) =>
         Post(() =>
     {
-        // The shell starts slowly, so the first frame and the server must not wait for it.
+        // The guard starts a shell, which is slow. It comes this late, so that the first frame
+        // and the server do not wait for it.
         _terminal.Guard();
         _cluster = cluster;
         _views = new ViewFeed(cluster, _time);
@@ -176,7 +178,8 @@ internal sealed class ConsoleHost : IDisposable
     public void Resume()
     {
         // If the user suspended the process in the console, the screen is already redrawn.
-        if (!Interlocked.Exchange(ref _hasStoppedItself, false))
+        var hadStoppedItself = Interlocked.Exchange(ref _hasStoppedItself, false);
+        if (!hadStoppedItself)
         {
             Post(() => Leave(isSuspended: false));
         }
@@ -441,13 +444,18 @@ internal sealed class ConsoleHost : IDisposable
 
     /// <summary>Handles clicks and drags, but not every mouse move; or leaves the mouse to the
     /// terminal.</summary>
-    private void UseMouse(bool isOn) =>
-        _gui?.Driver?.WriteRaw(
-            isOn ? "\e[?1003l\e[?1002h\e[?1006h" : "\e[?1003l\e[?1002l\e[?1006l");
+    private void UseMouse(bool isOn)
+    {
+        const string MovesOff = "\e[?1003l";
+        const string ClicksOn = "\e[?1002h\e[?1006h";
+        const string ClicksOff = "\e[?1002l\e[?1006l";
+        var clicks = isOn ? ClicksOn : ClicksOff;
+        _gui?.Driver?.WriteRaw(MovesOff + clicks);
+    }
 
     private void Copy(string text)
     {
-        // Terminals without support ignore the sequence; tmux needs it wrapped.
+        // OSC 52 sets the clipboard. Terminals without support ignore it; tmux needs it wrapped.
         var base64 = Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
         if (base64.Length <= CopyLengthMax)
         {

@@ -112,8 +112,8 @@ internal sealed class ConsoleScreen : IDisposable
     /// arrive before the next frame.</summary>
     private void CatchUp()
     {
-        if (_isFiltering != _app.IsFiltering
-            || !_dialogs.Select(open => open.View.Shown).SequenceEqual(_app.Context.Dialogs))
+        var shownDialogs = _dialogs.Select(open => open.View.Shown);
+        if (_isFiltering != _app.IsFiltering || !shownDialogs.SequenceEqual(_app.Context.Dialogs))
         {
             Show();
         }
@@ -147,7 +147,15 @@ internal sealed class ConsoleScreen : IDisposable
 
         CatchUp();
         IsStale = true;
-        if (KeyReader.NameOf(key) is not { } name || _app.Press(name))
+        if (KeyReader.NameOf(key) is not { } name)
+        {
+            // A key without a name must not reach a text field.
+            key.Handled = true;
+            return;
+        }
+
+        var wasHandled = _app.Press(name);
+        if (wasHandled)
         {
             key.Handled = true;
         }
@@ -158,8 +166,10 @@ internal sealed class ConsoleScreen : IDisposable
     private void OnMouse(object? sender, Mouse mouse)
     {
         IsStale = true;
-        if (_dialogs.Count == 0 || !mouse.Flags.HasFlag(MouseFlags.LeftButtonClicked)
-            || _dialogs[^1].View.Frame.Contains(mouse.ScreenPosition))
+        var isClickOutsideDialog = _dialogs.Count > 0
+            && mouse.Flags.HasFlag(MouseFlags.LeftButtonClicked)
+            && !_dialogs[^1].View.Frame.Contains(mouse.ScreenPosition);
+        if (!isClickOutsideDialog)
         {
             return;
         }

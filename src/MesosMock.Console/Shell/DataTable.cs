@@ -10,6 +10,7 @@ namespace MesosMock.Console.Shell;
 /// always all rows.</summary>
 internal sealed class DataTable : View
 {
+    // The sign of a row comes first, so column n of the model is column n + 1 on the screen.
     private const int SignColumn = 0;
     private const int WheelRows = 3;
 
@@ -77,15 +78,13 @@ internal sealed class DataTable : View
         SetContentHeight(_model.Count + _titleRows);
         var rows = Math.Max(1, Viewport.Height - _titleRows);
         _model.PageSize = rows;
-        var top = IsAtEnd ? _model.Count
-            : Math.Clamp(_model.Top, _model.Selected - rows + 1, Math.Max(0, _model.Selected));
-        _model.Top = Math.Clamp(top, 0, Math.Max(0, _model.Count - rows));
+        _model.Top = ChooseTop(rows);
         if (Viewport.Y != _model.Top)
         {
             Viewport = Viewport with { Y = _model.Top };
         }
 
-        FindChangedRows(rows);
+        UpdateChangedRows(rows);
         _isShowing = false;
     }
 
@@ -98,7 +97,7 @@ internal sealed class DataTable : View
         }
     }
 
-    /// <summary>Redraws everything next time, because a dialog covered it.</summary>
+    /// <summary>Redraws everything next time, as after a dialog covered it.</summary>
     public void RedrawAll() => _changed.Clear();
 
     protected override bool OnDrawingContent(DrawContext? context)
@@ -173,9 +172,24 @@ internal sealed class DataTable : View
         return true;
     }
 
+    /// <summary>The first visible row. It moves only as far as the selection needs.</summary>
+    private int ChooseTop(int rows)
+    {
+        var topOfLastPage = Math.Max(0, _model.Count - rows);
+        if (IsAtEnd)
+        {
+            return topOfLastPage;
+        }
+
+        var withSelectionLast = _model.Selected - rows + 1;
+        var withSelectionFirst = Math.Max(0, _model.Selected);
+        var top = Math.Clamp(_model.Top, withSelectionLast, withSelectionFirst);
+        return Math.Clamp(top, 0, topOfLastPage);
+    }
+
     /// <summary>Finds the changed rows and redraws only those, because drawing a cell is much
     /// slower than writing its text.</summary>
-    private void FindChangedRows(int rows)
+    private void UpdateChangedRows(int rows)
     {
         var all = default(HashCode);
         all.Add(_look());
@@ -198,10 +212,10 @@ internal sealed class DataTable : View
         for (var i = 0; i < rows; i++)
         {
             var place = _model.Top + i;
-            var row = place < _model.Count ? HashOf(place) : 0;
-            if (isLayoutChanged || _rowHashes[i] != row)
+            var rowHash = place < _model.Count ? HashOf(place) : 0;
+            if (isLayoutChanged || _rowHashes[i] != rowHash)
             {
-                _rowHashes[i] = row;
+                _rowHashes[i] = rowHash;
                 _rows[i] = place < _model.Count ? Write(place) : null;
                 _changed.Add(i);
             }
@@ -214,7 +228,7 @@ internal sealed class DataTable : View
 
         if (redrawsAll)
         {
-            _changed.Clear();
+            RedrawAll();
         }
     }
 
@@ -284,7 +298,8 @@ internal sealed class DataTable : View
         {
             Move(x, 0);
             SetAttribute(titles);
-            AddStr(Pad(ToneDrawing.Fit(TitleOf(column), width), column, width, gap).Text);
+            var title = ToneDrawing.Fit(TitleOf(column), width);
+            AddStr(Pad(title, column, width, gap).Text);
         }
     }
 

@@ -120,7 +120,8 @@ internal sealed class MenuView : DialogView
             () => (HelpOf(menu.Entries[menu.Selected]), Tone.Text),
             Pos.Func(_ => Viewport.Height - HelpRows - 1),
             Dim.Func(_ => HelpRows));
-        Height = Rows(() => menu.Count + HelpRows + 3);
+        const int FrameAndNoteRows = 3;
+        Height = Rows(() => menu.Count + HelpRows + FrameAndNoteRows);
         Add(list, help, TextOf(() => (menu.Note, Tone.Dim), Pos.AnchorEnd(1)));
     }
 
@@ -155,8 +156,8 @@ internal sealed class QuestionView : DialogView
         : base(question, look)
     {
         _question = question;
-        Height = Rows(() => ToneDrawing.Wrap(Text(), Math.Max(1, Frame.Width - 4)).Count + 4);
-        Add(TextOf(() => (Text(), Tone.Text), height: Dim.Fill()));
+        Height = Rows(CountRows);
+        Add(TextOf(() => (FullText(), Tone.Text), height: Dim.Fill()));
         AddButton(ButtonOf(question.IsFinal ? " y confirm " : " Enter confirm ", "y", app));
         AddButton(ButtonOf(" Esc cancel ", "Esc", app));
     }
@@ -164,7 +165,7 @@ internal sealed class QuestionView : DialogView
     public override void Show()
     {
         // The forecast arrives later and needs more rows.
-        var text = Text();
+        var text = FullText();
         if (_shownText != text)
         {
             _shownText = text;
@@ -174,7 +175,15 @@ internal sealed class QuestionView : DialogView
         base.Show();
     }
 
-    private new string Text() => _question.Effect.Length > 0
+    private int CountRows()
+    {
+        const int FrameAndMarginColumns = 4;
+        const int FrameAndButtonRows = 4;
+        var textWidth = Math.Max(1, Frame.Width - FrameAndMarginColumns);
+        return ToneDrawing.Wrap(FullText(), textWidth).Count + FrameAndButtonRows;
+    }
+
+    private string FullText() => _question.Effect.Length > 0
         ? $"{_question.Detail}\n{_question.Effect}"
         : _question.Detail;
 
@@ -239,7 +248,8 @@ internal sealed class FormView : DialogView
         }
 
         var help = TextOf(CurrentHelp, _fields.Length + 1, Dim.Fill(1));
-        Height = Rows(() => _fields.Length + 7);
+        const int FrameAndHelpRows = 7;
+        Height = Rows(() => _fields.Length + FrameAndHelpRows);
         Add(help, TextOf(
             () => ("Enter sends · Tab next field · Esc cancels", Tone.Dim), Pos.AnchorEnd(1)));
     }

@@ -13,6 +13,7 @@ internal static class EscapeSequences
     // After Esc, these characters start a terminal response, not a key.
     private const string Beginnings = "[]NOPX^_\\";
 
+    // The library handles these numbers in sequences such as Esc [ 3 ~, which is Delete.
     private static readonly int[] Known =
         [1, 2, 3, 4, 5, 6, 11, 12, 13, 14, 15, 17, 18, 19, 20, 21, 23, 24];
 
@@ -34,7 +35,8 @@ internal static class EscapeSequences
     /// escape sequence.</summary>
     private static void RestoreKeys(IInputProcessor input, string text)
     {
-        if (text.Length < 2 || text[0] != '\e' || Beginnings.Contains(text[1]))
+        var isKeyAfterEscape = text is ['\e', var next, ..] && !Beginnings.Contains(next);
+        if (!isKeyAfterEscape)
         {
             return;
         }

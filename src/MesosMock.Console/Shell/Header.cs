@@ -12,10 +12,13 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
     private const int WideTabExtra = 4;
     private const int NarrowTabExtra = 2;
 
+    // No click reaches this column, so none undoes an action.
+    private const int NoUndo = int.MaxValue;
+
     // Where each tab and each key ends, and what a click on it does.
     private readonly List<(int End, Action Click)> _tabs = [];
     private readonly List<(int End, Action Click)> _keys = [];
-    private int _undoStart = int.MaxValue;
+    private int _undoStart = NoUndo;
 
     public bool WriteFacts(TextLine line) => StatusLine.Write(app, line);
 
@@ -104,7 +107,7 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
 
     public bool WriteEcho(int index, TextLine line)
     {
-        _undoStart = int.MaxValue;
+        _undoStart = NoUndo;
         var context = app.Context;
         if (app.IsFiltering)
         {
@@ -118,7 +121,11 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
                 line.Add(' ').Add(note.Tone, lines[index]);
             }
 
-            _undoStart = note.IsEcho && context.HasUndo ? 0 : int.MaxValue;
+            if (note.IsEcho && context.HasUndo)
+            {
+                // A click anywhere on the note undoes the action.
+                _undoStart = 0;
+            }
         }
         else if (index > 0)
         {
@@ -134,7 +141,7 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
         }
         else if (context.LastAction is { } echo)
         {
-            WriteEcho(echo, line);
+            WriteLastAction(echo, line);
         }
 
         return true;
@@ -171,13 +178,15 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
         _keys.Add((line.Span.Length, click));
     }
 
-    private void WriteEcho(LastAction echo, TextLine line)
+    private void WriteLastAction(LastAction echo, TextLine line)
     {
         const int SeparatorsWidth = 6;
 
         // The undo text must always be visible.
         var room = line.Room - echo.Undo.Length - 2;
-        var roomOfLine = Math.Max(room * 4 / 10, room - echo.Effect.Length - SeparatorsWidth);
+        var roomOfLineMin = room * 4 / 10;
+        var roomBesideEffect = room - echo.Effect.Length - SeparatorsWidth;
+        var roomOfLine = Math.Max(roomOfLineMin, roomBesideEffect);
         line.Add(Tone.Dim, " > ")
             .Add(Tone.Accent, ToneDrawing.Fit(echo.Line, roomOfLine))
             .Add("   ");

@@ -17,14 +17,16 @@ internal static class KeyReader
             return null;
         }
 
-        if (!key.IsCtrl && !key.IsAlt && key.AsGrapheme is { Length: > 0 } text
-            && KeyNames.IsCharacter(text))
+        var isPlain = !key.IsCtrl && !key.IsAlt;
+        if (isPlain && key.AsGrapheme is { Length: > 0 } text && KeyNames.IsCharacter(text))
         {
             return text;
         }
 
         var code = key.NoAlt.NoCtrl.NoShift.KeyCode;
         var rune = Key.ToRune(code);
+
+        // The library's CursorUp is our Up.
         var libraryName = Enum.GetName(code)?.Replace("Cursor", "") ?? "";
         var name = rune.Value > ' ' ? rune.ToString() : KeyNames.Find(libraryName);
         if (name is null)

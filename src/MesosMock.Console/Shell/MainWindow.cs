@@ -104,7 +104,7 @@ internal sealed class MainWindow : Runnable
         _lists[_app.Deck.List].RedrawAll();
     }
 
-    /// <summary>Not needed: lines and panes cover the whole window.</summary>
+    /// <summary>Skips the clearing while lines and panes cover the whole window.</summary>
     protected override bool OnClearingViewport() => !IsTiny;
 
     private void ShowPanes(ScreenLayout layout)

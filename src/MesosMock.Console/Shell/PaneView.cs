@@ -44,7 +44,7 @@ internal sealed class PaneView : FramedView
     public void Show(Rectangle area)
     {
         var detail = DetailRowsOf(area.Height);
-        Arrange(area, detail);
+        ArrangeWithDetail(area, detail);
         if (detail > 0)
         {
             _pane.WriteDetailTitle(_line.Clear());
@@ -67,7 +67,7 @@ internal sealed class PaneView : FramedView
         Title = Caption(_pane, _line, area.Width);
     }
 
-    /// <summary>The list covers everything above the detail.</summary>
+    /// <summary>Skips the clearing while the list covers everything above the detail.</summary>
     protected override bool OnClearingViewport() => _table.Visible;
 
     private int DetailRowsOf(int height)
@@ -77,12 +77,13 @@ internal sealed class PaneView : FramedView
             return 0;
         }
 
+        var spareRows = height - DetailHeightMin;
         return _pane.IsDetailed
-            ? height - DetailHeightMin + _pane.DetailRows
+            ? _pane.DetailRows + spareRows
             : Math.Clamp(height / 4, _pane.DetailRows, DetailRowsMax);
     }
 
-    private void Arrange(Rectangle area, int detail)
+    private void ArrangeWithDetail(Rectangle area, int detail)
     {
         var isChanged = Arrange(area, IsFocused);
         if (!isChanged && _detailRows == detail)

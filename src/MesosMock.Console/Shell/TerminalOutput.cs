@@ -13,6 +13,7 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
 {
     // The user can change the first 16 colours.
     private const int FixedColorsStart = 16;
+    private const int NoColor = -1;
 
     private readonly StringBuilder _frame = new();
     private readonly Dictionary<Attribute, string> _sequences = [];
@@ -100,6 +101,7 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
             {
                 if (column + 1 < cells.GetLength(1) && cell.Grapheme.GetColumns() > 1)
                 {
+                    // The replacement of a wide character fills only the first of its two cells.
                     cells[row, column + 1] = cell with { Grapheme = " " };
                 }
 
@@ -112,11 +114,15 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
 
     private void Send(IDriver driver, string text)
     {
-        // The next frame repeats what the terminal did not read.
-        var isTaken = terminal?.TryWrite(text);
-        _isFrameLost = isTaken == false;
-        if (isTaken is null)
+        if (terminal?.TryWrite(text) is { } wasRead)
         {
+            // The next frame repeats what the terminal did not read.
+            _isFrameLost = !wasRead;
+        }
+        else
+        {
+            // Only the library can write to this terminal.
+            _isFrameLost = false;
             driver.WriteRaw(text);
         }
     }
@@ -127,7 +133,7 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
         var front = ColorOf(attribute.Foreground);
         var back = ColorOf(attribute.Background);
 
-        // Resets all earlier attributes.
+        // The library writes the style and the colours without an index; the others follow below.
         base.AppendOrWriteAttribute(
             text,
             attribute with
@@ -136,12 +142,12 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
                 Background = back is null ? attribute.Background : Color.None,
             },
             TextStyle.None);
-        if (front is >= 0)
+        if (front is > NoColor)
         {
             text.Append(EscSeqUtils.CSI_SetForegroundColor256(front.Value));
         }
 
-        if (back is >= 0)
+        if (back is > NoColor)
         {
             text.Append(EscSeqUtils.CSI_SetBackgroundColor256(back.Value));
         }
@@ -154,7 +160,7 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
     {
         if (color == Color.None || depth == ColorDepth.Mono)
         {
-            return -1;
+            return NoColor;
         }
 
         if (Force16Colors)
@@ -165,7 +171,8 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
         // The codes 30 to 37 are the colours 0 to 7, and 90 to 97 are the bright ones, 8 to 15.
         var code = (int)color.GetAnsiColorCode();
         var own = code < 90 ? code - 30 : code - 90 + 8;
-        if (_ownColors.Contains(own) && color == new Color(color.GetClosestNamedColor16()))
+        var isNamedColor = color == new Color(color.GetClosestNamedColor16());
+        if (isNamedColor && _ownColors.Contains(own))
         {
             return own;
         }

@@ -63,7 +63,8 @@ internal static class ToneDrawing
         }
 
         var tail = (width - 1) / 2;
-        return $"{id[..(width - 1 - tail)]}…{id[^tail..]}";
+        var head = width - 1 - tail;
+        return $"{id[..head]}…{id[^tail..]}";
     }
 
     /// <summary>Wraps a text to the given width, between words if possible.</summary>
@@ -80,11 +81,13 @@ internal static class ToneDrawing
         {
             if (used + grapheme.GetColumns() > width && end > start)
             {
-                // Drops the space at the end of a line.
                 var breaksAtLastSpace = grapheme != " " && lastSpace > start;
                 var stop = breaksAtLastSpace ? lastSpace : end;
                 yield return line[start..stop];
-                start = stop < line.Length && line[stop] == ' ' ? stop + 1 : stop;
+
+                // The space at a break belongs to neither line.
+                var dropsSpace = stop < line.Length && line[stop] == ' ';
+                start = dropsSpace ? stop + 1 : stop;
                 used = end > start ? line[start..end].GetColumns() : 0;
             }
 
@@ -94,7 +97,8 @@ internal static class ToneDrawing
             }
 
             end += grapheme.Length;
-            if (end > start)
+            var wasDropped = end <= start;
+            if (!wasDropped)
             {
                 used += grapheme.GetColumns();
             }

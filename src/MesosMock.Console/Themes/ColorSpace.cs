@@ -38,6 +38,7 @@ internal static class ColorSpace
             return (color.Red, color.Green, color.Blue);
         }
 
+        // An indexed colour keeps its index in Red.
         var index = color.Red;
         if (index < CubeStart)
         {
@@ -50,6 +51,7 @@ internal static class ColorSpace
             return (gray, gray, gray);
         }
 
+        // The place in the cube has three digits in base 6: red, green and blue.
         var cube = index - CubeStart;
         return (Levels[cube / 36], Levels[cube / 6 % 6], Levels[cube % 6]);
     }

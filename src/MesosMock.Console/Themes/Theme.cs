@@ -128,9 +128,9 @@ internal readonly record struct ThemeColor(
             return default(ThemeColor);
         }
 
-        if (text.Length == 7 && text[0] == '#' && int.TryParse(
-            text.AsSpan(1), NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture,
-            out var rgb))
+        var isRgb = text.Length == "#rrggbb".Length && text[0] == '#';
+        const NumberStyles Hex = NumberStyles.AllowHexSpecifier;
+        if (isRgb && int.TryParse(text.AsSpan(1), Hex, CultureInfo.InvariantCulture, out var rgb))
         {
             return new(ThemeColorKind.Rgb, (byte)(rgb >> 16), (byte)(rgb >> 8), (byte)rgb);
         }

@@ -172,8 +172,7 @@ internal sealed class ThemeBuilder
             {
                 isBackground = true;
             }
-            else if (char.IsLetter(word[0]) && !_palette.ContainsKey(word)
-                && Enum.TryParse<TextAttributes>(word, ignoreCase: true, out var attribute))
+            else if (FindAttribute(word) is { } attribute)
             {
                 style = style with { Attributes = style.Attributes | attribute };
             }
@@ -187,6 +186,19 @@ internal sealed class ThemeBuilder
         }
 
         return style;
+    }
+
+    /// <summary>The attribute that a word such as <c>bold</c> names; null for none.</summary>
+    private TextAttributes? FindAttribute(string word)
+    {
+        // A number or a name of the palette is a colour, even if Enum.TryParse would accept it.
+        var isColor = !char.IsLetter(word[0]) || _palette.ContainsKey(word);
+        if (isColor)
+        {
+            return null;
+        }
+
+        return Enum.TryParse<TextAttributes>(word, ignoreCase: true, out var found) ? found : null;
     }
 
     private ThemeColor ColorOf(ThemeEntry entry, string name)

@@ -25,10 +25,9 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
     private const int LoadHeight = 7;
     private const int AttributesHeight = 10;
 
-    // Corners, then the horizontal and the vertical line.
-    private const string UsualFrame = "╭╮╰╯─│";
-    private const string DeadFrame = "╔╗╚╝═║";
-    private const string CutFrame = "┌┐└┘╌╎";
+    private static readonly FrameSigns UsualFrame = new(('╭', '╮'), ('╰', '╯'), '─', '│');
+    private static readonly FrameSigns DeadFrame = new(('╔', '╗'), ('╚', '╝'), '═', '║');
+    private static readonly FrameSigns CutFrame = new(('┌', '┐'), ('└', '┘'), '╌', '╎');
 
     /// <summary>The number of cards in a row; null if they do not all fit. It depends on no task,
     /// so that cards keep their places.</summary>
@@ -70,7 +69,10 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
             var left = area.Width * column / columns;
             var right = area.Width * (column + 1) / columns;
             var top = area.Y + (row * size.Height);
-            Draw(agent, new Rectangle(area.X + left, top, right - left, size.Height), row + 1);
+            var card = new Rectangle(area.X + left, top, right - left, size.Height);
+
+            // Row 0 of the board holds the frameworks.
+            DrawCard(agent, card, row + 1);
         }
     }
 
@@ -80,7 +82,7 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
         return new Size(room.Width / columns, room.Height / rows);
     }
 
-    private void Draw(AgentView agent, Rectangle card, int row)
+    private void DrawCard(AgentView agent, Rectangle card, int row)
     {
         var condition = agent.Condition;
         var inner = Rectangle.Inflate(card, -1, -1);
@@ -89,8 +91,10 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
 
         DrawFrame(condition, card);
         DrawTitle(agent, SpotAt(card.Y, BoardKind.Agent));
-        var top = inner.Y + DrawState(agent, inner, card.Height);
-        var hasOfferRow = condition < AgentCondition.Restarting || agent.Offers.Count > 0;
+        var stateRows = DrawState(agent, inner, card.Height);
+        var top = inner.Y + stateRows;
+        var hasOutage = condition >= AgentCondition.Restarting;
+        var hasOfferRow = !hasOutage || agent.Offers.Count > 0;
         var bottom = hasOfferRow ? inner.Bottom - 1 : inner.Bottom;
         var rows = bottom - top;
 
@@ -111,7 +115,8 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
             picture.Put(SpotAt(inner.Bottom - 1, BoardKind.Offers), OffersOf(agent, inner.Width));
         }
 
-        var hidden = all.Count - shown.Count + Math.Max(0, agent.Tasks.Count - BoardData.TasksMax);
+        var beyondLimit = Math.Max(0, agent.Tasks.Count - BoardData.TasksMax);
+        var hidden = all.Count - shown.Count + beyondLimit;
         if (hidden > 0)
         {
             picture.Put(inner.X + 1, inner.Bottom, Tone.Dim, $" +{hidden:N0} more ");
@@ -122,16 +127,18 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
     {
         var tone =
             condition == AgentCondition.Well ? Tone.Border : ActiveChangeText.ToneOf(condition);
-        var lines = tone switch
+        var signs = tone switch
         {
             Tone.Failed => DeadFrame,
             Tone.Unreachable => CutFrame,
             _ => UsualFrame,
         };
-        var horizontal = new string(lines[4], card.Width - 2);
-        var vertical = $"{lines[5]}";
-        picture.Put(card.X, card.Y, tone, $"{lines[0]}{horizontal}{lines[1]}");
-        picture.Put(card.X, card.Bottom - 1, tone, $"{lines[2]}{horizontal}{lines[3]}");
+        var horizontal = new string(signs.Horizontal, card.Width - 2);
+        var vertical = $"{signs.Vertical}";
+        var top = $"{signs.Top.Left}{horizontal}{signs.Top.Right}";
+        var bottom = $"{signs.Bottom.Left}{horizontal}{signs.Bottom.Right}";
+        picture.Put(card.X, card.Y, tone, top);
+        picture.Put(card.X, card.Bottom - 1, tone, bottom);
         for (var y = card.Y + 1; y < card.Bottom - 1; y++)
         {
             picture.Put(card.X, y, tone, vertical);
@@ -228,7 +235,8 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
     private List<TaskView> Choose(IReadOnlyList<TaskView> tasks, int rows)
     {
         var place = tasks.TakeWhile(task => TaskRows.KeyOf(task) != picture.Cursor.Task).Count();
-        if (place < tasks.Count)
+        var hasCursor = place < tasks.Count;
+        if (hasCursor)
         {
             var firstMax = Math.Max(0, tasks.Count - rows);
             var first = Math.Clamp(place - (rows / 2), 0, firstMax);
@@ -252,10 +260,12 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
             .Add(Tone.Accent, task.Process is null ? "" : RealMark)
             .Add(tone == Tone.Running ? Tone.Text : tone, LabelOf(task));
 
+        // The cursor's column and a margin on the right take one character each.
+        var textWidth = spot.Width - 2;
         var word = NoteOf(task);
-        if (word is not null && line.Span.Length + word.Length + 3 <= spot.Width)
+        if (word is not null && line.Span.Length + word.Length < textWidth)
         {
-            line.PadTo(spot.Width - word.Length - 2)
+            line.PadTo(textWidth - word.Length)
                 .Add(tone == Tone.Running ? Tone.Dim : tone, word);
         }
 
@@ -321,4 +331,10 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
 
         return line;
     }
+
+    private sealed record FrameSigns(
+        (char Left, char Right) Top,
+        (char Left, char Right) Bottom,
+        char Horizontal,
+        char Vertical);
 }

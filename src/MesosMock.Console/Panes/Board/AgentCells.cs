@@ -69,15 +69,17 @@ internal sealed class AgentCells(BoardPicture picture, BoardData data)
         var cursor = picture.Cursor.Kind == BoardKind.Group ? null : picture.Cursor.Id;
         for (var first = 0; first < agents.Length; first += perCell)
         {
+            // The agents are sorted, so the first one of a cell is its worst.
             var agent = agents[first];
+            var agentsInCell = Math.Min(perCell, agents.Length - first);
             var cursorIndex = Array.FindIndex(
-                agents, first, Math.Min(perCell, agents.Length - first),
-                other => other.Id.Value == cursor);
+                agents, first, agentsInCell, other => other.Id.Value == cursor);
             var (tone, sign) = CellOf(agent);
             var spot = new BoardSpot(
                 new BoardTarget(BoardKind.Agent, agent.Id.Value),
                 start.X + (first / perCell), start.Y, Width: 1, Row: start.Y);
-            if (picture.AddSpot(spot, hasCursor: cursorIndex >= 0))
+            picture.AddSpot(spot, hasCursor: cursorIndex >= 0);
+            if (picture.IsSelected(spot))
             {
                 selected = agents[cursorIndex];
                 line.In(Tone.Text, RowLook.Selected).Add('▸');

@@ -92,9 +92,12 @@ internal sealed class BoardGroups
         return [.. _groups.Take(count - 1), new BoardGroup("others", Sort(others))];
     }
 
-    private AgentView[] Sort(IEnumerable<AgentView> agents) =>
-        [.. agents.GroupBy(RankOf).OrderByDescending(alike => alike.Key)
-            .SelectMany(alike => alike)];
+    private AgentView[] Sort(IEnumerable<AgentView> agents)
+    {
+        // There are few ranks, so sorting them is cheaper than sorting all agents.
+        var worstFirst = agents.GroupBy(RankOf).OrderByDescending(sameRank => sameRank.Key);
+        return [.. worstFirst.SelectMany(sameRank => sameRank)];
+    }
 
     private int RankOf(AgentView agent)
     {

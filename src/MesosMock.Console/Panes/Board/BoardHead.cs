@@ -16,7 +16,9 @@ internal sealed class BoardHead(ConsoleSources sources)
 
     public void Watch(ClusterView view)
     {
-        if (_counted is not { } last || sources.Time.GetElapsedTime(last).TotalSeconds >= 1)
+        var hasJustCounted =
+            _counted is { } last && sources.Time.GetElapsedTime(last).TotalSeconds < 1;
+        if (!hasJustCounted)
         {
             _counted = sources.Time.GetTimestamp();
             _running.Add(view.Frameworks.Sum(framework => framework.RunningTasks));
@@ -40,6 +42,7 @@ internal sealed class BoardHead(ConsoleSources sources)
             right.AddSparkline(GraphWidth, _running, sources.Theme.Symbols);
         }
 
+        // The frameworks end where the right part begins, and keep at least a third of the row.
         var end = Math.Max(picture.Size.Width / 3, picture.Size.Width - right.Span.Length - 1);
         picture.Put(end, 0, right.Span.Length, right.Finish());
 
@@ -69,23 +72,24 @@ internal sealed class BoardHead(ConsoleSources sources)
         var rows = 1;
         if (view.Master.All.Count > 1)
         {
-            rows += DrawMasters(picture, view);
+            DrawMasters(picture, view);
+            rows++;
         }
 
         return rows;
     }
 
-    private static int DrawMasters(BoardPicture picture, ClusterView view)
+    private static void DrawMasters(BoardPicture picture, ClusterView view)
     {
         var line = new TextLine();
         foreach (var master in view.Master.All)
         {
-            MasterText.WriteState(master, line.Add(Tone.Dim, $" master {master.Number} "));
+            line.Add(Tone.Dim, $" master {master.Number} ");
+            MasterText.WriteState(master, line);
             line.Add(' ');
         }
 
         picture.Put(0, 1, picture.Size.Width, line.Finish());
-        return 1;
     }
 
     private static TextLine Describe(FrameworkView framework)

@@ -54,6 +54,9 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
 
     private BoardPicture Picture => Draw(_size);
 
+    // Only a picture of groups has a note.
+    private bool ShowsGroups => Picture.Note.Length > 0;
+
     /// <summary>The agents under the cursor: of a group, or the one of a task or an offer.
     /// </summary>
     private IReadOnlyList<AgentView> Agents => _cursor.Kind switch
@@ -123,26 +126,15 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
             _picture = Compose(size);
         }
 
-        // The cursor's place may be gone, or be another kind of place at this size.
-        if (_picture is { Selected: null, Spots.Count: > 0 } lost)
-        {
-            var agents = lost.Spots.Where(spot => spot.Target.Kind == BoardKind.Agent);
-            var sameAgent = agents.FirstOrDefault(spot => spot.Target.Id == _cursor.Id);
-            SetCursor(sameAgent ?? agents.FirstOrDefault() ?? lost.Spots[0]);
-        }
-        else if (_picture.Selected is { Target.Kind: BoardKind.Agent }
-            && _cursor.Kind != BoardKind.Agent)
-        {
-            _cursor = new BoardTarget(BoardKind.Agent, _cursor.Id);
-            _task = null;
-        }
+        CorrectCursor(_picture);
 
+        // Moving the cursor discards the picture.
         _picture ??= Compose(size);
         return _picture;
     }
 
     /// <summary>Moves the cursor to a point; false if nothing is there.</summary>
-    public bool Point(int x, int y) => Move(Picture.FindAt(x, y));
+    public bool TryMoveCursorTo(int x, int y) => Move(Picture.FindAt(x, y));
 
     protected override IEnumerable<KeyBinding> CreateBindings() =>
     [
@@ -161,7 +153,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         new("group-by", "b", "group", "groups the agents by the next attribute, or by state",
             _ => GroupByNext())
         {
-            Applies = () => Picture.Note.Length > 0,
+            Applies = () => ShowsGroups,
         },
         new("open", "Enter", "", "explains the state; lists a group's agents, or offers", Open),
         KeyBinding.Rare("up", "Up k", "moves up", _ => StepVertically(-1)),
@@ -210,6 +202,23 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
     private IReadOnlyList<TargetKey> KeysOf(params TaskView?[] tasks) => _data is { } data
         ? TaskRows.NamesOf([.. tasks.OfType<TaskView>()], TaskRows.AllOf(data.View))
         : [];
+
+    /// <summary>Moves the cursor if its place is gone, or is another kind of place now.</summary>
+    private void CorrectCursor(BoardPicture picture)
+    {
+        var isDrawnOnAgent = picture.Selected is { Target.Kind: BoardKind.Agent };
+        if (picture.Selected is null && picture.Spots.Count > 0)
+        {
+            var agents = picture.Spots.Where(spot => spot.Target.Kind == BoardKind.Agent);
+            var sameAgent = agents.FirstOrDefault(spot => spot.Target.Id == _cursor.Id);
+            SetCursor(sameAgent ?? agents.FirstOrDefault() ?? picture.Spots[0]);
+        }
+        else if (isDrawnOnAgent && _cursor.Kind != BoardKind.Agent)
+        {
+            _cursor = new BoardTarget(BoardKind.Agent, _cursor.Id);
+            _task = null;
+        }
+    }
 
     private BoardPicture Compose(Size size)
     {
@@ -278,7 +287,8 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
 
         var tasks = _data.TasksOf(agent);
         var place = tasks.TakeWhile(task => TaskRows.KeyOf(task) != _cursor.Task).Count();
-        return place < tasks.Count ? tasks.ElementAtOrDefault(place + step) : null;
+        var hasCursor = place < tasks.Count;
+        return hasCursor ? tasks.ElementAtOrDefault(place + step) : null;
     }
 
     private void MoveToSpot(Index index) => Move(Picture.Spots.ElementAtOrDefault(index));
@@ -303,9 +313,12 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
 
         _cursor = spot.Target;
         _picture = null;
-        _task = _cursor.Kind == BoardKind.Task && Agents is [var agent]
-            ? _data?.TasksOf(agent).FirstOrDefault(task => TaskRows.KeyOf(task) == _cursor.Task)
-            : null;
+        _task = null;
+        if (_cursor.Kind == BoardKind.Task && Agents is [var agent])
+        {
+            var tasks = _data?.TasksOf(agent);
+            _task = tasks?.FirstOrDefault(task => TaskRows.KeyOf(task) == _cursor.Task);
+        }
     }
 
     private void GroupByNext()
@@ -327,8 +340,11 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         {
             // Its id may already belong to a new task on another agent.
             context.Notify("this task has ended; the arrows move the cursor to another", Tone.Lost);
+            return;
         }
-        else if (KeysOf(_task ?? running.FirstOrDefault()) is { Count: > 0 } keys)
+
+        var keys = KeysOf(_task ?? running.FirstOrDefault());
+        if (keys.Count > 0)
         {
             context.Act(ChaosMenus.RequestOf("tasks force", "task", keys, state));
         }
@@ -346,7 +362,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
     {
         if (Agents is [var agent] && agent.Offers.Count > 0)
         {
-            // By its agent, since the offer on the screen may just have been replaced.
+            // The line names the agent, since the offer on the screen may just have been replaced.
             context.Act($"offers rescind offer(agent={ShortId.Of(agent.Id.Value)})");
         }
         else if (OffersOf(Agents) is { Length: > 0 } offers)

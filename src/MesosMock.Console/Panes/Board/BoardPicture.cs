@@ -33,8 +33,8 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
     public void Put(int x, int y, Tone tone, string text) =>
         Put(x, y, text.Length, ToneText.Of(tone, text));
 
-    /// <summary>Adds a place for the cursor; returns whether the cursor is there.</summary>
-    public bool AddSpot(BoardSpot spot, bool hasCursor = false)
+    /// <summary>Adds a place for the cursor, and selects it if the cursor is there.</summary>
+    public void AddSpot(BoardSpot spot, bool hasCursor = false)
     {
         _spots.Add(spot);
         var isSelected = Selected is null && (hasCursor || spot.Target == cursor);
@@ -42,15 +42,16 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
         {
             Selected = spot;
         }
-
-        return isSelected;
     }
+
+    public bool IsSelected(BoardSpot spot) => ReferenceEquals(spot, Selected);
 
     /// <summary>Adds a line that the cursor can be on; it begins with the cursor's column.
     /// </summary>
     public void Put(BoardSpot spot, TextLine text, bool isAlarm = false)
     {
-        var isSelected = AddSpot(spot);
+        AddSpot(spot);
+        var isSelected = IsSelected(spot);
         var finished = text.Finish();
         var line = new TextLine().Add(finished.Runs[0].Tone, isSelected ? "▸" : " ").Add(finished);
         var look = isSelected ? RowLook.Selected : RowLook.Normal;
