@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text.RegularExpressions;
 using Tomlyn.Syntax;
 
@@ -6,11 +7,12 @@ namespace MesosMock.Configuration.Toml;
 /// <summary>Describes syntax errors in plain words, at most one per line.</summary>
 internal static class TomlMistakes
 {
-    private const string TypographicQuotes = "“”„‟‘’‚«»";
     private const string UseToml = "write TOML: lines such as port = 5050";
 
     /// <summary>Error message for a number that is too large.</summary>
     public const string TooLarge = "the number does not fit into 64 bits";
+
+    private static readonly SearchValues<char> TypographicQuotes = SearchValues.Create("“”„‟‘’‚«»");
 
     /// <summary>Detects JSON and YAML; null for other texts.</summary>
     public static TomlMistake? FindOtherFormat(string text)

@@ -1,5 +1,4 @@
 using MesosMock.Simulation;
-using MesosMock.Simulation.Journal;
 
 namespace MesosMock.Scenarios.Running;
 

@@ -1,5 +1,3 @@
-using MesosMock.Simulation.Journal;
-
 namespace MesosMock.Scenarios.Running;
 
 /// <summary>The verdicts of a scenario's steps so far, with their evidence.</summary>

@@ -79,7 +79,7 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
     }
 
     /// <summary>An agent does something to a real process.</summary>
-    public void OfProcess(RealProcess process, string text)
+    public void NoteProcess(RealProcess process, string text)
     {
         if (journal is not null)
         {

@@ -87,7 +87,7 @@ internal static class RunCommand
         // Open the console first, so that its first frame appears at once.
         using var notes = new StringWriter();
         using var console = ConsoleSession.Open(settings, notes);
-        using IDisposable? signals = HandleSignals(console, stop.Cancel);
+        using var signals = HandleSignals(console, stop.Cancel);
 
         // Without a console, SIGHUP reloads the configuration file if there is one.
         var reloadsOnHangUp = console is null && settings.File is not null;
@@ -143,7 +143,7 @@ internal static class RunCommand
 
         void GoOnHeadless(Exception error)
         {
-            signals?.Dispose();
+            (signals as IDisposable)?.Dispose();
             sink?.Redirect(output);
             logger.ConsoleFailed(error, announcement.Url);
         }

@@ -69,7 +69,7 @@ public sealed class CtlSenderTests : IDisposable
     }
 
     private Task<ControlResponse> SendAsync(string line) =>
-        _sender.SendAsync(CtlRequest.Of(line), CancellationToken.None);
+        _sender.SendAsync(CtlRequest.FromLine(line), CancellationToken.None);
 
     /// <summary>Ends each delay at once.</summary>
     private sealed class HurriedClock : FakeTimeProvider

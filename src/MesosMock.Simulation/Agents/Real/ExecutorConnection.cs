@@ -447,7 +447,7 @@ internal sealed class ExecutorConnection(
     {
         if (StreamId is { } stream)
         {
-            simulator.Journal.OfProcess(process, ProcessEntries.Describe(process, message));
+            simulator.Journal.NoteProcess(process, ProcessEntries.Describe(process, message));
             simulator.Emit(new Effect.SendToExecutor(stream, message));
             if (message.Kill is { TaskId: var id } && _tasks.Find(id) is { } killed)
             {

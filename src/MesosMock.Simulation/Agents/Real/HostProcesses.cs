@@ -53,7 +53,7 @@ internal sealed class HostProcesses(Simulator simulator)
             ProcessSignal.Resume => "SIGCONT",
             _ => "SIGTERM",
         };
-        simulator.Journal.OfProcess(process, $"{process.Name} gets {signalName}");
+        simulator.Journal.NoteProcess(process, $"{process.Name} gets {signalName}");
         process.Cause = signal == ProcessSignal.Resume ? NoCause : simulator.Timers.Cause;
         simulator.Emit(new Effect.SignalProcess(process.Number, signal));
     }

@@ -51,7 +51,7 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
 
     /// <summary>Reads a line of a file, and finds what is wrong whatever the cluster's state.
     /// </summary>
-    public static CtlRequest Of(string line)
+    public static CtlRequest FromLine(string line)
     {
         var words = ActionLexer.Split(line);
         if (words is [_, ..] && LooksLikeQuery(words))

@@ -46,7 +46,7 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
             return null;
         }
 
-        var request = CtlRequest.Of(line);
+        var request = CtlRequest.FromLine(line);
         if (request.Problem is not null && line.AsSpan().ContainsAny("“”‘’"))
         {
             return request with { Problem = "the line has curly quotes; use \" or '" };
