@@ -164,7 +164,7 @@ internal sealed class SeenBugs
     private static TimeSpan FindOnset(ActionStory story)
     {
         var firstEvent =
-            story.Steps.FirstOrDefault(step => step.IsCaused && step.Kind == StoryStepKind.Event);
+            story.Steps.FirstOrDefault(step => step.IsCaused && step.Kind == StoryStepKind.Told);
         return story.Lapse?.After ?? story.Unmended?.From ?? firstEvent?.After ?? TimeSpan.Zero;
     }
 

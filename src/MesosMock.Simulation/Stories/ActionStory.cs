@@ -53,13 +53,14 @@ internal sealed record StoryStep(TimeSpan After, StoryStepKind Kind, string Text
     public bool IsMinor { get; init; }
 }
 
+/// <summary>The control API shows these names.</summary>
 internal enum StoryStepKind
 {
     /// <summary>Something happened to an agent, a master or a fault.</summary>
     Cluster,
 
     /// <summary>A framework got an event.</summary>
-    Event,
+    Told,
 
     /// <summary>A framework made a call.</summary>
     Did,

@@ -135,7 +135,7 @@ internal sealed partial record StepText(
     public bool IsMinor => Kind switch
     {
         StoryStepKind.Cluster => true,
-        StoryStepKind.Event => !NamesTaskState,
+        StoryStepKind.Told => !NamesTaskState,
         _ => IsReconciliation,
     };
 
@@ -165,7 +165,7 @@ internal sealed partial record StepText(
                 OfCall($"{who} sent {entry.Type}, and got {entry.Detail}"),
             { StreamChange: StreamChange.ClosedByClient, Framework: not null } =>
                 OfCall($"{who} closed its stream"),
-            { Kind: JournalKind.End } => new(StoryStepKind.Event, $"the stream of {who} ended"),
+            { Kind: JournalKind.End } => new(StoryStepKind.Told, $"the stream of {who} ended"),
             { Kind: JournalKind.Fault, State: "FIRED", Type: not Failover } =>
                 new(StoryStepKind.Cluster, $"fault {entry.Count} {entry.Type} fired"),
             { Kind: JournalKind.Fault, State: "EXPIRED", Type: not Failover } =>
@@ -189,13 +189,13 @@ internal sealed partial record StepText(
     private static StepText? OfEvent(in JournalEntry entry, string prefix) => entry switch
     {
         { Task: { } task, State: { } state } =>
-            new(StoryStepKind.Event, prefix, task, state["TASK_".Length..]),
-        { Type: "RESCIND" } => new(StoryStepKind.Event, $"{prefix} RESCIND of", entry.Detail ?? ""),
+            new(StoryStepKind.Told, prefix, task, state["TASK_".Length..]),
+        { Type: "RESCIND" } => new(StoryStepKind.Told, $"{prefix} RESCIND of", entry.Detail ?? ""),
         { Type: "FAILURE" } =>
-            new(StoryStepKind.Event, $"{prefix} FAILURE of", entry.Detail ?? entry.Agent ?? ""),
-        { Type: "ERROR" } => new(StoryStepKind.Event, $"{prefix} ERROR {entry.Detail}"),
+            new(StoryStepKind.Told, $"{prefix} FAILURE of", entry.Detail ?? entry.Agent ?? ""),
+        { Type: "ERROR" } => new(StoryStepKind.Told, $"{prefix} ERROR {entry.Detail}"),
         { Type: "MESSAGE" or "INVERSE_OFFERS" } =>
-            new(StoryStepKind.Event, $"{prefix} {entry.Type}"),
+            new(StoryStepKind.Told, $"{prefix} {entry.Type}"),
         _ => null,
     };
 
