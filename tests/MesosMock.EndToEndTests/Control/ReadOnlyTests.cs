@@ -41,6 +41,7 @@ public sealed class ReadOnlyTests
     }
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task A_framework_works_as_ever()
     {
         using var file = new TemporaryFile("control.read_only = true");

@@ -30,6 +30,7 @@ public sealed class ConfigurationTests
         """;
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task A_file_of_the_original_tool_works_as_it_is()
     {
         using var file = new TemporaryFile(OriginalFile);
@@ -54,6 +55,7 @@ public sealed class ConfigurationTests
     }
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task With_the_address_of_all_the_hostname_is_advertised()
     {
         using var file = new TemporaryFile("ip = \"0.0.0.0\"\nhostname = \"mesos.example\"\n");

@@ -6,6 +6,7 @@ namespace MesosMock.EndToEndTests.Executable;
 public sealed class FlagsFromTests
 {
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task The_flags_show_in_the_state_and_its_summary()
     {
         using var flags = new TemporaryFile("MESOS_CLUSTER=prod\nMESOS_MAX_SLAVE_PING_TIMEOUTS=3");

@@ -43,6 +43,7 @@ public sealed class RecordTests
     [LinuxTheory(Linux.Processes)]
     [InlineData("/", "this is a folder, not a file")]
     [InlineData("/nowhere/at/all/log", "the folder does not exist")]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task A_file_that_cannot_be_written_is_one_line_and_exit_code_2(
         string path, string reason)
     {
@@ -55,6 +56,7 @@ public sealed class RecordTests
     }
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task Killing_the_process_loses_nothing_that_was_answered()
     {
         using var file = new TemporaryFile();

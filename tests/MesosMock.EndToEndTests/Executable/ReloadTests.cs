@@ -4,6 +4,7 @@ namespace MesosMock.EndToEndTests.Executable;
 public sealed class ReloadTests
 {
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task What_changed_is_told_and_in_force_and_a_broken_file_changes_nothing()
     {
         using var file = new TemporaryFile(WithFailed(0.125));
@@ -34,6 +35,7 @@ public sealed class ReloadTests
     }
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task Ratios_that_the_program_saves_itself_are_not_told()
     {
         using var file = new TemporaryFile(WithFailed(0.125));

@@ -34,6 +34,7 @@ public sealed class ZooKeeperAwayTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task The_mock_announces_its_relay_and_an_action_cuts_it()
     {
         using var zooKeeper = new TcpListener(IPAddress.Loopback, 0);

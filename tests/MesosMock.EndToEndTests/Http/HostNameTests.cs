@@ -15,6 +15,7 @@ public sealed class HostNameTests
         """{"type":"SUBSCRIBE","subscribe":{"framework_info":{"user":"u","name":"n"}}}""";
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task The_control_api_answers_to_the_names_that_it_was_given()
     {
         string[] known =

@@ -12,6 +12,7 @@ public sealed class LintTests
         """{"user":"u","name":"n","failover_timeout":600,"capabilities":[{"type":"MULTI_ROLE"}]}""";
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task A_mistake_is_in_the_log_in_ctl_and_in_the_exit_code()
     {
         await using var mock = await MockProcess.StartAsync("--fail-on", "error");
@@ -35,6 +36,7 @@ public sealed class LintTests
     }
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task An_ignored_finding_is_listed_and_fails_nothing()
     {
         using var file = new TemporaryFile("lint.ignore = ['call-*@n']");
@@ -51,6 +53,7 @@ public sealed class LintTests
     }
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task A_linter_that_is_off_never_looks_like_a_framework_without_mistakes()
     {
         using var file = new TemporaryFile("lint.enabled = false");
@@ -84,6 +87,7 @@ public sealed class LintTests
     }
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task A_run_with_findings_is_replayed_with_the_same_numbers()
     {
         using var record = new TemporaryFile();

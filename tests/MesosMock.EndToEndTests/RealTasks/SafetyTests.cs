@@ -30,6 +30,7 @@ public sealed class SafetyTests
     }
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task A_record_replays_without_starting_anything_and_sandboxes_can_be_kept()
     {
         using var folder = new TemporaryFolder();
@@ -103,6 +104,7 @@ public sealed class SafetyTests
     [InlineData("--run-tasks --ip 0.0.0.0", "--run-tasks would let everybody who reaches 0.0.0.0")]
     [InlineData("--task-env A=1", "--task-env: needs --run-tasks")]
     [InlineData("--run-tasks --task-env NO_SUCH", "--task-env: NO_SUCH is not set")]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task Unsafe_or_useless_flags_are_refused(string flags, string problem)
     {
         var (exitCode, _, errors) =

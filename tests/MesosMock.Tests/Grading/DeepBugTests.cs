@@ -60,6 +60,7 @@ public sealed class DeepBugTests
 
     [Theory]
     [MemberData(nameof(Bugs))]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_deep_bug_fails_a_check_of_full(Bug bug)
     {
         var purpose = OfJobs.Contains(bug) ? Purpose.Batch : Purpose.Service;

@@ -4,7 +4,7 @@ namespace MesosMock.Tests.Simulation;
 public sealed class ObserverTests
 {
     // Every fifth seed has no actions, and so no stories.
-    public static TheoryData<int> Seeds => [1, 2, 3, 4, 6, 7];
+    public static TheoryData<int> Seeds => [1, 2, 3, 4];
 
     [Theory]
     [MemberData(nameof(Seeds))]

@@ -102,6 +102,7 @@ public sealed class TomlStructureTests
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]
+    [Trait(Tier.Name, Tier.Fuzz)]
     public void Random_bytes_never_do_worse_than_an_error(int seed)
     {
         var random = new Random(seed);
