@@ -38,13 +38,14 @@ internal sealed class LeaderWatch(MasterClient client, EventLoop loop, double pa
             return null;
         }
 
-        if (_rival is null)
+        if (_rival is not null)
         {
-            // A later call returns the answer.
-            _ = AskAsync(outbox);
+            // Our master has not answered the RECONCILE either.
+            return _rival;
         }
 
-        return _rival;
+        _ = AskAsync(outbox);
+        return null;
     }
 
     private static TimeSpan Max(TimeSpan first, TimeSpan second) => first > second ? first : second;
@@ -52,14 +53,14 @@ internal sealed class LeaderWatch(MasterClient client, EventLoop loop, double pa
     private async Task AskAsync(Outbox outbox)
     {
         _isAsking = true;
-        var quietSince = _quietSince;
+        var quietSinceWhenAsked = _quietSince;
         var rival = await client.FindRivalAsync().ConfigureAwait(false);
         loop.Post(() =>
         {
             _isAsking = false;
-            if (quietSince != _quietSince)
+            var gotEventMeanwhile = _quietSince != quietSinceWhenAsked;
+            if (gotEventMeanwhile)
             {
-                // An event came in the meantime, so our master works.
                 return;
             }
 

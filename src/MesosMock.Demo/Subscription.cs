@@ -78,12 +78,9 @@ internal sealed class Subscription : IDisposable
             }
         }
 
-        var successor = Outbox is null ? null : _leader.PollForSuccessor(Outbox);
-        if (successor is not null)
+        if (Outbox is { } outbox)
         {
-            _master.Masters.Prefer(successor);
-            Disconnect($"{_master.Masters.Leader.Authority} sends only heartbeats, and the other "
-                + $"masters say that {successor.Authority} leads");
+            LeaveDeposedMaster(outbox);
         }
 
         if (Outbox is not null && _loop.Now > _subscribedAt + StableTime)
@@ -96,6 +93,17 @@ internal sealed class Subscription : IDisposable
     {
         _connection?.Close();
         Outbox?.Dispose();
+    }
+
+    private void LeaveDeposedMaster(Outbox outbox)
+    {
+        var successor = _leader.PollForSuccessor(outbox);
+        if (successor is not null)
+        {
+            _master.Masters.Prefer(successor);
+            Disconnect($"{_master.Masters.Leader.Authority} sends only heartbeats, and the other "
+                + $"masters say that {successor.Authority} leads");
+        }
     }
 
     /// <summary>Opens a stream and reads it until it ends.</summary>
@@ -240,18 +248,16 @@ internal sealed class Subscription : IDisposable
     private async Task AskForOthersAsync()
     {
         _isAsking = true;
-        bool? isConnected = false;
+        var isIdFree = true;
         if (FrameworkId is { } id)
         {
-            isConnected = await _master.IsConnectedAsync(id).ConfigureAwait(false);
+            isIdFree = await _master.IsFrameworkIdFreeAsync(id).ConfigureAwait(false);
         }
 
         _loop.Post(() =>
         {
             _isAsking = false;
-
-            // Without an answer, assume that the other scheduler is still there.
-            _isTakenOver = isConnected ?? true;
+            _isTakenOver = !isIdFree;
             _nextAttempt = _isTakenOver ? _loop.Now + TakeoverPause : _loop.Now;
         });
     }

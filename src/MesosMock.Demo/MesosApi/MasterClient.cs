@@ -66,8 +66,8 @@ internal sealed class MasterClient(HttpClient http, DemoOptions options)
     /// Asks the operator API whether a scheduler is connected under our ID. After another scheduler
     /// has taken over, ours waits until that one is gone.
     /// </summary>
-    /// <returns>Whether one is connected; null if unknown.</returns>
-    public async Task<bool?> IsConnectedAsync(string frameworkId)
+    /// <returns>True only if the master has answered and lists none.</returns>
+    public async Task<bool> IsFrameworkIdFreeAsync(string frameworkId)
     {
         using var timeout = new CancellationTokenSource(options.CallTimeout);
         try
@@ -78,15 +78,16 @@ internal sealed class MasterClient(HttpClient http, DemoOptions options)
             var body = await response.Content.ReadAsByteArrayAsync(timeout.Token)
                 .ConfigureAwait(false);
             using var document = JsonDocument.Parse(body);
-            return document.RootElement.Items("get_frameworks", "frameworks")
+            var isInUse = document.RootElement.Items("get_frameworks", "frameworks")
                 .Where(framework => framework.At("connected").ValueKind == JsonValueKind.True)
                 .Any(framework => framework.Text("framework_info", "id", "value") == frameworkId);
+            return !isInUse;
         }
         catch (Exception error) when (error is HttpRequestException or IOException or JsonException
             or OperationCanceledException)
         {
-            // Unknown is a valid result: the caller asks again.
-            return null;
+            // The other scheduler may still be there. The caller asks again.
+            return false;
         }
     }
 

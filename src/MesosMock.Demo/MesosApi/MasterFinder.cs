@@ -35,7 +35,7 @@ internal sealed class MasterFinder(DemoOptions options)
     {
         HashSet<Uri> asked = [];
         List<string> reasons = [];
-        HttpResponseMessage? busy = null;
+        HttpResponseMessage? lastUnavailable = null;
         foreach (var master in NextSearchOrder())
         {
             if (asked.Contains(master))
@@ -49,16 +49,16 @@ internal sealed class MasterFinder(DemoOptions options)
                 continue;
             }
 
-            busy?.Dispose();
+            lastUnavailable?.Dispose();
             if (response.StatusCode != HttpStatusCode.ServiceUnavailable)
             {
                 return response;
             }
 
-            busy = response;
+            lastUnavailable = response;
         }
 
-        return busy ?? throw new HttpRequestException(string.Join(" | ", reasons));
+        return lastUnavailable ?? throw new HttpRequestException(string.Join(" | ", reasons));
     }
 
     /// <summary>The master that a redirect names; null if it names none.</summary>
@@ -116,10 +116,10 @@ internal sealed class MasterFinder(DemoOptions options)
         HashSet<Uri> asked,
         List<string> reasons)
     {
-        List<Uri> visited = [];
+        List<Uri> chain = [];
         while (asked.Add(master))
         {
-            visited.Add(master);
+            chain.Add(master);
             HttpResponseMessage response;
             try
             {
@@ -140,18 +140,23 @@ internal sealed class MasterFinder(DemoOptions options)
 
             var target = TargetOf(response);
             response.Dispose();
-            if (target is null || visited.Contains(target) || visited.Count > RedirectsMax)
+            var path = string.Join(" -> ", chain.Select(url => url.Authority));
+            if (target is null)
             {
-                var path = string.Join(" -> ", visited.Select(url => url.Authority));
-                reasons.Add(target is null
-                    ? $"{path} redirects to no valid address"
-                    : $"the redirects do not end: {path} -> {target.Authority}");
+                reasons.Add($"{path} redirects to no valid address");
+                return null;
+            }
+
+            if (chain.Contains(target) || chain.Count > RedirectsMax)
+            {
+                reasons.Add($"the redirects do not end: {path} -> {target.Authority}");
                 return null;
             }
 
             master = target;
         }
 
+        // The redirects lead to a master that this search has already asked.
         return null;
     }
 }

@@ -17,10 +17,10 @@ internal sealed class RecordReader(Stream stream, Action onRead)
     private const int LengthDigitsMax = 10;
 
     private readonly byte[] _buffer = new byte[64 * 1024];
-    private int _next;
-    private int _end;
+    private int _readPosition;
+    private int _filledLength;
 
-    private bool IsBufferEmpty => _next == _end;
+    private bool IsBufferEmpty => _readPosition == _filledLength;
 
     /// <summary>Reads the next record.</summary>
     /// <returns>The record; null at the end of the stream.</returns>
@@ -41,7 +41,7 @@ internal sealed class RecordReader(Stream stream, Action onRead)
                 return null;
             }
 
-            var character = (char)_buffer[_next++];
+            var character = (char)_buffer[_readPosition++];
             if (character == '\n')
             {
                 break;
@@ -82,9 +82,9 @@ internal sealed class RecordReader(Stream stream, Action onRead)
                 throw new InvalidDataException("the stream ends within a record");
             }
 
-            var count = Math.Min(_end - _next, length - (int)body.Length);
-            body.Write(_buffer, _next, count);
-            _next += count;
+            var count = Math.Min(_filledLength - _readPosition, length - (int)body.Length);
+            body.Write(_buffer, _readPosition, count);
+            _readPosition += count;
         }
 
         return body.ToArray();
@@ -92,9 +92,9 @@ internal sealed class RecordReader(Stream stream, Action onRead)
 
     private async Task<bool> TryFillAsync(CancellationToken cancellationToken)
     {
-        _next = 0;
-        _end = await stream.ReadAsync(_buffer, cancellationToken).ConfigureAwait(false);
+        _readPosition = 0;
+        _filledLength = await stream.ReadAsync(_buffer, cancellationToken).ConfigureAwait(false);
         onRead();
-        return _end > 0;
+        return _filledLength > 0;
     }
 }
