@@ -52,20 +52,15 @@ internal static class Naming
     public static string Message(string name, Func<string, string?> aliasOf)
     {
         var parts = name.Split('.');
-        var result = aliasOf(parts[0]) ?? Word(parts[0]);
-        for (var i = 1; i < parts.Length; i++)
+        var outermost = parts[0];
+        var nested = parts.Skip(1).Select(Word).ToList();
+        if (nested.Count > 0 && SuffixOwners.Contains(outermost))
         {
-            if (i == 1 && SuffixOwners.Contains(parts[0]))
-            {
-                result = Word(parts[1]) + parts[0];
-            }
-            else
-            {
-                result += Word(parts[i]);
-            }
+            return nested[0] + outermost + string.Concat(nested.Skip(1));
         }
 
-        return result;
+        var outermostName = aliasOf(outermost) ?? Word(outermost);
+        return outermostName + string.Concat(nested);
     }
 
     /// <summary>The name of a nested enum starts with its owner's name: <c>CallType</c>.</summary>

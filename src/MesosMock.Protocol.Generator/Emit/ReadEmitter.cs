@@ -191,28 +191,42 @@ internal static class ReadEmitter
 
         if (message.IsValue)
         {
-            var arguments = string.Join(", ", message.Fields.Select(Value));
+            var arguments = string.Join(", ", message.Fields.Select(ValueOf));
             code.Line($"message = new {message.TypeName}({arguments});");
         }
         else
         {
             code.Open($"message = new {message.TypeName}")
-                .Lines(message.Fields.Select(field => $"{field.GivenName} = {Value(field)},"))
+                .Lines(message.Fields.Select(field => $"{field.GivenName} = {ValueOf(field)},"))
                 .Close("};");
         }
 
         code.Line("return true;").Close().Line();
 
-        string Value(WireField field) => field switch
+        string ValueOf(WireField field) => ValueExpression(message, field);
+    }
+
+    /// <summary>The code that turns the variable of a field into its value in the record.</summary>
+    private static string ValueExpression(WireMessage owner, WireField field)
+    {
+        if (field.IsRepeated)
         {
-            { IsRepeated: true } => field.Local + ".Build()",
-            { HoldsDefault: true } => $"{field.Local} ?? {CSharpTypes.Default(message, field)}",
-            { Kind: FieldKind.String } when CanBeAbsent(message, field) => field.Local + " ?? \"\"",
-            _ when CanBeAbsent(message, field) => field.Local + " ?? new()",
-            { Label: FieldLabel.Required } when CSharpTypes.IsStruct(field) =>
-                field.Local + ".Value",
-            _ => field.Local,
-        };
+            return $"{field.Local}.Build()";
+        }
+
+        if (field.HoldsDefault)
+        {
+            return $"{field.Local} ?? {CSharpTypes.Default(owner, field)}";
+        }
+
+        if (CanBeAbsent(owner, field))
+        {
+            var empty = field.Kind == FieldKind.String ? "\"\"" : "new()";
+            return $"{field.Local} ?? {empty}";
+        }
+
+        var isRequiredStruct = field.Label == FieldLabel.Required && CSharpTypes.IsStruct(field);
+        return isRequiredStruct ? $"{field.Local}.Value" : field.Local;
     }
 
     /// <summary>The key and the value of a map entry may be absent if they are empty.</summary>

@@ -83,51 +83,53 @@ internal static class JsonDouble
         var (count, point) = WriteDigits(value, digits);
         digits = digits[..count];
 
-        // The four layouts look like 1200.0, 1.2, 0.0012 and 1.2e30.
-        return point switch
+        var needsExponent = point is > PlainDigitsMax or <= PlainExponentMin;
+        if (needsExponent)
         {
-            _ when point >= count && point <= PlainDigitsMax => Integer(digits, point, output),
-            > 0 and <= PlainDigitsMax => Decimal(digits, point, output),
-            > PlainExponentMin and <= 0 => Fraction(digits, point, output),
-            _ => Scientific(digits, point - 1, output),
-        };
+            return Scientific(digits, exponent: point - 1, output); // 1.2e30
+        }
+
+        if (point >= digits.Length)
+        {
+            return Integer(digits, point, output); // 1200.0
+        }
+
+        if (point > 0)
+        {
+            return Decimal(digits, point, output); // 1.2
+        }
+
+        return Fraction(digits, point, output); // 0.0012
     }
 
     /// <summary>Writes the significant digits, and finds the position of the point.</summary>
+    /// <remarks>For the digits 12, the position is 4 in 1200, and -2 in 0.0012.</remarks>
     private static (int Count, int Point) WriteDigits(double value, Span<byte> digits)
     {
         Span<byte> text = stackalloc byte[40];
         value.TryFormat(text, out var length, "R");
         var mantissa = text[..length];
-        var point = 0;
+        var exponent = 0;
         var exponentMark = mantissa.IndexOf((byte)'E');
         if (exponentMark >= 0)
         {
             mantissa = text[..exponentMark];
-            point = ParseExponent(text[(exponentMark + 1)..length]);
+            exponent = ParseExponent(text[(exponentMark + 1)..length]);
         }
 
+        var dot = mantissa.IndexOf((byte)'.');
+        var digitsBeforeDot = dot >= 0 ? dot : mantissa.Length;
+        var leadingZeros = 0;
         var count = 0;
-        var isFraction = false;
         foreach (var character in mantissa)
         {
-            var isLeadingZero = count == 0 && character == '0';
-            if (character == '.')
+            if (character == '0' && count == 0)
             {
-                isFraction = true;
+                leadingZeros++;
             }
-            else if (!isLeadingZero)
+            else if (character != '.')
             {
                 digits[count++] = character;
-                if (!isFraction)
-                {
-                    point++;
-                }
-            }
-            else if (isFraction)
-            {
-                // This zero stands between the point and the first significant digit.
-                point--;
             }
         }
 
@@ -136,6 +138,7 @@ internal static class JsonDouble
             count--;
         }
 
+        var point = digitsBeforeDot - leadingZeros + exponent;
         return (count, point);
     }
 

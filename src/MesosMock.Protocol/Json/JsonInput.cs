@@ -172,20 +172,20 @@ internal static class JsonInput
         }
 
         var depth = reader.CurrentDepth;
-        do
+        while (IsSkippable(in reader))
         {
-            if (!IsSkippable(in reader))
+            if (IsLastTokenOfValue(in reader, depth) || !reader.Read())
             {
-                return false;
+                return true;
             }
         }
-        while (!IsEnd(in reader, depth) && reader.Read());
-        return true;
+
+        return false;
     }
 
     private static bool IsNegativeZero(double number) => number == 0 && double.IsNegative(number);
 
-    private static bool IsEnd(in Utf8JsonReader reader, int depth) =>
+    private static bool IsLastTokenOfValue(in Utf8JsonReader reader, int depth) =>
         reader.CurrentDepth == depth
         && reader.TokenType is not (JsonTokenType.StartObject or JsonTokenType.StartArray);
 

@@ -250,20 +250,17 @@ internal ref struct JsonOutput
     {
         while (!text.IsEmpty)
         {
-            var plain = text.IndexOfAny(Escaped);
-            if (plain < 0)
+            var escapeIndex = text.IndexOfAny(Escaped);
+            var plainText = escapeIndex < 0 ? text : text[..escapeIndex];
+            Ensure(plainText.Length * BytesPerCharMax);
+            Transcode(plainText);
+            if (escapeIndex < 0)
             {
-                plain = text.Length;
+                return;
             }
 
-            Ensure(plain * BytesPerCharMax);
-            Transcode(text[..plain]);
-            text = text[plain..];
-            if (!text.IsEmpty)
-            {
-                Escape(text[0]);
-                text = text[1..];
-            }
+            Escape(text[escapeIndex]);
+            text = text[(escapeIndex + 1)..];
         }
     }
 

@@ -39,11 +39,15 @@ internal ref struct LenientParser(ReadOnlySpan<byte> input)
             return null;
         }
 
-        // After a number, the position is one character too far. If that character is a trailing
-        // blank, Mesos still reports an error, with an empty rest.
-        var rest = position < textEnd ? text[position..textEnd] : text[position..];
-        return "Parsed JSON included non-whitespace trailing characters: "
-            + Encoding.UTF8.GetString(rest);
+        const string Trailing = "Parsed JSON included non-whitespace trailing characters: ";
+        if (position < textEnd)
+        {
+            return Trailing + Encoding.UTF8.GetString(text[position..textEnd]);
+        }
+
+        // The text is a number and blanks, and the parser has read the first blank to find the end
+        // of the number. Mesos reports that as an error, too.
+        return Trailing + Encoding.UTF8.GetString(text[position..]);
     }
 
     private bool TryParseValue(int depthLeft, out JsonNode node)
@@ -303,7 +307,7 @@ internal ref struct TextCursor(ReadOnlySpan<byte> text)
     public const int End = -1;
 
     private readonly ReadOnlySpan<byte> text = text;
-    private int last = End;
+    private int lastCharacter = End;
     private bool isPushedBack;
 
     /// <summary>The number of bytes read, including one that was pushed back.</summary>
@@ -317,26 +321,32 @@ internal ref struct TextCursor(ReadOnlySpan<byte> text)
         if (isPushedBack)
         {
             isPushedBack = false;
-            return last;
+            return lastCharacter;
         }
 
         if (Position == text.Length)
         {
-            last = End;
+            lastCharacter = End;
             return End;
         }
 
-        if (last == '\n')
+        if (lastCharacter == '\n')
         {
             Line++;
         }
 
-        last = text[Position++];
-        return last;
+        lastCharacter = text[Position++];
+        return lastCharacter;
     }
 
     /// <summary>Makes <see cref="Next"/> repeat the last character, unless at the end.</summary>
-    public void PushBack() => isPushedBack = last != End;
+    public void PushBack()
+    {
+        if (lastCharacter != End)
+        {
+            isPushedBack = true;
+        }
+    }
 
     public void SkipBlanks()
     {

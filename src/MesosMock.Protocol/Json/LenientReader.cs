@@ -334,15 +334,21 @@ internal static class LenientBase64
             return false;
         }
 
-        // Digits come in groups. A last digit that stands alone has too few bits for a byte.
-        const int GroupSize = 4;
-        var endsWithLoneDigit = digits.Length % GroupSize == 1;
-        var length = endsWithLoneDigit ? digits.Length - 1 : digits.Length;
-        var groups = (length + GroupSize - 1) / GroupSize;
-        var paddedLength = groups * GroupSize;
-        var padded = Encoding.ASCII.GetString(digits, 0, length).PadRight(paddedLength, '=');
-        bytes = Bytes.FromBase64(padded);
+        bytes = Bytes.FromBase64(CompleteLastGroup(Encoding.ASCII.GetString(digits)));
         problem = null;
         return true;
+    }
+
+    private static string CompleteLastGroup(string digits)
+    {
+        const int GroupSize = 4;
+        var digitsLeftOver = digits.Length % GroupSize;
+        return digitsLeftOver switch
+        {
+            0 => digits,
+            1 => digits[..^1], // A lone digit has too few bits for a byte.
+            2 => digits + "==",
+            _ => digits + "=",
+        };
     }
 }

@@ -115,13 +115,15 @@ public sealed class RecordIoReader
 
     private void MakeRoom(int size)
     {
-        var kept = end - start;
-        var target = kept + size > pending.Length
-            ? new byte[Math.Max(kept + size, pending.Length * 2)]
-            : pending;
-        pending.AsSpan(start, kept).CopyTo(target);
-        pending = target;
+        var unread = pending.AsSpan(start..end);
+        var needed = unread.Length + size;
+        if (needed > pending.Length)
+        {
+            pending = new byte[Math.Max(needed, pending.Length * 2)];
+        }
+
+        unread.CopyTo(pending);
         start = 0;
-        end = kept;
+        end = unread.Length;
     }
 }
