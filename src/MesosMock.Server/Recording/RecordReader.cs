@@ -20,8 +20,8 @@ internal sealed class RecordReader(Stream file) : IDisposable
         new LineLimitStream(file, LineMax),
         new UTF8Encoding(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true));
 
-    private int _number;
-    private Instant _last;
+    private int _lineNumber;
+    private Instant _lastLineTime;
 
     /// <summary>
     /// Whether the record comes from a version of this program that behaves differently.
@@ -53,10 +53,10 @@ internal sealed class RecordReader(Stream file) : IDisposable
             var isOfThisVersion = header.TryGetProperty(RecordJson.Behaviour, out var behaviour)
                 && behaviour.GetInt32() == RecordJson.BehaviourVersion;
             IsOfOtherVersion = !isOfThisVersion;
-            _last = new Instant(header.GetProperty(RecordJson.Start).GetInt64());
+            _lastLineTime = new Instant(header.GetProperty(RecordJson.Start).GetInt64());
             var options = RecordedParts.Read<ClusterOptions>(
                 header.GetProperty(RecordJson.Cluster), typeof(ClusterOptions));
-            return (options, _last);
+            return (options, _lastLineTime);
         });
     }
 
@@ -83,7 +83,7 @@ internal sealed class RecordReader(Stream file) : IDisposable
                 return null;
             }
 
-            throw new RecordException(_number, "it is not JSON");
+            throw new RecordException(_lineNumber, "it is not JSON");
         }
     }
 
@@ -91,7 +91,7 @@ internal sealed class RecordReader(Stream file) : IDisposable
 
     private string? ReadText()
     {
-        _number++;
+        _lineNumber++;
         try
         {
             return _lines.ReadLine();
@@ -103,11 +103,11 @@ internal sealed class RecordReader(Stream file) : IDisposable
         }
         catch (DecoderFallbackException)
         {
-            throw new RecordException(_number, "is not UTF-8");
+            throw new RecordException(_lineNumber, "is not UTF-8");
         }
         catch (InvalidDataException error)
         {
-            throw new RecordException(_number, error.Message);
+            throw new RecordException(_lineNumber, error.Message);
         }
     }
 
@@ -127,17 +127,17 @@ internal sealed class RecordReader(Stream file) : IDisposable
     private RecordedLine Read(JsonElement line)
     {
         var at = new Instant(line.GetProperty(RecordJson.At).GetInt64());
-        if (at < _last)
+        if (at < _lastLineTime)
         {
             throw new FormatException("the time goes back");
         }
 
-        _last = at;
+        _lastLineTime = at;
         var effects = line.GetProperty(RecordJson.Effects).GetInt64();
         var digest = Text(line, RecordJson.Digest);
         var isEnd = line.TryGetProperty(RecordJson.End, out _);
         var command = isEnd ? null : CommandOf(line);
-        return new RecordedLine(_number, at, effects, digest, command)
+        return new RecordedLine(_lineNumber, at, effects, digest, command)
         {
             FileFailure = OptionalText(line, RecordJson.FileFailure),
         };
@@ -204,17 +204,17 @@ internal sealed class RecordReader(Stream file) : IDisposable
         }
         catch (JsonException)
         {
-            throw new RecordException(_number, "it is not JSON");
+            throw new RecordException(_lineNumber, "it is not JSON");
         }
         catch (FormatException error)
         {
-            throw new RecordException(_number, error.Message.ReplaceLineEndings(" "));
+            throw new RecordException(_lineNumber, error.Message.ReplaceLineEndings(" "));
         }
         catch (Exception error) when (error is KeyNotFoundException or InvalidOperationException
             or ArgumentException)
         {
             // All other errors that valid JSON can have.
-            throw new RecordException(_number, "it is JSON of another kind, such as a journal");
+            throw new RecordException(_lineNumber, "it is JSON of another kind, such as a journal");
         }
     }
 }

@@ -27,27 +27,18 @@ public static class Replay
         var journal = new RecentEntries();
         var cluster = Create(options, start, journal);
         var commands = 0L;
-        RecordedLine? last = null;
+        RecordedLine? lastApplied = null;
 
         // A replay writes no files. Each write succeeds or fails as it did in the record.
-        cluster.Simulator.WriteFile = _ => last?.FileFailure;
+        cluster.Simulator.WriteFile = _ => lastApplied?.FileFailure;
         ReplayDifference? difference = null;
         while (reader.ReadLine() is { } line)
         {
-            var effectsBefore = last?.Effects ?? 0;
             cluster.AdvanceTo(line.At);
             DigestEffects(cluster, digest);
             if (difference is null && Differs(digest, line))
             {
-                var cause = last?.Command is { } previous ? Describe(previous) : "the start";
-                difference = new ReplayDifference(
-                    Line: last?.Number ?? HeaderLine,
-                    Command: cause,
-                    EffectsRecorded: line.Effects - effectsBefore,
-                    EffectsReplayed: digest.Effects - effectsBefore)
-                {
-                    Now = [.. journal.Entries.Select(entry => entry.Text)],
-                };
+                difference = DescribeDifference(lastApplied, line, digest, journal);
                 if (!reader.IsOfOtherVersion)
                 {
                     return new(commands, digest.Effects, digest.Current)
@@ -57,7 +48,7 @@ public static class Replay
                 }
             }
 
-            last = line;
+            lastApplied = line;
             if (line.Command is { } command)
             {
                 journal.Entries.Clear();
@@ -67,7 +58,7 @@ public static class Replay
             }
         }
 
-        var hasEndLine = last is { Command: null };
+        var hasEndLine = lastApplied is { Command: null };
         return new(commands, digest.Effects, digest.Current)
         {
             IsCutShort = !hasEndLine,
@@ -78,6 +69,22 @@ public static class Replay
 
     private static bool Differs(RunDigest digest, RecordedLine line) =>
         digest.Effects != line.Effects || digest.Current != line.Digest;
+
+    /// <summary>A line has the totals before its command, so the cause is the line above.</summary>
+    private static ReplayDifference DescribeDifference(
+        RecordedLine? lineAbove, RecordedLine line, RunDigest digest, RecentEntries journal)
+    {
+        var effectsBefore = lineAbove?.Effects ?? 0;
+        var cause = lineAbove?.Command is { } command ? Describe(command) : "the start";
+        return new ReplayDifference(
+            Line: lineAbove?.Number ?? HeaderLine,
+            Command: cause,
+            EffectsRecorded: line.Effects - effectsBefore,
+            EffectsReplayed: digest.Effects - effectsBefore)
+        {
+            Now = [.. journal.Entries.Select(entry => entry.Text)],
+        };
+    }
 
     private static Cluster Create(ClusterOptions options, Instant start, IJournal journal)
     {

@@ -129,16 +129,18 @@ internal sealed class Authenticator(AuthenticationOptions options, TimeProvider 
             return attempt with { Why = "the principal is not in [master] credentials" };
         }
 
-        // An expired secret may have a replacement. Without one, no secret is valid.
         var expiry = ExpiredCredential.Find(expired, given.Principal);
-        var currentSecret = expiry is null ? secret : expiry.NewSecret;
-        if (currentSecret is not null && given.HasSecret(currentSecret))
+        if (expiry is null)
         {
-            return attempt with { Principal = given.Principal };
+            return given.HasSecret(secret)
+                ? attempt with { Principal = given.Principal }
+                : attempt with { Why = $"the secret of {given.Principal} is wrong" };
         }
 
-        var what = expiry is null ? "is wrong" : "has expired";
-        return attempt with { Why = $"the secret of {given.Principal} {what}" };
+        var hasNewSecret = expiry.NewSecret is not null && given.HasSecret(expiry.NewSecret);
+        return hasNewSecret
+            ? attempt with { Principal = given.Principal }
+            : attempt with { Why = $"the secret of {given.Principal} has expired" };
     }
 
     private Attempt CheckJwt(string? header, IReadOnlyList<ExpiredCredential> expired)

@@ -82,14 +82,8 @@ internal sealed partial class MasterNodes(
     public async Task WriteAsync(IReadOnlyList<string> masters, CancellationToken cancellation)
     {
         await AddMissingAsync(masters.Take(1), cancellation).ConfigureAwait(false);
-        var own = _nodes.Where(node => node.Value is not null).ToArray();
-
-        // Nodes below the leader's are deleted, as are duplicates and those of former masters.
-        var leader = masters.Count > 0 ? masters[0] : null;
-        var kept = own.SkipWhile(node => node.Value != leader)
-            .Where(node => masters.Contains(node.Value))
-            .DistinctBy(node => node.Value);
-        foreach (var (name, _) in own.Except(kept).Reverse())
+        var obsoleteHighestFirst = FindObsolete(masters).OrderDescending(StringComparer.Ordinal);
+        foreach (var name in obsoleteHighestFirst)
         {
             await connection.DeleteAsync($"{path}/{name}", cancellation).ConfigureAwait(false);
             _nodes.Remove(name);
@@ -121,6 +115,41 @@ internal sealed partial class MasterNodes(
     // Matches names such as json.info_0000000042. Masters before Mesos 0.24 wrote "info_".
     [GeneratedRegex(@"\A(json\.)?info_[0-9]{10}\z")]
     private static partial Regex MemberName();
+
+    /// <summary>The names of this session's nodes that have to be deleted.</summary>
+    private List<string> FindObsolete(IReadOnlyList<string> masters)
+    {
+        var ownNodes = _nodes.Where(node => node.Value is not null);
+        if (masters.Count == 0)
+        {
+            return [.. ownNodes.Select(node => node.Key)];
+        }
+
+        var leader = masters[0];
+        var isBelowLeader = true;
+        HashSet<string?> keptMasters = [];
+        List<string> obsolete = [];
+        foreach (var (name, master) in ownNodes)
+        {
+            if (master == leader)
+            {
+                isBelowLeader = false;
+            }
+
+            var isOfFormerMaster = !masters.Contains(master);
+            var isDuplicate = keptMasters.Contains(master);
+            if (isBelowLeader || isOfFormerMaster || isDuplicate)
+            {
+                obsolete.Add(name);
+            }
+            else
+            {
+                keptMasters.Add(master);
+            }
+        }
+
+        return obsolete;
+    }
 
     private async Task AddMissingAsync(IEnumerable<string> masters, CancellationToken cancellation)
     {

@@ -223,7 +223,7 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
     private PacketWriter Begin(Request type)
     {
         // The request number wraps around to 1, since negative numbers are reserved.
-        _xid = (_xid % int.MaxValue) + 1;
+        _xid = _xid == int.MaxValue ? 1 : _xid + 1;
         return new PacketWriter().Int(_xid).Int((int)type);
     }
 
@@ -297,7 +297,8 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
     private async Task<PacketReader> ReceiveAsync(int length, CancellationToken cancellation)
     {
         var bytes = new byte[length];
-        for (var filled = 0; filled < length;)
+        var filled = 0;
+        while (filled < length)
         {
             var count = await _socket.ReceiveAsync(bytes.AsMemory(filled), cancellation)
                 .ConfigureAwait(false);

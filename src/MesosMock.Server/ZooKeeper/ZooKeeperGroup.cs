@@ -40,9 +40,9 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
 
     // These belong to the running task.
     private ZooKeeperSession _session;
-    private HashSet<string> _foreign = [];
+    private HashSet<string> _lastForeignNodes = [];
     private LoggedState _logged;
-    private int _triesLeft;
+    private int _triesUntilWarning;
 
     /// <summary>Begins to connect, and returns at once.</summary>
     /// <exception cref="ArgumentException">The options have no valid URL.</exception>
@@ -54,7 +54,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         }
 
         _url = url;
-        _triesLeft = url.Hosts.Count;
+        _triesUntilWarning = url.Hosts.Count;
         _sessionTimeout = options.ZooKeeperSessionTimeout;
         _time = time;
         _logger = logger;
@@ -111,11 +111,14 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
     private async Task RunAsync()
     {
         var hosts = _url.Hosts;
-        for (var index = 0; !_stopping.IsCancellationRequested; index = (index + 1) % hosts.Count)
+        var nextHostIndex = 0;
+        while (!_stopping.IsCancellationRequested)
         {
+            var host = hosts[nextHostIndex];
+            nextHostIndex = (nextHostIndex + 1) % hosts.Count;
             try
             {
-                await ServeHostAsync(hosts[index]).ConfigureAwait(false);
+                await ServeHostAsync(host).ConfigureAwait(false);
             }
             catch (OperationCanceledException)
             {
@@ -127,10 +130,10 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
             {
                 // An address such as 0.0.0.0 causes ArgumentException. A failure is logged only
                 // when all servers have failed.
-                _triesLeft--;
-                if (_triesLeft <= 0)
+                _triesUntilWarning--;
+                if (_triesUntilWarning <= 0)
                 {
-                    _triesLeft = hosts.Count;
+                    _triesUntilWarning = hosts.Count;
                     LogFailure(error);
                     await WaitAsync(RetryInterval).ConfigureAwait(false);
                 }
@@ -151,8 +154,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
                 await ServeAddressAsync(new IPEndPoint(address, host.Port)).ConfigureAwait(false);
                 return;
             }
-            catch (Exception error) when (error is SocketException
-                or (IOException and not ZooKeeperRefusalException))
+            catch (Exception error) when (IsConnectionFailure(error))
             {
                 // The failure of the last address is reported.
             }
@@ -161,6 +163,13 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         var last = addresses.LastOrDefault() ?? throw new IOException("its name has no address");
         await ServeAddressAsync(new IPEndPoint(last, host.Port)).ConfigureAwait(false);
     }
+
+    private static bool IsConnectionFailure(Exception error) => error switch
+    {
+        ZooKeeperRefusalException => false,
+        SocketException or IOException => true,
+        _ => false,
+    };
 
     /// <summary>Works with one server until the mock stops or the session has expired.</summary>
     private async Task ServeAddressAsync(IPEndPoint host)
@@ -212,7 +221,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
     private void OnRegistered(MasterNodes nodes)
     {
         // The server that has just worked gets a second try before a failure is logged.
-        _triesLeft = _url.Hosts.Count + 1;
+        _triesUntilWarning = _url.Hosts.Count + 1;
         if (_logged == LoggedState.Starting)
         {
             _logger.ZooKeeperRegistered(_url);
@@ -224,14 +233,14 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
 
         _logged = LoggedState.Registered;
         string[] foreign = [.. nodes.Foreign];
-        var hasNewForeignNodes = !_foreign.IsSupersetOf(foreign);
+        var hasNewForeignNodes = !_lastForeignNodes.IsSupersetOf(foreign);
         if (hasNewForeignNodes)
         {
             var names = string.Join(", ", foreign.Take(NamesShownMax));
             _logger.ZooKeeperShared(_url, foreign.Length > NamesShownMax ? $"{names}, ..." : names);
         }
 
-        _foreign = [.. foreign];
+        _lastForeignNodes = [.. foreign];
     }
 
     private void LogFailure(Exception error)

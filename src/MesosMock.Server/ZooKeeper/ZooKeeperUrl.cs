@@ -51,12 +51,8 @@ public sealed class ZooKeeperUrl
             return false;
         }
 
-        var slash = text.IndexOf('/', Scheme.Length);
-        var authority = slash < 0 ? text[Scheme.Length..] : text[Scheme.Length..slash];
-        var path = slash < 0 ? "" : text[slash..].TrimEnd('/');
-        var at = authority.LastIndexOf('@');
-        var credentials = at < 0 ? null : authority[..at];
-        var servers = authority[(at + 1)..];
+        var (authority, path) = SplitPath(text[Scheme.Length..]);
+        var (credentials, servers) = SplitCredentials(authority);
         var hosts = Array.ConvertAll(servers.Split(','), ParseHost);
         problem = FindProblem(credentials, hosts, path);
         if (problem is not null)
@@ -81,6 +77,28 @@ public sealed class ZooKeeperUrl
     /// <summary>The same credentials and path at another server.</summary>
     internal ZooKeeperUrl At(IPEndPoint server) =>
         new(Credentials, $"{server}", [new DnsEndPoint($"{server.Address}", server.Port)], Path);
+
+    private static (string Authority, string Path) SplitPath(string afterScheme)
+    {
+        var slash = afterScheme.IndexOf('/');
+        if (slash < 0)
+        {
+            return (afterScheme, Path: "");
+        }
+
+        return (afterScheme[..slash], afterScheme[slash..].TrimEnd('/'));
+    }
+
+    private static (string? Credentials, string Servers) SplitCredentials(string authority)
+    {
+        var atSign = authority.LastIndexOf('@');
+        if (atSign < 0)
+        {
+            return (Credentials: null, authority);
+        }
+
+        return (authority[..atSign], authority[(atSign + 1)..]);
+    }
 
     private static string? FindProblem(string? credentials, DnsEndPoint?[] hosts, string path)
     {

@@ -43,8 +43,9 @@ public static class TlsCiphers
     /// <summary>Whether a cipher is for an RSA key, not for an elliptic one.</summary>
     public static bool IsForRsa(TlsCipherSuite suite)
     {
-        var elliptic = All.Where(cipher => cipher.Name.Contains("ECDSA", StringComparison.Ordinal));
-        return !elliptic.Any(cipher => cipher.Suite == suite);
+        var isElliptic = All.Any(cipher =>
+            cipher.Suite == suite && cipher.Name.Contains("ECDSA", StringComparison.Ordinal));
+        return !isElliptic;
     }
 
     /// <summary>Whether the mock's certificate gets an RSA key.</summary>

@@ -108,7 +108,8 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
     private async Task ReceiveAsync()
     {
         var writer = _received.Writer;
-        var isUnused = true;
+        var hasReceivedData = false;
+        var wasEndedByServer = false;
         try
         {
             while (true)
@@ -120,7 +121,7 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
                     break;
                 }
 
-                isUnused = false;
+                hasReceivedData = true;
                 writer.Advance(count);
                 await writer.FlushAsync(_disposed.Token).ConfigureAwait(false);
             }
@@ -128,14 +129,10 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
         catch (Exception error) when (IsBroken(error))
         {
             // A reset, or bytes that are not TLS: either way this connection is over.
-            if (error is OperationCanceledException)
-            {
-                // The server has ended the connection, so the client did not leave it.
-                isUnused = false;
-            }
+            wasEndedByServer = error is OperationCanceledException;
         }
 
-        WasLeftUnused = isUnused;
+        WasLeftUnused = !hasReceivedData && !wasEndedByServer;
         End(isAnnounced: true);
         await writer.CompleteAsync().ConfigureAwait(false);
     }

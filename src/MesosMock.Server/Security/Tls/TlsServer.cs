@@ -40,19 +40,27 @@ internal sealed class TlsServer
         var clientNames =
             CertificateAuthority.Name([.. ServerCertificates.HostsOf(options), "ip6-localhost"]);
         var (authority, client) = LoadAuthority(clientNames);
-        var issuer = _options.Certificate is null ? authority : null;
-        Certificates = new(options, issuer);
-        _log = new(_options, Certificates, logger, time);
-        Authority = issuer is null ? null : CertificateAuthority.Export(issuer.Certificate).Chain;
+        if (_options.Certificate is null)
+        {
+            Certificates = new ServerCertificates(options, authority);
+            Authority = CertificateAuthority.Export(authority.Certificate).Chain;
+        }
+        else
+        {
+            Certificates = new ServerCertificates(options, authority: null);
+        }
+
+        _log = new HandshakeLog(_options, Certificates, logger, time);
         if (_options.RequiresClientCertificate)
         {
             // If the user names the authorities, clients in this process get a private one.
-            var own = _options.IssuesClientCertificate ? authority : CertificateAuthority.Create();
-            X509Certificate2Collection trusted = [own.Certificate];
+            var clientIssuer =
+                _options.IssuesClientCertificate ? authority : CertificateAuthority.Create();
+            X509Certificate2Collection trusted = [clientIssuer.Certificate];
             trusted.ImportFromPem(_options.ClientAuthorities);
             _clients = new(_options, trusted);
-            ClientCertificate =
-                CertificateAuthority.Export(client ?? own.IssueForClients(clientNames));
+            client ??= clientIssuer.IssueForClients(clientNames);
+            ClientCertificate = CertificateAuthority.Export(client);
         }
     }
 
@@ -173,14 +181,14 @@ internal sealed class TlsServer
     private async Task<Refusal?> ShakeHandsAsync(
         ConnectionContext connection, SslStream ssl, CancellationToken cancellationToken)
     {
-        Refusal? refusal = null;
+        Refusal? certificateRefusal = null;
         var options = CreateOptions();
         if (_clients is not null)
         {
             options.RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
             {
                 var isGood = errors == SslPolicyErrors.None;
-                refusal = isGood ? null : _clients.Explain(certificate, chain);
+                certificateRefusal = isGood ? null : _clients.Explain(certificate, chain);
                 return isGood;
             };
         }
@@ -208,7 +216,7 @@ internal sealed class TlsServer
         catch (Exception error) when (error is not OperationCanceledException)
         {
             // Any type is caught, since a malformed hello even causes IndexOutOfRangeException.
-            return refusal ?? _log.Explain(error);
+            return certificateRefusal ?? _log.Explain(error);
         }
     }
 
