@@ -51,16 +51,26 @@ internal static class TargetFields
     /// <summary>Parses a field's name; for a label or an attribute, also its key.</summary>
     public static bool TryParse(string name, out TargetField field, out string? key)
     {
-        foreach (var (known, value) in Named)
+        foreach (var named in Named)
         {
-            var hasKey = known.EndsWith('.');
-            var isMatch = hasKey
-                ? name.Length > known.Length && name.StartsWith(known, StringComparison.Ordinal)
-                : name == known;
-            if (isMatch)
+            if (!name.StartsWith(named.Name, StringComparison.Ordinal))
             {
-                field = value;
-                key = hasKey ? name[known.Length..] : null;
+                continue;
+            }
+
+            var rest = name[named.Name.Length..];
+            var takesKey = named.Name.EndsWith('.');
+            if (takesKey && rest.Length > 0)
+            {
+                field = named.Field;
+                key = rest;
+                return true;
+            }
+
+            if (!takesKey && rest.Length == 0)
+            {
+                field = named.Field;
+                key = null;
                 return true;
             }
         }

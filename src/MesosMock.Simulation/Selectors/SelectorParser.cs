@@ -162,45 +162,43 @@ internal static class SelectorParser
     public static List<(string? Name, string Value)> Split(string list)
     {
         var matches = new List<(string? Name, string Value)>();
-        var part = new StringBuilder();
+        var part = new TrimmedText();
         string? name = null;
         var isQuoted = false;
-
-        // Spaces around a match do not count, unless they stand in quotes.
-        var trimmedLength = 0;
         for (var i = 0; i < list.Length; i++)
         {
             var character = list[i];
-            var isNextQuote = i + 1 < list.Length && list[i + 1] == '"';
-            if (character == '"' && isQuoted && isNextQuote)
+            var isDoubledQuote = list.AsSpan(i).StartsWith("\"\"", StringComparison.Ordinal);
+            if (isQuoted && isDoubledQuote)
             {
+                part.Append('"');
                 i++;
-                part.Append(character);
-                trimmedLength = part.Length;
             }
             else if (character == '"')
             {
                 isQuoted = !isQuoted;
             }
-            else if (character == ',' && !isQuoted)
-            {
-                matches.Add((name, part.ToString(0, trimmedLength)));
-                name = null;
-                Clear();
-            }
-            else if (character == '=' && !isQuoted && name is null)
-            {
-                name = part.ToString(0, trimmedLength);
-                Clear();
-            }
-            else if (isQuoted || !char.IsWhiteSpace(character))
+            else if (isQuoted)
             {
                 part.Append(character);
-                trimmedLength = part.Length;
             }
-            else if (part.Length > 0)
+            else if (character == ',')
             {
-                // This space counts only if more text follows it.
+                matches.Add((name, part.ToString()));
+                name = null;
+                part.Clear();
+            }
+            else if (character == '=' && name is null)
+            {
+                name = part.ToString();
+                part.Clear();
+            }
+            else if (char.IsWhiteSpace(character))
+            {
+                part.AppendUnquotedSpace(character);
+            }
+            else
+            {
                 part.Append(character);
             }
         }
@@ -208,17 +206,41 @@ internal static class SelectorParser
         if (isQuoted)
         {
             // The quote is still open. The caller reports the empty match as an error.
-            Clear();
-        }
-
-        matches.Add((name, part.ToString(0, trimmedLength)));
-        return matches;
-
-        void Clear()
-        {
             part.Clear();
-            trimmedLength = 0;
         }
+
+        matches.Add((name, part.ToString()));
+        return matches;
+    }
+
+    /// <summary>Builds a text without the unquoted spaces at its start and its end.</summary>
+    private sealed class TrimmedText
+    {
+        private readonly StringBuilder _text = new();
+        private int _trailingSpaces;
+
+        public void Append(char character)
+        {
+            _text.Append(character);
+            _trailingSpaces = 0;
+        }
+
+        public void AppendUnquotedSpace(char space)
+        {
+            if (_text.Length > 0)
+            {
+                _text.Append(space);
+                _trailingSpaces++;
+            }
+        }
+
+        public void Clear()
+        {
+            _text.Clear();
+            _trailingSpaces = 0;
+        }
+
+        public override string ToString() => _text.ToString(0, _text.Length - _trailingSpaces);
     }
 }
 

@@ -17,16 +17,15 @@ internal sealed class TargetFinder(Simulator simulator)
             return [.. owners.Distinct().OrderBy(agent => agent.Index)];
         }
 
-        var found = simulator.AgentTable.All
-            .Where(agent => selector.Matches(agent)
-                && (agent.IsPresent || AsksForState(selector)))
-            .ToArray();
-        if (found.Length == 0 && selector.IsExact)
+        var matching = simulator.AgentTable.All.Where(selector.Matches).ToArray();
+        if (AsksForState(selector))
         {
-            return [.. simulator.AgentTable.All.Where(selector.Matches)];
+            return matching;
         }
 
-        return found;
+        var present = Array.FindAll(matching, agent => agent.IsPresent);
+        var isNamedAgentGone = present.Length == 0 && selector.IsExact;
+        return isNamedAgentGone ? matching : present;
     }
 
     public IReadOnlyList<ClusterTask> Tasks(Selector selector)

@@ -51,19 +51,19 @@ internal sealed partial class OptionsJson : JsonSerializerContext
 
     private static void AddDefaults(JsonNode? sent, JsonNode? defaults)
     {
-        if (sent is JsonObject options && defaults is JsonObject known)
+        if (sent is JsonObject options && defaults is JsonObject defaultOptions)
         {
-            foreach (var (name, value) in known)
+            foreach (var (name, value) in defaultOptions)
             {
                 options.TryAdd(name, value?.DeepClone());
                 AddDefaults(options[name], value);
             }
         }
-        else if (sent is JsonArray items && defaults is JsonArray others)
+        else if (sent is JsonArray items && defaults is JsonArray defaultItems)
         {
-            foreach (var (item, other) in items.Zip(others))
+            foreach (var (item, defaultItem) in items.Zip(defaultItems))
             {
-                AddDefaults(item, other);
+                AddDefaults(item, defaultItem);
             }
         }
     }

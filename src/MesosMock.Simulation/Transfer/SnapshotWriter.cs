@@ -16,7 +16,7 @@ public sealed class SnapshotWriter
     private readonly SharedObjects _objects = new();
     private readonly ByteBuffer _output = new();
     private readonly ViewWriter _writer;
-    private ClusterSnapshot? _last;
+    private ClusterSnapshot? _previousSnapshot;
 
     /// <summary>Creates a writer for a reader that has nothing yet.</summary>
     public SnapshotWriter() => _writer = new(_objects, _output);
@@ -30,10 +30,10 @@ public sealed class SnapshotWriter
     public IEnumerable<ReadOnlyMemory<byte>> Write(ClusterSnapshot snapshot)
     {
         ArgumentNullException.ThrowIfNull(snapshot);
-        var views = snapshot.Traffic.Select(record => record.Message)
+        var viewsInTraffic = snapshot.Traffic.Select(record => record.Message)
             .OfType<TrafficMessage.Snapshot>()
-            .Select(message => message.Cluster)
-            .Prepend(snapshot.View);
+            .Select(message => message.Cluster);
+        var views = viewsInTraffic.Prepend(snapshot.View);
         foreach (var (shape, part) in views.SelectMany(PartsOf))
         {
             _writer.Prepare(shape, part);
@@ -45,8 +45,8 @@ public sealed class SnapshotWriter
         }
 
         _writer.Write(Shapes.Snapshot, snapshot);
-        Release(_last);
-        _last = snapshot;
+        Release(_previousSnapshot);
+        _previousSnapshot = snapshot;
         yield return _output.Memory;
         _output.Clear();
     }

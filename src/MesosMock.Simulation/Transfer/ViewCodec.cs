@@ -90,10 +90,17 @@ internal abstract class ViewCodec
     public DurationDistribution? DistributionOrNull(
         DurationDistribution? value, [CallerArgumentExpression(nameof(value))] string name = "")
     {
-        var text = TextOrNull(IsWriting ? value?.ToString() : null, name);
-        if (!IsReading || text is null)
+        if (!IsReading)
         {
+            var written = IsWriting ? value?.ToString() : null;
+            TextOrNull(written, name);
             return value;
+        }
+
+        var text = TextOrNull(value: null, name);
+        if (text is null)
+        {
+            return null;
         }
 
         if (!DurationText.TryParse(text, out DurationDistribution? read, out var error))
@@ -185,8 +192,14 @@ internal abstract class ViewCodec
     public ResourcesView Resources(
         ResourcesView? value, [CallerArgumentExpression(nameof(value))] string name = "")
     {
-        var resources = Messages(IsWriting ? ResourceParts.Of(value) : null, name);
-        return IsReading ? ResourceParts.Read(resources) : value ?? ResourcesView.Empty;
+        if (IsReading)
+        {
+            return ResourceParts.Read(Messages<Protocol.V1.Resource>(value: null, name));
+        }
+
+        var written = IsWriting ? ResourceParts.Of(value) : null;
+        Messages(written, name);
+        return value ?? ResourcesView.Empty;
     }
 
     /// <summary>An object that others refer to, now or later: it is sent once.</summary>
@@ -213,19 +226,28 @@ internal abstract class ViewCodec
         Begin(name);
         var source = value?.Pages ?? [];
         var count = Size(source.Length);
-        var pages = new T[count][];
-        for (var i = 0; i < pages.Length; i++)
-        {
-            var page = IsReading ? null : source[i];
-            pages[i] = (T[]?)Refer(shape, page) ?? [];
-        }
-
-        if (pages.Length == 0)
+        if (count == 0)
         {
             return default;
         }
 
-        return IsReading ? new ViewList<T>(pages) : value.GetValueOrDefault();
+        if (!IsReading)
+        {
+            foreach (var page in source)
+            {
+                Refer(shape, page);
+            }
+
+            return value.GetValueOrDefault();
+        }
+
+        var pages = new T[count][];
+        for (var i = 0; i < count; i++)
+        {
+            pages[i] = (T[]?)Refer(shape, value: null) ?? [];
+        }
+
+        return new ViewList<T>(pages);
     }
 
     /// <summary>A page of a list; its shape contains nothing else.</summary>
@@ -374,8 +396,8 @@ internal sealed class SharedObjects
     private readonly Dictionary<object, (int Number, int References)> _objects =
         new(ReferenceEqualityComparer.Instance);
 
-    private readonly Stack<int> _free = [];
-    private int _last;
+    private readonly Stack<int> _freeNumbers = [];
+    private int _highestNumber;
 
     public int Count => _objects.Count;
 
@@ -400,10 +422,10 @@ internal sealed class SharedObjects
     /// <returns>Its number.</returns>
     public int Add(object value)
     {
-        if (!_free.TryPop(out var number))
+        if (!_freeNumbers.TryPop(out var number))
         {
-            _last++;
-            number = _last;
+            _highestNumber++;
+            number = _highestNumber;
         }
 
         _objects.Add(value, (number, References: 0));
@@ -424,7 +446,7 @@ internal sealed class SharedObjects
 
         var number = found.Number;
         _objects.Remove(value);
-        _free.Push(number);
+        _freeNumbers.Push(number);
         return number;
     }
 }

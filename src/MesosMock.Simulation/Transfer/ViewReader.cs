@@ -8,12 +8,12 @@ internal sealed class ViewReader : ViewCodec
 {
     // The index is the number of an object, and 0 stands for null.
     private readonly List<object?> _objects = [null];
-    private readonly string[]?[] _names = new string[]?[byte.MaxValue + 1];
-    private readonly Stack<(int End, int Properties)> _levels = [];
+    private readonly string[]?[] _propertyNamesByShape = new string[]?[byte.MaxValue + 1];
+    private readonly Stack<(int End, int Properties)> _outerLevels = [];
     private byte[] _content = new byte[4096];
     private int _position;
     private int _end;
-    private int _properties;
+    private int _propertiesRead;
 
     /// <summary>Properties that the writer knows and this reader does not.</summary>
     public SortedSet<string> Unknown { get; } = new(StringComparer.Ordinal);
@@ -35,7 +35,7 @@ internal sealed class ViewReader : ViewCodec
         content.CopyTo(_content);
         _position = 0;
         _end = content.Length;
-        _properties = 0;
+        _propertiesRead = 0;
         switch (record.Kind)
         {
             case TransferRecord.Names:
@@ -51,8 +51,8 @@ internal sealed class ViewReader : ViewCodec
 
     protected override void Begin(string expression)
     {
-        _properties++;
-        var isPastEndOfRecord = _position == _end && _levels.Count == 0;
+        _propertiesRead++;
+        var isPastEndOfRecord = _position == _end && _outerLevels.Count == 0;
         if (isPastEndOfRecord)
         {
             Untold.Add(PropertyNames.Of(expression));
@@ -62,14 +62,14 @@ internal sealed class ViewReader : ViewCodec
     protected override void Enter()
     {
         var length = ReadSize();
-        _levels.Push((_end, _properties));
+        _outerLevels.Push((_end, _propertiesRead));
         _end = _position + length;
     }
 
     protected override void Leave()
     {
         _position = _end;
-        (_end, _properties) = _levels.Pop();
+        (_end, _propertiesRead) = _outerLevels.Pop();
     }
 
     protected override long Bits(long value) => ReadVarint();
@@ -105,9 +105,9 @@ internal sealed class ViewReader : ViewCodec
 
         // Nothing is left to read, so each property gets its default. The extra level keeps Begin
         // from reporting each of them as missing.
-        _levels.Push((_end, _properties));
+        _outerLevels.Push((_end, _propertiesRead));
         var made = shape.Walk(this, source: null);
-        (_end, _properties) = _levels.Pop();
+        (_end, _propertiesRead) = _outerLevels.Pop();
         return made;
     }
 
@@ -156,13 +156,7 @@ internal sealed class ViewReader : ViewCodec
     {
         // A newer writer may send unknown shapes. They are skipped: no known property uses them.
         var shape = Shapes.ByNumber[record.Kind];
-        var made = shape?.Walk(this, source: null);
-        if (shape is not null && _position < _end)
-        {
-            var sentNames = _names[record.Kind] ?? [];
-            Unknown.UnionWith(sentNames.Skip(_properties));
-        }
-
+        var made = shape is null ? null : ReadProperties(shape);
         if (made is ClusterSnapshot snapshot)
         {
             return snapshot;
@@ -182,6 +176,20 @@ internal sealed class ViewReader : ViewCodec
         return null;
     }
 
+    /// <summary>Creates an object, and notes the properties that only the writer knows.</summary>
+    private object ReadProperties(Shape shape)
+    {
+        var made = shape.Walk(this, source: null);
+        var hasUnreadProperties = _position < _end;
+        if (hasUnreadProperties)
+        {
+            var sentNames = _propertyNamesByShape[shape.Number] ?? [];
+            Unknown.UnionWith(sentNames.Skip(_propertiesRead));
+        }
+
+        return made;
+    }
+
     private void ReadNames(int shape)
     {
         var names = new string[ReadSize()];
@@ -190,7 +198,7 @@ internal sealed class ViewReader : ViewCodec
             names[i] = ReadText();
         }
 
-        _names[(byte)shape] = names;
+        _propertyNamesByShape[(byte)shape] = names;
     }
 
     private void Forget()

@@ -108,16 +108,20 @@ internal sealed class ViewWriter(SharedObjects objects, ByteBuffer output) : Vie
     {
         Enter();
         var level = _levels[_depth];
-        List<string>? names = _hasSentNames[shape.Number] ? null : [];
-        level.Names = names;
+        if (!_hasSentNames[shape.Number])
+        {
+            // Begin collects the names during the walk.
+            level.Names = [];
+        }
+
         shape.Walk(this, value);
         _depth--;
 
         // An inner object of the same shape may have sent the names meanwhile.
-        if (names is not null && !_hasSentNames[shape.Number])
+        if (level.Names is not null && !_hasSentNames[shape.Number])
         {
             _hasSentNames[shape.Number] = true;
-            WriteNames(shape.Number, names);
+            WriteNames(shape.Number, level.Names);
         }
 
         return level.Content.Span;

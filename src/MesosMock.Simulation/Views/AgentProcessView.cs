@@ -376,18 +376,19 @@ public sealed class AgentTaskView
     /// <summary>The master's own statuses, which have no uuid, never reach an agent.</summary>
     private Repeated<TaskStatusInfo> ReadStatuses()
     {
-        var known = Task.Statuses.Where(status => status.Uuid is not null).ToArray();
-        if (_lastStatus is not { } last)
+        var atMaster = Task.Statuses.Where(status => status.Uuid is not null).ToArray();
+        if (_lastStatus is null)
         {
-            return [.. known];
+            return [.. atMaster];
         }
 
-        var masterHasLast = known.Length > 0 && known[^1].Uuid == last.Uuid;
-        if (masterHasLast)
+        var isMasterUpToDate = atMaster.Length > 0 && atMaster[^1].Uuid == _lastStatus.Uuid;
+        if (isMasterUpToDate)
         {
-            return [.. known];
+            return [.. atMaster];
         }
 
-        return [.. known.Where(status => status.State != last.State), last];
+        var ofOtherStates = atMaster.Where(status => status.State != _lastStatus.State);
+        return [.. ofOtherStates, _lastStatus];
     }
 }
