@@ -28,12 +28,31 @@ internal sealed class AgentAddresses(ClusterOptions options)
     public AgentAddress Assign(AgentGroupOptions group, int index, string hostname)
     {
         _assignedCount++;
-        var agentsListen = options.AgentPort is not null;
-        var sharedIp = group.Ip ?? DefaultIpOf(group, hostname);
         var firstPort = group.Port ?? options.AgentPort ?? AgentGroupOptions.PortDefault;
-        var endPoint = sharedIp is null
-            ? new AgentEndPoint(OwnIpOf(index), firstPort)
-            : new AgentEndPoint(sharedIp, ReservePort(sharedIp, firstPort));
+        var sharedIp = group.Ip ?? DefaultIpOf(group, hostname);
+        return sharedIp is null
+            ? AssignOnOwnIp(group, OwnIpOf(index), firstPort)
+            : AssignOnSharedIp(group, sharedIp, firstPort);
+    }
+
+    /// <summary>Only agents that do not listen get an IP address of their own.</summary>
+    private AgentAddress AssignOnOwnIp(AgentGroupOptions group, string ip, int port)
+    {
+        var advertisedPort = group.AdvertisePort ?? port;
+        if (group.AdvertiseIp is null)
+        {
+            return new AgentAddress(ip, advertisedPort, Listener: null);
+        }
+
+        var freePort = ReservePort(group.AdvertiseIp, advertisedPort);
+        return new AgentAddress(group.AdvertiseIp, freePort, Listener: null);
+    }
+
+    private AgentAddress AssignOnSharedIp(AgentGroupOptions group, string ip, int firstPort)
+    {
+        var port = ReservePort(ip, firstPort);
+        var agentsListen = options.AgentPort is not null;
+        var listener = agentsListen ? new AgentEndPoint(ip, port) : null;
 
         var advertisedIp = group.AdvertiseIp;
         if (agentsListen && group.Ip is null)
@@ -41,20 +60,11 @@ internal sealed class AgentAddresses(ClusterOptions options)
             advertisedIp ??= options.AgentAdvertiseIp;
         }
 
-        var advertisedPort = group.AdvertisePort ?? firstPort;
-        if (sharedIp is not null)
-        {
-            // All agents have the same offset between advertised and listening port.
-            var offset = advertisedPort - firstPort;
-            advertisedPort = Math.Min(endPoint.Port + offset, PortMax);
-        }
-        else if (advertisedIp is not null)
-        {
-            advertisedPort = ReservePort(advertisedIp, advertisedPort);
-        }
-
-        var listener = agentsListen ? endPoint : null;
-        return new AgentAddress(advertisedIp ?? endPoint.Ip, advertisedPort, listener);
+        // The advertised ports count up in step with the listening ports.
+        var offset = port - firstPort;
+        var firstAdvertisedPort = group.AdvertisePort ?? firstPort;
+        var advertisedPort = Math.Min(firstAdvertisedPort + offset, PortMax);
+        return new AgentAddress(advertisedIp ?? ip, advertisedPort, listener);
     }
 
     /// <summary>The address of an agent whose group has none; null if it does not listen.</summary>

@@ -10,8 +10,8 @@ internal sealed class AgentFactory
     private readonly AgentGroupOptions _group;
     private readonly string[] _hostnames;
     private readonly string[] _ids;
-    private readonly string[] _advertised;
-    private readonly int _first;
+    private readonly string[] _advertisedIps;
+    private readonly int _firstNumber;
     private readonly (Repeated<Resource> Wire, ResourceSet Total) _resources;
     private readonly Repeated<AgentAttribute> _attributes;
     private readonly DomainInfo? _domain;
@@ -25,8 +25,8 @@ internal sealed class AgentFactory
         _group = group;
         _hostnames = AgentTexts.Split(group.Hostname);
         _ids = AgentTexts.Split(group.Ids);
-        _advertised = AgentTexts.Split(group.AdvertiseIp ?? "");
-        _first = first;
+        _advertisedIps = AgentTexts.Split(group.AdvertiseIp ?? "");
+        _firstNumber = first;
 
         _resources = ResourcesOf(group.Resources);
         _attributes = AttributesText.Parse(group.Attributes).Attributes;
@@ -38,15 +38,15 @@ internal sealed class AgentFactory
     {
         // An agent with a configured id uses up a new id, too: ids are numbered like agents.
         var id = _simulator.Ids.NewAgentId();
-        var indexInGroup = number - _first;
+        var indexInGroup = number - _firstNumber;
         if (indexInGroup < _ids.Length)
         {
             id = new AgentId(_ids[indexInGroup]);
         }
 
         var index = _simulator.AgentTable.Count;
-        var group = _advertised.Length > 1
-            ? _group with { AdvertiseIp = AgentTexts.Of(_advertised, indexInGroup) }
+        var group = _advertisedIps.Length > 1
+            ? _group with { AdvertiseIp = AgentTexts.Of(_advertisedIps, indexInGroup) }
             : _group;
         var hostname = AgentTexts.HostnameOf(_hostnames, indexInGroup, number);
         var address = _simulator.AgentAddresses.Assign(group, index, hostname);

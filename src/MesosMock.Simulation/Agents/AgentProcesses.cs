@@ -27,25 +27,35 @@ internal sealed class AgentProcesses(Simulator simulator)
         }
 
         // An agent that got a new id has the address of the former one, which stops first.
-        ReportChangedTo(agents, isOpen: false);
-        ReportChangedTo(agents, isOpen: true);
+        ReportStopped(agents);
+        ReportStarted(agents);
     }
 
-    private void ReportChangedTo(IReadOnlyList<Agent> agents, bool isOpen)
+    private void ReportStopped(IReadOnlyList<Agent> agents)
     {
         for (var i = 0; i < agents.Count; i++)
         {
             var agent = agents[i];
-            var hasChanged = agent.IsRunning == isOpen && _listening[i] != isOpen;
-            if (hasChanged && agent.Listener is { } listener)
+            var hasStopped = _listening[i] && !agent.IsRunning;
+            if (hasStopped && agent.Listener is { } listener)
             {
-                _listening[i] = isOpen;
-                if (isOpen)
-                {
-                    agent.Counters = new AgentCounters(simulator.Now);
-                }
+                _listening[i] = false;
+                simulator.Emit(new Effect.Listen(agent.Id.Value, listener, IsOpen: false));
+            }
+        }
+    }
 
-                simulator.Emit(new Effect.Listen(agent.Id.Value, listener, isOpen));
+    private void ReportStarted(IReadOnlyList<Agent> agents)
+    {
+        for (var i = 0; i < agents.Count; i++)
+        {
+            var agent = agents[i];
+            var hasStarted = agent.IsRunning && !_listening[i];
+            if (hasStarted && agent.Listener is { } listener)
+            {
+                _listening[i] = true;
+                agent.Counters = new AgentCounters(simulator.Now);
+                simulator.Emit(new Effect.Listen(agent.Id.Value, listener, IsOpen: true));
             }
         }
     }

@@ -167,19 +167,19 @@ internal static class AgentCompatibility
     public static bool HaveSameAttributes(AgentInfo previous, AgentInfo current) =>
         previous.Attributes.ToHashSet().SetEquals(current.Attributes);
 
-    private static string? CheckAttribute(AgentAttribute old, Repeated<AgentAttribute> all)
+    private static string? CheckAttribute(AgentAttribute previous, Repeated<AgentAttribute> all)
     {
-        var match = all.FirstOrDefault(candidate => candidate.Name == old.Name);
+        var match = all.FirstOrDefault(candidate => candidate.Name == previous.Name);
         if (match is null)
         {
-            return $"{NotPermitted}Couldn't find attribute {old.Name}";
+            return $"{NotPermitted}Couldn't find attribute {previous.Name}";
         }
 
-        var keepsValue = old.Type == ValueKind.Ranges
-            ? Covers(match.Ranges, old.Ranges)
-            : match == old;
-        var isSame = match.Type == old.Type && keepsValue;
-        return isSame ? null : $"{NotPermitted}Value of attribute '{old.Name}' changed";
+        var keepsValue = previous.Type == ValueKind.Ranges
+            ? Covers(match.Ranges, previous.Ranges)
+            : match == previous;
+        var isSame = match.Type == previous.Type && keepsValue;
+        return isSame ? null : $"{NotPermitted}Value of attribute '{previous.Name}' changed";
     }
 
     private static bool Covers(ValueRanges? wide, ValueRanges? narrow)

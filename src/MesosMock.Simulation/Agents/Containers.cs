@@ -98,12 +98,14 @@ internal sealed class Containers(Simulator simulator)
         task.Agent.Counters?.CountContainers(task);
         if (task.Executor is not { } executor)
         {
-            return MakeTaskContainer(task) with
+            var container = MakeTaskContainer(task);
+            if (IsDockerTask(task))
             {
-                NetworkInfos = IsDockerTask(task)
-                    ? DockerNetwork(task)
-                    : NamedNetworks(task.Info.Container) ?? task.Agent.HostNetwork,
-            };
+                return container with { NetworkInfos = DockerNetwork(task) };
+            }
+
+            var networks = NamedNetworks(task.Info.Container) ?? task.Agent.HostNetwork;
+            return container with { NetworkInfos = networks };
         }
 
         if (executor.Container is null)

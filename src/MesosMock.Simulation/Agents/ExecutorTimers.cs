@@ -61,6 +61,9 @@ internal sealed class IdleExit(Executor executor) : Timer
 /// </param>
 internal sealed class PlannedExit(Executor executor, int? status) : Timer
 {
+    public static PlannedExit ForRegistrationTimeout(Executor executor) =>
+        new(executor, status: null);
+
     public override void Fire(Simulator simulator)
     {
         if (status is { } given)

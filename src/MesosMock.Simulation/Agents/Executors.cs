@@ -78,7 +78,13 @@ internal sealed class Executors(Simulator simulator)
     /// </summary>
     public static void OnTaskForgotten(ClusterTask task)
     {
-        if (task.Executor is not { } executor || !executor.TasksOfAgent.Remove(task))
+        if (task.Executor is not { } executor)
+        {
+            return;
+        }
+
+        var wasRemoved = executor.TasksOfAgent.Remove(task);
+        if (!wasRemoved)
         {
             return;
         }
@@ -135,7 +141,13 @@ internal sealed class Executors(Simulator simulator)
     /// <summary>An executor without tasks exits, at once or after a while, or stays.</summary>
     public void OnTaskEnded(ClusterTask task)
     {
-        if (task.Executor is not { } executor || !executor.LiveTasks.Remove(task))
+        if (task.Executor is not { } executor)
+        {
+            return;
+        }
+
+        var wasLive = executor.LiveTasks.Remove(task);
+        if (!wasLive)
         {
             return;
         }
@@ -358,20 +370,27 @@ internal sealed class Executors(Simulator simulator)
         var registerAfter = Sample("executor_register", plan.RegisterAfter) ?? TimeSpan.Zero;
         executor.RegistersAt += registerAfter;
         var timeout = executor.Agent.ExecutorRegistrationTimeout;
-        TimeSpan? killAfter = registerAfter > timeout ? timeout : null;
-
-        // The earliest of these ends happens. The kill for a registration timeout has no status.
-        (TimeSpan? After, int? Status)[] ends =
-        [
-            (After: killAfter, Status: null),
-            (After: Sample("executor_run_for", plan.RunFor), Status: 0),
-            (After: Sample("executor_crash", plan.CrashAfter), Status: CrashedStatus),
-        ];
-        var (after, status) = ends.MinBy(end => end.After ?? TimeSpan.MaxValue);
-        if (after is { } span)
+        var possibleEnds = new List<(TimeSpan After, PlannedExit Exit)>();
+        if (registerAfter > timeout)
         {
-            executor.End = new PlannedExit(executor, status);
-            simulator.Timers.Set(executor.End, simulator.Now + span);
+            possibleEnds.Add((timeout, PlannedExit.ForRegistrationTimeout(executor)));
+        }
+
+        if (Sample("executor_run_for", plan.RunFor) is { } runFor)
+        {
+            possibleEnds.Add((runFor, new PlannedExit(executor, status: 0)));
+        }
+
+        if (Sample("executor_crash", plan.CrashAfter) is { } crashAfter)
+        {
+            possibleEnds.Add((crashAfter, new PlannedExit(executor, CrashedStatus)));
+        }
+
+        if (possibleEnds.Count > 0)
+        {
+            var earliest = possibleEnds.MinBy(end => end.After);
+            executor.End = earliest.Exit;
+            simulator.Timers.Set(earliest.Exit, simulator.Now + earliest.After);
         }
 
         TimeSpan? Sample(string rule, DurationDistribution? time) =>

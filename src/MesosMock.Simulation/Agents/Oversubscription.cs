@@ -24,16 +24,16 @@ internal sealed class Oversubscription(Simulator simulator)
             }
         }
 
-        var before = agent.Total.Revocable;
-        simulator.Allocator.Shrink(agent, before.Subtract(revocable));
-        simulator.Allocator.Grow(agent, revocable.Subtract(before));
+        var formerRevocable = agent.Total.Revocable;
+        simulator.Allocator.Shrink(agent, formerRevocable.Subtract(revocable));
+        simulator.Allocator.Grow(agent, revocable.Subtract(formerRevocable));
     }
 
     /// <summary>The containers that do not fit into some revocable resources.</summary>
     public static IEnumerable<IGrouping<(FrameworkId, ExecutorId), ClusterTask>> FindSurplus(
         Agent agent, ResourceSet revocable)
     {
-        var left = revocable;
+        var remaining = revocable;
         var containers = agent.Tasks.Where(task => task.Stage != TaskStage.Ended)
             .GroupBy(task => (task.Framework.Id, task.AgentExecutorId));
         foreach (var container in containers)
@@ -45,9 +45,9 @@ internal sealed class Oversubscription(Simulator simulator)
                 used = used.Add(task.Resources);
             }
 
-            if (left.Contains(used.Revocable))
+            if (remaining.Contains(used.Revocable))
             {
-                left = left.Subtract(used.Revocable);
+                remaining = remaining.Subtract(used.Revocable);
             }
             else
             {

@@ -109,10 +109,10 @@ internal sealed class StatusUpdateManager(Simulator simulator)
     /// the agent sends its unacknowledged updates once more (src/master/master.cpp,
     /// Master::updateSlaveFrameworks; src/slave/slave.cpp, Slave::updateFramework).
     /// </summary>
-    public void Repeat(Agent agent, int frameworks)
+    public void Repeat(Agent agent, int frameworkCount)
     {
         ClusterTask[] waiting = [.. agent.Tasks.Where(task => task.Updates is not null)];
-        for (var i = 0; i < frameworks; i++)
+        for (var i = 0; i < frameworkCount; i++)
         {
             foreach (var task in waiting)
             {
@@ -209,7 +209,7 @@ internal sealed class StatusUpdateManager(Simulator simulator)
     {
         Executors.OnTaskForgotten(task);
         var key = (task.Framework.Id, task.Id);
-        if (task.Agent.Tasks.TryGet(key, out var known) && ReferenceEquals(known, task))
+        if (task.Agent.Tasks.TryGet(key, out var taskOfAgent) && ReferenceEquals(taskOfAgent, task))
         {
             task.Agent.Tasks.Remove(key);
         }
@@ -249,9 +249,9 @@ internal sealed class StatusUpdateStream(TaskStatusInfo first)
     }
 
     /// <summary>Puts another update in the place of one that was not sent yet.</summary>
-    public void Replace(TaskStatusInfo old, TaskStatusInfo status)
+    public void Replace(TaskStatusInfo unsent, TaskStatusInfo status)
     {
-        if (InFlight.Uuid == old.Uuid)
+        if (InFlight.Uuid == unsent.Uuid)
         {
             InFlight = status;
         }
@@ -264,7 +264,7 @@ internal sealed class StatusUpdateStream(TaskStatusInfo first)
         var replaced = new Queue<(TaskStatusInfo Status, long Cause)>();
         foreach (var (queued, cause) in _waiting)
         {
-            var update = queued.Uuid == old.Uuid ? status : queued;
+            var update = queued.Uuid == unsent.Uuid ? status : queued;
             replaced.Enqueue((update, cause));
         }
 

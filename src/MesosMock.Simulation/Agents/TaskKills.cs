@@ -206,15 +206,7 @@ internal sealed class TaskKills(Simulator simulator)
 
         if (task.Kill is { } current)
         {
-            var graceEnd = current.StartedAt + Lifecycle.SpanFor(task, grace);
-            var canShorten = task.Executor is not { IsDefault: true } && !IgnoresGrace(task);
-            if (canShorten && graceEnd < current.Due)
-            {
-                current.IsEscalated = true;
-                var due = graceEnd < simulator.Now ? simulator.Now : graceEnd;
-                simulator.Timers.Set(current, due);
-            }
-
+            ShortenKill(task, current, grace);
             return;
         }
 
@@ -238,8 +230,31 @@ internal sealed class TaskKills(Simulator simulator)
             return;
         }
 
-        kill.IsEscalated = task.ExitAfterKill > grace && !IgnoresGrace(task);
-        var exitAfter = kill.IsEscalated ? grace : task.ExitAfterKill;
-        simulator.Timers.Set(kill, simulator.Now + exitAfter);
+        var outlastsGrace = task.ExitAfterKill > grace;
+        if (outlastsGrace && !IgnoresGrace(task))
+        {
+            kill.IsEscalated = true;
+            simulator.Timers.Set(kill, simulator.Now + grace);
+        }
+        else
+        {
+            simulator.Timers.Set(kill, simulator.Now + task.ExitAfterKill);
+        }
+    }
+
+    private void ShortenKill(ClusterTask task, TaskKill kill, TimeSpan grace)
+    {
+        if (task.Executor is { IsDefault: true } || IgnoresGrace(task))
+        {
+            return;
+        }
+
+        var graceEnd = kill.StartedAt + Lifecycle.SpanFor(task, grace);
+        if (graceEnd < kill.Due)
+        {
+            kill.IsEscalated = true;
+            var due = graceEnd < simulator.Now ? simulator.Now : graceEnd;
+            simulator.Timers.Set(kill, due);
+        }
     }
 }

@@ -73,8 +73,8 @@ internal sealed class TaskLifecycle(Simulator simulator)
     /// its time.
     /// </summary>
     /// <param name="task">The task; in no list yet.</param>
-    /// <param name="last">What is known of its last status; null for nothing.</param>
-    public void Inherit(ClusterTask task, TaskStatusInfo? last)
+    /// <param name="lastStatus">What is known of its last status; null for nothing.</param>
+    public void Inherit(ClusterTask task, TaskStatusInfo? lastStatus)
     {
         task.IdUse = simulator.TaskIdUses.Next(task.Subject);
         task.Agent.Tasks.Add((task.Framework.Id, task.Id), task);
@@ -85,12 +85,12 @@ internal sealed class TaskLifecycle(Simulator simulator)
             simulator.Executors.Inherit(executor, task);
         }
 
-        task.Container = last?.ContainerStatus;
-        task.Healthy = last?.Healthy;
+        task.Container = lastStatus?.ContainerStatus;
+        task.Healthy = lastStatus?.Healthy;
         simulator.Tasks.Inherit(task, simulator.Statuses.FromExecutor(task, TaskState.Running) with
         {
-            Timestamp = last?.Timestamp ?? simulator.Now.UnixSeconds,
-            Healthy = last?.Healthy,
+            Timestamp = lastStatus?.Timestamp ?? simulator.Now.UnixSeconds,
+            Healthy = lastStatus?.Healthy,
         });
         simulator.TaskChecks.Begin(task);
         task.IsKnownAsService = task.Plan?.RunFor is null;

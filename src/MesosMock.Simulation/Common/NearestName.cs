@@ -106,13 +106,30 @@ public static class NearestName
             return Math.Max(i, j);
         }
 
-        var replaceCost = first[i - 1] == second[j - 1] ? 0 : 1;
+        var lastOfFirst = first[i - 1];
+        var lastOfSecond = second[j - 1];
+        var replaceCost = lastOfFirst == lastOfSecond ? 0 : 1;
         var byReplacing = distances[i - 1, j - 1] + replaceCost;
         var byRemoving = distances[i - 1, j] + 1;
         var byInserting = distances[i, j - 1] + 1;
         var least = Math.Min(byReplacing, Math.Min(byRemoving, byInserting));
-        var isSwap = i > 1 && j > 1
-            && first[i - 1] == second[j - 2] && first[i - 2] == second[j - 1];
-        return isSwap ? Math.Min(least, distances[i - 2, j - 2] + 1) : least;
+        if (EndInSwappedPair(first.AsSpan(0, i), second.AsSpan(0, j)))
+        {
+            var bySwapping = distances[i - 2, j - 2] + 1;
+            return Math.Min(least, bySwapping);
+        }
+
+        return least;
+    }
+
+    /// <summary>Whether one text ends like "ab" and the other like "ba".</summary>
+    private static bool EndInSwappedPair(ReadOnlySpan<char> first, ReadOnlySpan<char> second)
+    {
+        if (first.Length < 2 || second.Length < 2)
+        {
+            return false;
+        }
+
+        return first[^1] == second[^2] && first[^2] == second[^1];
     }
 }

@@ -19,8 +19,8 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
     private const int PageSize = 64;
     private const int FirstPageSize = 4;
 
-    private Page? _first;
-    private Page? _last;
+    private Page? _firstPage;
+    private Page? _lastPage;
     private int _pageCount;
     private ViewList<TView> _views;
     private bool _isStale;
@@ -62,8 +62,13 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
     /// <returns>The number of items on each such page.</returns>
     public IEnumerable<int> Prepare()
     {
-        for (var page = _first; _isStale && page is not null; page = page.Next)
+        for (var page = _firstPage; page is not null; page = page.Next)
         {
+            if (!_isStale)
+            {
+                yield break;
+            }
+
             if (!page.HasViews)
             {
                 page.CacheViews(view);
@@ -74,14 +79,14 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
 
     public PageSlot Add(T item)
     {
-        if (_last is null || _last.IsFull)
+        if (_lastPage is null || _lastPage.IsFull)
         {
-            var capacity = _first is null ? FirstPageSize : PageSize;
+            var capacity = _firstPage is null ? FirstPageSize : PageSize;
             Append(new Page(this, capacity));
         }
 
         Count++;
-        var page = _last!; // not null: appended above at the latest
+        var page = _lastPage!; // not null: appended above at the latest
         var place = page.Add(item);
         return new PageSlot(page, place);
     }
@@ -102,11 +107,11 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
     public IEnumerator<T> GetEnumerator()
     {
         // The end is fixed now, so that items that are added meanwhile are left out.
-        var last = _last;
-        var end = last?.End ?? 0;
-        for (var page = _first; page is not null; page = page.Next)
+        var finalPage = _lastPage;
+        var finalPageEnd = finalPage?.End ?? 0;
+        for (var page = _firstPage; page is not null; page = page.Next)
         {
-            var pageEnd = page == last ? end : page.End;
+            var pageEnd = page == finalPage ? finalPageEnd : page.End;
             for (var place = 0; place < pageEnd; place++)
             {
                 if (page[place] is { } item)
@@ -115,7 +120,7 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
                 }
             }
 
-            if (page == last)
+            if (page == finalPage)
             {
                 yield break;
             }
@@ -126,17 +131,17 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
 
     private void Append(Page page)
     {
-        page.Previous = _last;
-        if (_last is null)
+        page.Previous = _lastPage;
+        if (_lastPage is null)
         {
-            _first = page;
+            _firstPage = page;
         }
         else
         {
-            _last.Next = page;
+            _lastPage.Next = page;
         }
 
-        _last = page;
+        _lastPage = page;
         _pageCount++;
     }
 
@@ -151,7 +156,7 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
         }
         else
         {
-            _first = page.Next;
+            _firstPage = page.Next;
         }
 
         if (page.Next is { } next)
@@ -160,7 +165,7 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
         }
         else
         {
-            _last = page.Previous;
+            _lastPage = page.Previous;
         }
 
         _pageCount--;
@@ -170,7 +175,7 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
     {
         var pages = new TView[_pageCount][];
         var index = 0;
-        for (var page = _first; page is not null; page = page.Next)
+        for (var page = _firstPage; page is not null; page = page.Next)
         {
             pages[index++] = page.GetOrMakeViews(view);
         }

@@ -87,18 +87,18 @@ internal sealed class TimerQueue
             return;
         }
 
-        var hole = timer.Position;
-        var last = _heap[^1];
+        var freedPosition = timer.Position;
+        var lastInHeap = _heap[^1];
         _heap.RemoveAt(_heap.Count - 1);
         timer.Position = Timer.NotInQueue;
-        if (ReferenceEquals(last, timer))
+        if (ReferenceEquals(lastInHeap, timer))
         {
             return;
         }
 
-        Put(last, hole);
-        SiftUp(last);
-        SiftDown(last);
+        Put(lastInHeap, freedPosition);
+        SiftUp(lastInHeap);
+        SiftDown(lastInHeap);
     }
 
     /// <summary>Takes the first timer that is due at or before <paramref name="now"/>.</summary>
@@ -149,37 +149,37 @@ internal sealed class TimerQueue
         var position = timer.Position;
         while (true)
         {
-            var first = (position * Arity) + 1;
-            if (first >= _heap.Count)
+            var firstChild = (position * Arity) + 1;
+            if (firstChild >= _heap.Count)
             {
                 break;
             }
 
-            var best = EarliestChild(first);
-            if (!Precedes(_heap[best], timer))
+            var earliest = EarliestChild(firstChild);
+            if (!Precedes(_heap[earliest], timer))
             {
                 break;
             }
 
-            Put(_heap[best], position);
-            position = best;
+            Put(_heap[earliest], position);
+            position = earliest;
         }
 
         Put(timer, position);
     }
 
-    private int EarliestChild(int first)
+    private int EarliestChild(int firstChild)
     {
-        var best = first;
-        var end = Math.Min(first + Arity, _heap.Count);
-        for (var child = first + 1; child < end; child++)
+        var earliest = firstChild;
+        var end = Math.Min(firstChild + Arity, _heap.Count);
+        for (var child = firstChild + 1; child < end; child++)
         {
-            if (Precedes(_heap[child], _heap[best]))
+            if (Precedes(_heap[child], _heap[earliest]))
             {
-                best = child;
+                earliest = child;
             }
         }
 
-        return best;
+        return earliest;
     }
 }

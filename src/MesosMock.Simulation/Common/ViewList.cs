@@ -57,10 +57,8 @@ public readonly struct ViewList<T> : IReadOnlyList<T>
             ArgumentOutOfRangeException.ThrowIfNegative(index);
             ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(index, Count);
 
-            // A list that is not empty has pages and starts. For an index inside a page, the search
-            // returns the complement of the next page's number.
-            var found = Array.BinarySearch(_starts!, index);
-            var page = found >= 0 ? found : ~found - 1;
+            // A list that is not empty has pages and starts.
+            var page = FindPage(_starts!, index);
             var indexInPage = index - _starts![page];
             return _pages![page][indexInPage];
         }
@@ -97,6 +95,20 @@ public readonly struct ViewList<T> : IReadOnlyList<T>
         }
 
         return new(views);
+    }
+
+    private static int FindPage(int[] starts, int index)
+    {
+        var found = Array.BinarySearch(starts, index);
+        var isStartOfPage = found >= 0;
+        if (isStartOfPage)
+        {
+            return found;
+        }
+
+        // Without a match, the search returns the complement of the next larger start's position.
+        var nextPage = ~found;
+        return nextPage - 1;
     }
 
     /// <summary>Enumerates the items of a list.</summary>

@@ -41,6 +41,14 @@ public static partial class DurationText
         ("w", 604800),
     ];
 
+    private static readonly (string Suffix, long Ticks)[] WrittenUnitsLargestFirst =
+    [
+        ("d", TimeSpan.TicksPerDay),
+        ("h", TimeSpan.TicksPerHour),
+        ("m", TimeSpan.TicksPerMinute),
+        ("s", TimeSpan.TicksPerSecond),
+    ];
+
     /// <summary>Whether a text means no duration: <c>off</c> or <c>never</c>.</summary>
     /// <param name="text">Any text.</param>
     public static bool IsNone(string text) => text is "off" or "never";
@@ -155,13 +163,11 @@ public static partial class DurationText
             return "0s";
         }
 
-        // The loop goes from days down to seconds. Any other value is written in milliseconds.
-        for (var i = Units.Length - 1; i > 0; i--)
+        foreach (var (suffix, ticks) in WrittenUnitsLargestFirst)
         {
-            var ticks = (long)(Units[i].Seconds * TimeSpan.TicksPerSecond);
             if (value.Ticks % ticks == 0)
             {
-                return $"{value.Ticks / ticks}{Units[i].Suffix}";
+                return $"{value.Ticks / ticks}{suffix}";
             }
         }
 
@@ -222,7 +228,8 @@ public static partial class DurationText
             _ => [],
         };
         var arguments = trimmed[(open + 1)..^1].Split(',');
-        if (arguments.Length != names.Length)
+        var isKnownFunction = names.Length > 0;
+        if (!isKnownFunction || arguments.Length != names.Length)
         {
             error = malformed;
             return false;

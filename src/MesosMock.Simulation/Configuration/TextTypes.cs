@@ -173,9 +173,10 @@ internal static class TextTypes
     /// <summary>Reads <c>true</c>, <c>on</c>, <c>false</c> or <c>off</c> in any case.</summary>
     private static string? ReadBoolean(string text, out bool value)
     {
-        value = Is("on") || Is("true");
-        var isKnown = value || Is("off") || Is("false");
-        return isKnown ? null : $"\"{text}\" is neither true nor false";
+        var isTrue = Is("on") || Is("true");
+        var isFalse = Is("off") || Is("false");
+        value = isTrue;
+        return isTrue || isFalse ? null : $"\"{text}\" is neither true nor false";
 
         bool Is(string word) => word.Equals(text, StringComparison.OrdinalIgnoreCase);
     }
@@ -209,7 +210,8 @@ internal static class TextTypes
             return null;
         }
 
-        if (text.EndsWith('%') || !RatioText.TryParseNumber(text, out value))
+        var isPlainNumber = !text.EndsWith('%') && RatioText.TryParseNumber(text, out value);
+        if (!isPlainNumber)
         {
             return $"\"{text}\" is not a ratio";
         }

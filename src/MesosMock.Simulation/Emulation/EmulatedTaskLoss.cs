@@ -20,32 +20,14 @@ internal sealed class EmulatedTaskLoss(Simulator simulator)
             return;
         }
 
-        var willReturn = status.State == TaskState.Lost
-            && simulator.Random.Uniform("lost_recovered", task.Subject, task.IdUse)
-                < simulator.Ratios.RatioTaskLostRecovered;
-        if (willReturn)
+        if (status.State == TaskState.Lost && IsDrawnToRecover(task))
         {
-            task.Stage = TaskStage.TemporarilyLost;
-            simulator.TaskChecks.Pause(task);
+            LoseTemporarily(task, status);
         }
         else
         {
-            simulator.TaskLifecycle.Stop(task);
+            LoseForGood(task, status);
         }
-
-        task.IsLostByDraw = true;
-        simulator.StatusUpdateManager.Hold(task);
-        var place = willReturn ? TaskPlace.Unreachable : PlaceOf(task, status.State);
-        simulator.Tasks.Lose(task, status, place);
-        if (willReturn)
-        {
-            simulator.TaskLifecycle.Wait(
-                task, "delay_recovered", simulator.Ratios.DelayTaskLostRecovered);
-            return;
-        }
-
-        simulator.StatusUpdateManager.Drop(task);
-        simulator.Executors.OnTaskEnded(task);
     }
 
     /// <summary>The task was running all the time. From now on it gets new random draws.</summary>
@@ -82,4 +64,31 @@ internal sealed class EmulatedTaskLoss(Simulator simulator)
             TaskPlace.Unreachable,
         _ => TaskPlace.Completed,
     };
+
+    private bool IsDrawnToRecover(ClusterTask task)
+    {
+        var draw = simulator.Random.Uniform("lost_recovered", task.Subject, task.IdUse);
+        return draw < simulator.Ratios.RatioTaskLostRecovered;
+    }
+
+    private void LoseTemporarily(ClusterTask task, TaskStatusInfo status)
+    {
+        task.Stage = TaskStage.TemporarilyLost;
+        simulator.TaskChecks.Pause(task);
+        task.IsLostByDraw = true;
+        simulator.StatusUpdateManager.Hold(task);
+        simulator.Tasks.Lose(task, status, TaskPlace.Unreachable);
+        simulator.TaskLifecycle.Wait(
+            task, "delay_recovered", simulator.Ratios.DelayTaskLostRecovered);
+    }
+
+    private void LoseForGood(ClusterTask task, TaskStatusInfo status)
+    {
+        simulator.TaskLifecycle.Stop(task);
+        task.IsLostByDraw = true;
+        simulator.StatusUpdateManager.Hold(task);
+        simulator.Tasks.Lose(task, status, PlaceOf(task, status.State));
+        simulator.StatusUpdateManager.Drop(task);
+        simulator.Executors.OnTaskEnded(task);
+    }
 }

@@ -153,8 +153,10 @@ internal static class ExecutorDirectives
                         + "executor_message.STATE, executor_labels.KEY (text), "
                         + "executor_data.STATE (Base64)");
                 }
-
-                plan = changed ?? plan;
+                else
+                {
+                    plan = changed;
+                }
             }
         }
 

@@ -32,18 +32,21 @@ internal sealed class HealthFlap(ClusterTask task) : Timer
 
         var period = task.Plan?.HealthFlapPeriod;
         var wasUnhealthy = TaskChecks.FailsHealthChecks(task);
-        if (period is null && !wasUnhealthy)
+        if (period is null)
         {
-            // The flapping has ended, and the task is healthy already.
+            // The flapping has ended, and leaves the task healthy.
+            if (wasUnhealthy)
+            {
+                simulator.TaskChecks.SetHealth(task, isHealthy: true);
+            }
+
             return;
         }
 
         // Without a health check, no update has reported the task as healthy yet.
         var isFirstReport = task.Info.HealthCheck is null && task.Healthy is null;
-        simulator.TaskChecks.SetHealth(task, isHealthy: isFirstReport || wasUnhealthy);
-        if (period is not null)
-        {
-            Start(period, simulator);
-        }
+        var turnsHealthy = wasUnhealthy || isFirstReport;
+        simulator.TaskChecks.SetHealth(task, turnsHealthy);
+        Start(period, simulator);
     }
 }

@@ -64,7 +64,8 @@ internal sealed class ResourcePressure(Simulator simulator) : Timer
     /// </summary>
     private void Lose(Agent agent)
     {
-        var used = agent.Total.Subtract(agent.Unallocated);
+        var allocated = agent.Total.Subtract(agent.Unallocated);
+        var used = allocated;
         foreach (var offer in agent.Offers)
         {
             used = used.Subtract(offer.Resources);

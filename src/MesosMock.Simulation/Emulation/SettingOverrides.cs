@@ -56,15 +56,15 @@ internal sealed class SettingOverrides(Simulator simulator)
         var lasting = configured;
         foreach (var key in EmulationSettings.All)
         {
-            var value = key.Read(configured);
-            var currentValue = key.Read(Lasting);
-            var isUnchangedInFile = value == key.Read(_configured);
-            var wasSavedFromCluster = value == currentValue;
+            var fileValue = key.Read(configured);
+            var clusterValue = key.Read(Lasting);
+            var isUnchangedInFile = fileValue == key.Read(_configured);
+            var isNewToCluster = fileValue != clusterValue;
             if (isUnchangedInFile)
             {
-                lasting = key.Write(lasting, currentValue);
+                lasting = key.Write(lasting, clusterValue);
             }
-            else if (!wasSavedFromCluster)
+            else if (isNewToCluster)
             {
                 EndTemporary(key);
             }

@@ -139,8 +139,10 @@ internal static class TaskDirectives
                     + "allowed are run_for, staging, exit_after_kill (duration or never), end (a "
                     + "state), reason, health (flap:DURATION or sick)");
             }
-
-            plan = changed ?? plan;
+            else
+            {
+                plan = changed;
+            }
         }
 
         return plan;
@@ -212,7 +214,8 @@ internal static class TaskOutcomes
     /// </summary>
     public static TaskState Choose(double draw, TaskStateOptions ratios)
     {
-        var rest = draw * (1 - ratios.RatioTaskDropped);
+        var shareNotDropped = 1 - ratios.RatioTaskDropped;
+        var scaledDraw = draw * shareNotDropped;
         ReadOnlySpan<(TaskState State, double Ratio)> shares =
         [
             (TaskState.Failed, ratios.RatioTaskFailed),
@@ -221,7 +224,7 @@ internal static class TaskOutcomes
             (TaskState.Unreachable, ratios.RatioTaskUnreachable),
             (TaskState.Lost, ratios.RatioTaskLost),
         ];
-        return ChooseAmong(rest, shares);
+        return ChooseAmong(scaledDraw, shares);
     }
 
     /// <summary>Shares that exclude each other; the rest finish.</summary>

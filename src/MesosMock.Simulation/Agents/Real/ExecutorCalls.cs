@@ -7,7 +7,8 @@ namespace MesosMock.Simulation.Agents;
 /// Http::executor).</summary>
 internal sealed class ExecutorCalls(Simulator simulator)
 {
-    private readonly Dictionary<(AgentId, FrameworkId, ExecutorId), ExecutorConnection> _known = [];
+    private readonly Dictionary<(AgentId, FrameworkId, ExecutorId), ExecutorConnection>
+        _connections = [];
 
     /// <summary>What a call must have (src/common/validation.cpp, validateExecutorCall).</summary>
     /// <returns>Its mistake; null if it has none.</returns>
@@ -67,22 +68,22 @@ internal sealed class ExecutorCalls(Simulator simulator)
             knowsFramework ? "Executor cannot be found" : "Framework cannot be found");
     }
 
-    public void Add(ExecutorConnection connection) => _known[KeyOf(connection)] = connection;
+    public void Add(ExecutorConnection connection) => _connections[KeyOf(connection)] = connection;
 
     /// <summary>Forgets a connection, unless a newer executor has its id.</summary>
     public void Remove(ExecutorConnection connection)
     {
-        if (_known.GetValueOrDefault(KeyOf(connection)) == connection)
+        if (_connections.GetValueOrDefault(KeyOf(connection)) == connection)
         {
-            _known.Remove(KeyOf(connection));
+            _connections.Remove(KeyOf(connection));
         }
     }
 
     public ExecutorConnection? Find(AgentId agentId, Call call) =>
-        _known.GetValueOrDefault((agentId, call.FrameworkId, call.ExecutorId));
+        _connections.GetValueOrDefault((agentId, call.FrameworkId, call.ExecutorId));
 
     public ExecutorConnection? FindByStream(string streamId) =>
-        _known.Values.FirstOrDefault(connection => connection.StreamId == streamId);
+        _connections.Values.FirstOrDefault(connection => connection.StreamId == streamId);
 
     public CallReply Handle(Command.Executor command)
     {

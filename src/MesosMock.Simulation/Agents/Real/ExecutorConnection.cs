@@ -160,8 +160,9 @@ internal sealed class ExecutorConnection(
             return;
         }
 
-        var isNew = !_uuids.Contains(uuid);
-        if (isNew && !TryAcceptNew(status))
+        var isRepeated = _uuids.Contains(uuid);
+        var isAccepted = isRepeated || TryAcceptNew(status);
+        if (!isAccepted)
         {
             // The agent passes on the update of a task that it does not know.
             if (Agent.IsReachable)
@@ -327,13 +328,19 @@ internal sealed class ExecutorConnection(
         var answersKill = status.State is TaskState.Killing or TaskState.Killed;
         var isIdReused = _tasks.Find(status.TaskId) is { IsSent: true };
         var isOfNewTask = isIdReused && !answersKill;
-        if (isOfNewTask || status.State.IsTerminal())
+        if (isOfNewTask)
         {
             // The executor will send no more updates about the old task.
             _endedByMock.Remove(status.TaskId);
+            return false;
         }
 
-        return !isOfNewTask;
+        if (status.State.IsTerminal())
+        {
+            _endedByMock.Remove(status.TaskId);
+        }
+
+        return true;
     }
 
     private TaskStatusInfo Complete(TaskStatusInfo status) => status with

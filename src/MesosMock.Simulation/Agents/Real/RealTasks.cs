@@ -120,11 +120,7 @@ internal sealed class RealTasks(Simulator simulator)
         int endedCount;
         do
         {
-            endedCount = _processes.RemoveAll(process =>
-            {
-                var isStillInUse = Update(process);
-                return !isStillInUse;
-            });
+            endedCount = _processes.RemoveAll(process => Update(process) == ProcessUse.Over);
         }
         while (endedCount > 0);
 
@@ -228,15 +224,14 @@ internal sealed class RealTasks(Simulator simulator)
             TaskStatusReason.ContainerLaunchFailed,
             $"Failed to launch container: {cause}");
 
-    /// <returns>Whether the process still has a task or an executor.</returns>
-    private bool Update(RealProcess process)
+    private ProcessUse Update(RealProcess process)
     {
         var task = process.First;
         var agent = process.Agent;
         if (!IsWanted(process))
         {
             Release(process);
-            return false;
+            return ProcessUse.Over;
         }
 
         if (agent.Outage is { Kind: AgentOutageKind.Killed })
@@ -245,7 +240,7 @@ internal sealed class RealTasks(Simulator simulator)
             simulator.Executors.End(
                 agent, task.Framework.Id, task.AgentExecutorId, WaitStatus.Killed);
             Release(process);
-            return false;
+            return ProcessUse.Over;
         }
 
         return process.Connection is { } connection
@@ -296,15 +291,16 @@ internal sealed class RealTasks(Simulator simulator)
         }
     }
 
-    /// <returns>Whether the agent still has the executor.</returns>
-    private bool UpdateExecutor(RealProcess process, ExecutorConnection connection)
+    /// <returns>In use while the agent has the executor.</returns>
+    private ProcessUse UpdateExecutor(RealProcess process, ExecutorConnection connection)
     {
         connection.Update();
 
         // An agent that is down learns of an exit when it is back.
-        if (process.IsRunning || !process.Agent.IsRunning)
+        var agentSeesExit = !process.IsRunning && process.Agent.IsRunning;
+        if (!agentSeesExit)
         {
-            return true;
+            return ProcessUse.InUse;
         }
 
         if (process.Failure is { } failure)
@@ -314,16 +310,16 @@ internal sealed class RealTasks(Simulator simulator)
 
         simulator.Executors.End(connection.Executor, process.Status ?? WaitStatus.Killed);
         connection.Close();
-        return false;
+        return ProcessUse.Over;
     }
 
-    /// <returns>Whether the end of the process is yet to be reported.</returns>
-    private bool UpdateCommand(RealProcess process, ClusterTask task)
+    /// <returns>In use until the end of the process is reported.</returns>
+    private ProcessUse UpdateCommand(RealProcess process, ClusterTask task)
     {
         // The end of a task that the master has lost is reported when the task is back.
         if (task.Stage is TaskStage.Launched or TaskStage.TemporarilyLost or TaskStage.Ended)
         {
-            return true;
+            return ProcessUse.InUse;
         }
 
         if (task is { Stage: not TaskStage.Staging, Kill: null })
@@ -342,16 +338,16 @@ internal sealed class RealTasks(Simulator simulator)
             }
 
             simulator.TaskLifecycle.Finish(task, status);
-            return false;
+            return ProcessUse.Over;
         }
 
         if (process.Status is { } end)
         {
             simulator.TaskLifecycle.OnExit(task, end);
-            return false;
+            return ProcessUse.Over;
         }
 
-        return true;
+        return ProcessUse.InUse;
     }
 
     /// <summary>A command's executor registers only when the URIs are fetched.</summary>
@@ -365,5 +361,12 @@ internal sealed class RealTasks(Simulator simulator)
                     task, TaskState.Failed, TaskStatusReason.ExecutorRegistrationTimeout));
             }
         }
+    }
+
+    /// <summary>Whether a process still has a task or an executor.</summary>
+    private enum ProcessUse
+    {
+        InUse,
+        Over,
     }
 }

@@ -35,13 +35,13 @@ internal sealed class ConnReset : Fault, IActiveFault
     public void Act(in FaultSubject target) =>
         Cut(target.Framework!, Value(Flap)); // set for this target kind
 
-    private void Cut(Framework framework, int left)
+    private void Cut(Framework framework, int cutsLeft)
     {
         Simulator.Frameworks.Cut(framework, Value(How));
-        if (left > 1)
+        if (cutsLeft > 1)
         {
             var pause = Draw(FlapEvery, FaultSubject.Of(framework));
-            After(pause, () => Cut(framework, left - 1));
+            After(pause, () => Cut(framework, cutsLeft - 1));
         }
     }
 }

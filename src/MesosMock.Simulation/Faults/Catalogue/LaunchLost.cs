@@ -57,7 +57,7 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
         // A group travels in one message, so its fate is decided before its first task starts.
         var members = task.Group ?? [task];
         var isFirstOfGroup = task == members[0];
-        if (isFirstOfGroup && members.Any(member => TryFire(FaultSubject.Of(member))))
+        if (isFirstOfGroup && TryFireForAny(members))
         {
             foreach (var member in members)
             {
@@ -88,6 +88,19 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
         }
 
         return CallVerdict.Pass;
+    }
+
+    private bool TryFireForAny(IEnumerable<ClusterTask> tasks)
+    {
+        foreach (var task in tasks)
+        {
+            if (TryFire(FaultSubject.Of(task)))
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     /// <summary>Reports the task as an agent does that never received it.</summary>

@@ -30,7 +30,7 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
         "The next leader; 0 for the oldest follower.");
 
     private readonly List<Action> _pendingRestarts = [];
-    private int _term;
+    private int _lastStartedTerm;
 
     public override FaultDefinition Definition => new()
     {
@@ -69,7 +69,7 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
             restart();
         }
 
-        if (Simulator.Masters.Term != _term)
+        if (Simulator.Masters.Term != _lastStartedTerm)
         {
             // The next master failed, too; another rule or action heals that.
             return;
@@ -90,22 +90,22 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
 
     public void Act(in FaultSubject target)
     {
-        var old = Simulator.Masters.Group.Leader;
+        var oldLeader = Simulator.Masters.Group.Leader;
         var redirectsToOldLeader = Value(Followers) == Answer.OldLeader;
         Simulator.Masters.FailOver(Value(How), Value(To), redirectsToOldLeader);
         var term = Simulator.Masters.Term;
-        _term = term;
+        _lastStartedTerm = term;
         var gap = Draw(Gap, target);
-        if (old.IsDown)
+        if (oldLeader.IsDown)
         {
-            ScheduleElectionAndRestart(old, gap, target);
+            ScheduleElectionAndRestart(oldLeader, gap, target);
         }
 
         AfterInThisTerm(gap, Simulator.Masters.FinishRecovery);
         foreach (var agent in Simulator.Masters.Awaited())
         {
-            var back = Draw(AgentsBack, FaultSubject.Of(agent));
-            AfterInThisTerm(gap + back, () =>
+            var returnDelay = Draw(AgentsBack, FaultSubject.Of(agent));
+            AfterInThisTerm(gap + returnDelay, () =>
             {
                 if (LeaderElection.IsAwaited(agent))
                 {
@@ -128,11 +128,12 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
         Simulator.Masters.IsRecovering ? LeaderElection.Refusal : null;
 
     /// <summary>Among several masters one is elected, and the old leader comes back.</summary>
-    private void ScheduleElectionAndRestart(MasterProcess old, TimeSpan gap, in FaultSubject target)
+    private void ScheduleElectionAndRestart(
+        MasterProcess oldLeader, TimeSpan gap, in FaultSubject target)
     {
         var masters = Simulator.Masters;
-        var term = _term;
-        var restartCount = old.Restarts;
+        var term = _lastStartedTerm;
+        var restartCount = oldLeader.Restarts;
 
         // The election ends within the gap, and the old leader is down at least until then.
         var election = Draw(Election, target);
@@ -163,9 +164,9 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
             _pendingRestarts.Remove(Restart);
 
             // A later failover may have restarted this master already.
-            if (old.Restarts == restartCount)
+            if (oldLeader.Restarts == restartCount)
             {
-                masters.Group.Restart(old);
+                masters.Group.Restart(oldLeader);
                 masters.Show();
             }
         }

@@ -37,9 +37,17 @@ internal sealed class MasterFollowerLost : MasterFault
 
     protected override bool CanBegin => Follower is not null;
 
-    private MasterProcess? Follower => Group.All
-        .Where(master => master != Group.Leader && !master.IsLost)
-        .FirstOrDefault(master => Value(Number) == AnyFollower || Value(Number) == master.Number);
+    private MasterProcess? Follower
+    {
+        get
+        {
+            var followers = Group.All.Where(master => master != Group.Leader && !master.IsLost);
+            var number = Value(Number);
+            return number == AnyFollower
+                ? followers.FirstOrDefault()
+                : followers.FirstOrDefault(follower => follower.Number == number);
+        }
+    }
 
     protected override Action Begin(in FaultSubject target)
     {

@@ -26,9 +26,9 @@ internal sealed class MasterSplitBrain : MasterFault
 
     protected override Action Begin(in FaultSubject target)
     {
-        var old = Group.Leader;
+        var oldLeader = Group.Leader;
         var deposed = new DeposedMaster(Simulator);
-        old.Deposed = deposed;
+        oldLeader.Deposed = deposed;
         Simulator.Masters.FailOver(StreamCut.Fin);
         Simulator.Masters.FinishRecovery();
         foreach (var agent in Simulator.Masters.Awaited())
@@ -41,9 +41,9 @@ internal sealed class MasterSplitBrain : MasterFault
         void Undo()
         {
             // A later failover may have restarted this master already.
-            if (old.Deposed == deposed)
+            if (oldLeader.Deposed == deposed)
             {
-                Group.Restart(old);
+                Group.Restart(oldLeader);
             }
         }
     }

@@ -40,9 +40,12 @@ internal sealed class ReconUnknownTask : Fault, ICallFault
         if (call.Reconcile is { Tasks.IsEmpty: true } && TryFire(FaultSubject.Of(framework)))
         {
             var agents = Simulator.AgentTable.All.Where(agent => agent.IsRegistered).ToArray();
-            var idPrefix = Value(ForeignIds) || framework.Tasks.Count == 0
-                ? "ghost"
-                : framework.Tasks.First!.Id.Value; // there is one
+            var idPrefix = "ghost";
+            if (!Value(ForeignIds) && framework.Tasks.First is { } ownTask)
+            {
+                idPrefix = ownTask.Id.Value;
+            }
+
             for (var ghost = 0; ghost < Value(Ghosts); ghost++)
             {
                 AgentId? agent = agents.Length == 0 ? null : agents[ghost % agents.Length].Id;

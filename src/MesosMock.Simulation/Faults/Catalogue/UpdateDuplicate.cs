@@ -50,11 +50,11 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
 
     public override void Heal()
     {
-        foreach (var (_, framework, lost) in _repeated.Values.ToArray())
+        foreach (var (_, framework, lostCall) in _repeated.Values.ToArray())
         {
-            if (lost is not null && framework.IsConnected)
+            if (lostCall is not null && framework.IsConnected)
             {
-                SchedulerCalls.Dispatch(CallType.Acknowledge, lost, framework, Simulator);
+                SchedulerCalls.Dispatch(CallType.Acknowledge, lostCall, framework, Simulator);
             }
         }
 
@@ -75,7 +75,7 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
             return CallVerdict.Pass;
         }
 
-        _repeated[acknowledge.Uuid] = (repeated.Left - 1, framework, call);
+        _repeated[acknowledge.Uuid] = (Left: repeated.Left - 1, framework, Lost: call);
         if (framework.Tasks.TryGet(acknowledge.TaskId, out var task))
         {
             var pause = Draw(Spacing, FaultSubject.Of(task));
@@ -94,12 +94,17 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
         var isCopy = status.Uuid is { } uuid && _repeated.ContainsKey(uuid);
         var isExcluded = Value(TerminalOnly) && !status.State.IsTerminal();
         var subject = SubjectOf(framework, status);
-        if (isSentOnce || isCopy || isExcluded || !TryFire(subject))
+        if (isSentOnce || isCopy || isExcluded)
         {
             return EventVerdict.Pass(message);
         }
 
-        if (LosesAcknowledgements && status.Uuid is { } own)
+        if (!TryFire(subject))
+        {
+            return EventVerdict.Pass(message);
+        }
+
+        if (LosesAcknowledgements && status.Uuid is { } repeatedUuid)
         {
             if (_repeated.Count >= RepeatedMax)
             {
@@ -108,7 +113,7 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
             }
 
             // Each lost acknowledgement causes one delivery after this first one.
-            _repeated[own] = (Left: Value(Copies) - 1, framework, Lost: null);
+            _repeated[repeatedUuid] = (Left: Value(Copies) - 1, framework, Lost: null);
         }
         else
         {

@@ -30,7 +30,7 @@ internal sealed class UpdateRareStates : Fault, ITaskStageFault
         new(TaskState.Killed, TaskStatusReason.AgentDraining),
     ];
 
-    private int _next;
+    private int _cyclePosition;
 
     public override FaultDefinition Definition => new()
     {
@@ -94,8 +94,8 @@ internal sealed class UpdateRareStates : Fault, ITaskStageFault
             return DrawItem("state", Ends, subject);
         }
 
-        var end = Ends[_next % Ends.Length];
-        _next++;
+        var end = Ends[_cyclePosition % Ends.Length];
+        _cyclePosition++;
         return end;
     }
 
@@ -106,11 +106,11 @@ internal sealed class UpdateRareStates : Fault, ITaskStageFault
             return AllEnds;
         }
 
-        var known = AllEnds.Where(end => states.Contains(end.State)).ToArray();
-        var knownStates = known.Select(end => end.State).ToHashSet();
-        var otherEnds = states.Where(state => !knownStates.Contains(state))
+        var listedEnds = AllEnds.Where(end => states.Contains(end.State)).ToArray();
+        var listedStates = listedEnds.Select(end => end.State).ToHashSet();
+        var otherEnds = states.Where(state => !listedStates.Contains(state))
             .Select(state => new RareEnd(state, TaskStatusReason.Reconciliation));
-        return [.. known, .. otherEnds];
+        return [.. listedEnds, .. otherEnds];
     }
 
     private sealed record RareEnd(TaskState State, TaskStatusReason? Reason);

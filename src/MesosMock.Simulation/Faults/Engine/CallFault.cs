@@ -14,15 +14,27 @@ internal abstract class CallFault : Fault, ICallFault
         {
             var refusesSubscribe = this is ISubscribeFault && Includes(Calls, CallType.Subscribe);
             var blocked = refusesSubscribe ? Blocks.Subscriptions : Blocks.Nothing;
-            return blocked
-                | IfLost(CallType.Accept, Blocks.Launches)
-                | IfLost(CallType.Revive, Blocks.Launches)
-                | IfLost(CallType.Kill, Blocks.Kills)
-                | IfLost(CallType.Acknowledge, Blocks.Events)
-                | IfLost(CallType.Reconcile, Blocks.Events);
+            if (IsApplied)
+            {
+                return blocked;
+            }
 
-            Blocks IfLost(CallType type, Blocks what) =>
-                !IsApplied && Includes(Calls, type) ? what : Blocks.Nothing;
+            if (Includes(Calls, CallType.Accept) || Includes(Calls, CallType.Revive))
+            {
+                blocked |= Blocks.Launches;
+            }
+
+            if (Includes(Calls, CallType.Kill))
+            {
+                blocked |= Blocks.Kills;
+            }
+
+            if (Includes(Calls, CallType.Acknowledge) || Includes(Calls, CallType.Reconcile))
+            {
+                blocked |= Blocks.Events;
+            }
+
+            return blocked;
         }
     }
 
@@ -50,8 +62,10 @@ internal abstract class CallFault : Fault, ICallFault
     {
         var info = subscribe.Subscribe!.FrameworkInfo; // validated before
         var id = info.Id ?? new FrameworkId("");
-        var known = string.IsNullOrEmpty(id.Value) ? null : simulator.FrameworkTable.Known.Find(id);
-        var framework = known ?? new Framework(id, info, simulator.Now);
+        var knownFramework = string.IsNullOrEmpty(id.Value)
+            ? null
+            : simulator.FrameworkTable.Known.Find(id);
+        var framework = knownFramework ?? new Framework(id, info, simulator.Now);
         var key = DeterministicRandom.Subject(info.Name, "call Subscribe");
         return new FaultSubject(key, $"SUBSCRIBE of {info.Name}", framework);
     }

@@ -42,12 +42,11 @@ internal static class FaultInjector
     public static void Send(
         IEventFault[] faults, Framework framework, Event message, Simulator simulator)
     {
-        var verdict = EventVerdict.Pass(message);
+        var outgoing = message;
+        RecordDamage? damage = null;
         foreach (var fault in faults)
         {
-            // The damage of an earlier fault stays, unless this fault has its own.
-            var next = fault.OnEvent(framework, verdict.Event!); // a dropped event ends the loop
-            verdict = next with { Damage = next.Damage ?? verdict.Damage };
+            var verdict = fault.OnEvent(framework, outgoing);
             if (verdict.Event is null)
             {
                 simulator.StatusUpdateManager.OnLost(framework, message);
@@ -55,10 +54,15 @@ internal static class FaultInjector
                     framework, message, Interference.Of(((Fault)fault).Rule, isTaken: true));
                 return;
             }
+
+            outgoing = verdict.Event;
+            if (verdict.Damage is not null)
+            {
+                damage = verdict.Damage;
+            }
         }
 
-        // The event is not null, as checked in the loop.
-        simulator.SendWithoutFaults(framework, verdict.Event!, verdict.Damage);
+        simulator.SendWithoutFaults(framework, outgoing, damage);
     }
 
     public static string? Refuse(ILaunchFault[]? faults, Framework framework, TaskInfo task)

@@ -83,15 +83,15 @@ public static partial class FaultPage
         }
 
         var indent = new string(' ', Bullet().Match(text).Length);
-        var end = text.LastIndexOf(' ', ColumnsMax);
-        var isFirstWordTooLong = end <= indent.Length;
+        var breakAt = text.LastIndexOf(' ', ColumnsMax);
+        var isFirstWordTooLong = breakAt <= indent.Length;
         if (isFirstWordTooLong)
         {
             return $"{text}\n";
         }
 
-        var firstLine = text[..end];
-        var rest = indent + text[(end + 1)..];
+        var firstLine = text[..breakAt];
+        var rest = indent + text[(breakAt + 1)..];
         return $"{firstLine}\n{Wrap(rest)}";
     }
 

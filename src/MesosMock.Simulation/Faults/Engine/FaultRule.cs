@@ -213,9 +213,13 @@ internal sealed class FaultRule
         {
             _forcedFirings--;
         }
-        else if (!_schedule.IsOpen || !MayFire(draw) || !TrySelect(subject))
+        else
         {
-            return false;
+            var fires = _schedule.IsOpen && MayFire(draw) && TrySelect(subject);
+            if (!fires)
+            {
+                return false;
+            }
         }
 
         RecordFiring(subject.Text);

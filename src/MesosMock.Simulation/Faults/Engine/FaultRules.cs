@@ -58,10 +58,10 @@ internal sealed class FaultRules(Simulator simulator)
         var wanted = faults.ToList();
         foreach (var rule in _configured.ToArray())
         {
-            var same = wanted.FindIndex(fault => IsSame(fault, rule.Options));
-            if (same >= 0)
+            var unchangedIndex = wanted.FindIndex(fault => IsSame(fault, rule.Options));
+            if (unchangedIndex >= 0)
             {
-                wanted.RemoveAt(same);
+                wanted.RemoveAt(unchangedIndex);
             }
             else
             {
@@ -205,20 +205,20 @@ internal sealed class FaultRules(Simulator simulator)
         return withOtherParameters == other && left.Parameters.SequenceEqual(other.Parameters);
     }
 
-    private T[]? RefreshList<T>(T[]? before, FaultRule changed)
+    private T[]? RefreshList<T>(T[]? listedFaults, FaultRule changed)
         where T : class
     {
         if (changed.Fault is not T fault)
         {
-            return before;
+            return listedFaults;
         }
 
         // A new rule is only appended, so that adding many rules does not take quadratic time.
         var isNewest = changed == _rules[^1];
-        var isListedLast = before is not null && before[^1] == fault;
+        var isListedLast = listedFaults is not null && listedFaults[^1] == fault;
         if (isNewest && changed.IsAlive && !isListedLast)
         {
-            return [.. before ?? [], fault];
+            return [.. listedFaults ?? [], fault];
         }
 
         T[] alive = [.. _rules.Where(rule => rule.IsAlive).Select(rule => rule.Fault).OfType<T>()];

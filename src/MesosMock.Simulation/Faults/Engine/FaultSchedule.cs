@@ -58,12 +58,19 @@ internal sealed class FaultSchedule(FaultRule rule)
     private void OnDue()
     {
         IsOpen = true;
-        var hasTargets = true;
         if (rule.Fault is IActiveFault active)
         {
-            hasTargets = rule.Tick(active);
+            TickAndReschedule(active);
         }
+        else if (rule.State == FaultState.Armed && rule.Options.Every is not null)
+        {
+            Set(NextPeriod());
+        }
+    }
 
+    private void TickAndReschedule(IActiveFault active)
+    {
+        var hadTargets = rule.Tick(active);
         if (rule.State != FaultState.Armed)
         {
             return;
@@ -73,13 +80,13 @@ internal sealed class FaultSchedule(FaultRule rule)
         {
             Set(NextPeriod());
         }
-        else if (!hasTargets)
-        {
-            Set(RetryInterval);
-        }
-        else if (rule.Fault is IActiveFault)
+        else if (hadTargets)
         {
             rule.StopFiring();
+        }
+        else
+        {
+            Set(RetryInterval);
         }
     }
 

@@ -9,16 +9,16 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class NextLaunches
 {
     // The newest task of each piece of work that is followed.
-    private readonly HashSet<ClusterTask> _newest = [];
+    private readonly HashSet<ClusterTask> _newestTasks = [];
     private readonly Dictionary<(FrameworkId, string, string?), List<ClusterTask>> _byKey = [];
 
-    public bool Include(ClusterTask task) => _newest.Contains(task);
+    public bool Include(ClusterTask task) => _newestTasks.Contains(task);
 
     public void Follow(IEnumerable<ClusterTask> tasks)
     {
         foreach (var task in tasks.Where(task => task.Stage != TaskStage.Ended))
         {
-            if (_newest.Add(task))
+            if (_newestTasks.Add(task))
             {
                 var key = KeyOf(task);
                 _byKey.TryAdd(key, []);
@@ -30,8 +30,7 @@ internal sealed class NextLaunches
     /// <summary>A task starts, and may take the place of one that is over.</summary>
     public void OnStarting(ClusterTask task)
     {
-        var mayBeReplacement = _newest.Count > 0 && !_newest.Contains(task);
-        if (!mayBeReplacement)
+        if (_newestTasks.Count == 0 || _newestTasks.Contains(task))
         {
             return;
         }
@@ -41,12 +40,12 @@ internal sealed class NextLaunches
             return;
         }
 
-        var place = tasks.FindIndex(old => WasOverAt(old, task.LaunchedAt));
-        if (place >= 0)
+        var replacedIndex = tasks.FindIndex(followed => WasOverAt(followed, task.LaunchedAt));
+        if (replacedIndex >= 0)
         {
-            _newest.Remove(tasks[place]);
-            _newest.Add(task);
-            tasks[place] = task;
+            _newestTasks.Remove(tasks[replacedIndex]);
+            _newestTasks.Add(task);
+            tasks[replacedIndex] = task;
         }
     }
 
