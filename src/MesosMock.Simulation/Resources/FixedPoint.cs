@@ -33,16 +33,17 @@ internal static class FixedPoint
     /// <summary>The sum, limited to the 64-bit range.</summary>
     public static long Add(long left, long right)
     {
-        var sum = unchecked(left + right);
-
-        // After an overflow, the sign of the sum differs from the signs of both operands.
-        var hasOverflowed = ((left ^ sum) & (right ^ sum)) < 0;
-        if (hasOverflowed)
+        if (right > 0 && left > long.MaxValue - right)
         {
-            return left < 0 ? long.MinValue : long.MaxValue;
+            return long.MaxValue;
         }
 
-        return sum;
+        if (right < 0 && left < long.MinValue - right)
+        {
+            return long.MinValue;
+        }
+
+        return left + right;
     }
 
     /// <summary>The amount as Mesos prints it: 15 significant digits, no trailing zeros.</summary>

@@ -82,9 +82,14 @@ internal sealed class RangeSet : IEquatable<RangeSet>
 
     public RangeSet Add(RangeSet other)
     {
-        if (IsEmpty || other.IsEmpty)
+        if (IsEmpty)
         {
-            return IsEmpty ? other : this;
+            return other;
+        }
+
+        if (other.IsEmpty)
+        {
+            return this;
         }
 
         var mine = Joined;
@@ -134,20 +139,20 @@ internal sealed class RangeSet : IEquatable<RangeSet>
         }
 
         // Only the ranges between the first cut and the last one can change.
-        var first = mine.FindFrom(cuts.BeginOf(0));
+        var firstAffected = mine.FindFirstRangeReaching(cuts.BeginOf(0));
         var endOfCuts = cuts.bounds[^1];
         var kept = new List<ulong>();
-        var cut = 0;
-        var next = first;
-        while (next < mine.RangeCount && mine.BeginOf(next) <= endOfCuts)
+        var nextCut = 0;
+        var range = firstAffected;
+        while (range < mine.RangeCount && mine.BeginOf(range) <= endOfCuts)
         {
-            cut = CutOut(kept, mine.BeginOf(next), mine.EndOf(next), cuts, cut);
-            next++;
+            nextCut = CutOut(kept, mine.BeginOf(range), mine.EndOf(range), cuts, nextCut);
+            range++;
         }
 
-        var before = mine.bounds.AsSpan(0, 2 * first);
-        var after = mine.bounds.AsSpan(2 * next);
-        ulong[] all = [.. before, .. kept, .. after];
+        var untouchedBefore = mine.bounds.AsSpan(0, 2 * firstAffected);
+        var untouchedAfter = mine.bounds.AsSpan(2 * range);
+        ulong[] all = [.. untouchedBefore, .. kept, .. untouchedAfter];
         return all.Length == 0 ? Empty : new(all, isJoined: true);
     }
 
@@ -157,7 +162,7 @@ internal sealed class RangeSet : IEquatable<RangeSet>
         var wanted = other.Joined;
         for (var i = 0; i < wanted.RangeCount; i++)
         {
-            var candidate = all.FindFrom(wanted.BeginOf(i));
+            var candidate = all.FindFirstRangeReaching(wanted.BeginOf(i));
             var isCovered = candidate < all.RangeCount
                 && all.BeginOf(candidate) <= wanted.BeginOf(i)
                 && wanted.EndOf(i) <= all.EndOf(candidate);
@@ -196,7 +201,7 @@ internal sealed class RangeSet : IEquatable<RangeSet>
     }
 
     /// <summary>The first of these joined ranges that does not end before a number.</summary>
-    private int FindFrom(ulong number)
+    private int FindFirstRangeReaching(ulong number)
     {
         var place = bounds.AsSpan().BinarySearch(number);
         var firstBoundNotBelow = place < 0 ? ~place : place;
@@ -234,10 +239,9 @@ internal sealed class RangeSet : IEquatable<RangeSet>
     // Needs ascending begins; neighbours and overlaps extend the last range instead.
     private static void Append(List<ulong> merged, ulong begin, ulong end)
     {
-        var last = merged.Count - 1;
-        if (last >= 0 && Touches(merged[last], begin))
+        if (merged is [.., var lastEnd] && Touches(lastEnd, begin))
         {
-            merged[last] = Math.Max(merged[last], end);
+            merged[^1] = Math.Max(lastEnd, end);
             return;
         }
 
@@ -253,11 +257,12 @@ internal sealed class RangeSet : IEquatable<RangeSet>
             cut++;
         }
 
+        var restBegin = begin;
         while (cut < cuts.RangeCount && cuts.BeginOf(cut) <= end)
         {
-            if (cuts.BeginOf(cut) > begin)
+            if (cuts.BeginOf(cut) > restBegin)
             {
-                kept.Add(begin);
+                kept.Add(restBegin);
                 kept.Add(cuts.BeginOf(cut) - 1);
             }
 
@@ -266,11 +271,11 @@ internal sealed class RangeSet : IEquatable<RangeSet>
                 return cut;
             }
 
-            begin = cuts.EndOf(cut) + 1;
+            restBegin = cuts.EndOf(cut) + 1;
             cut++;
         }
 
-        kept.Add(begin);
+        kept.Add(restBegin);
         kept.Add(end);
         return cut;
     }

@@ -81,19 +81,19 @@ internal static class ResourceConversions
     /// <summary>A volume and disk space become a larger volume.</summary>
     public static ResourceConversion Grow(Resource volume, Resource addition)
     {
-        var old = WireResources.Read(volume);
+        var original = WireResources.Read(volume);
         var more = WireResources.Read(addition);
-        var grown = old with { Amount = FixedPoint.Add(old.Amount, more.Amount) };
-        return new(ResourceSet.Of(old, more), ResourceSet.Of(grown));
+        var grown = original with { Amount = FixedPoint.Add(original.Amount, more.Amount) };
+        return new(ResourceSet.Of(original, more), ResourceSet.Of(grown));
     }
 
     /// <summary>A volume becomes a smaller volume and disk space.</summary>
     public static ResourceConversion Shrink(Resource volume, long thousandths)
     {
-        var old = WireResources.Read(volume);
-        var freed = ResourceSet.Of(old with { Amount = thousandths }).WithoutVolumes();
-        var shrunk = ResourceSet.Of(old with { Amount = old.Amount - thousandths });
-        return new(ResourceSet.Of(old), shrunk.Add(freed));
+        var original = WireResources.Read(volume);
+        var freed = ResourceSet.Of(original with { Amount = thousandths }).WithoutVolumes();
+        var shrunk = ResourceSet.Of(original with { Amount = original.Amount - thousandths });
+        return new(ResourceSet.Of(original), shrunk.Add(freed));
     }
 
     private static IEnumerable<ResourceSet> Each(Repeated<Resource> resources) =>

@@ -237,10 +237,15 @@ internal sealed class ResourceKey : IEquatable<ResourceKey>
 
     /// <summary>True if a framework in the role may be given it: unreserved, or reserved to the
     /// role or to one of its ancestors.</summary>
-    public bool IsAllocatableTo(string role) =>
-        ReservationRole is not { } reserved
-        || reserved == role
-        || RoleNames.IsStrictSubroleOf(role, reserved);
+    public bool IsAllocatableTo(string role)
+    {
+        if (ReservationRole is not { } reserved)
+        {
+            return true;
+        }
+
+        return role == reserved || RoleNames.IsStrictSubroleOf(role, reserved);
+    }
 
     public bool Equals(ResourceKey? other)
     {

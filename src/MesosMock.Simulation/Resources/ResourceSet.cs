@@ -102,13 +102,13 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
             setsInPart++;
         }
 
-        var last = new ResourceSet(Trim(merged, count)).OrEmpty();
+        var lastPart = new ResourceSet(Trim(merged, count)).OrEmpty();
         if (partialSums is null)
         {
-            return last;
+            return lastPart;
         }
 
-        partialSums.Add(last);
+        partialSums.Add(lastPart);
         return Sum(partialSums);
     }
 
@@ -167,9 +167,14 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     /// <summary>What is new in the other set follows what is here.</summary>
     public ResourceSet Add(ResourceSet other)
     {
-        if (IsEmpty || other.IsEmpty)
+        if (IsEmpty)
         {
-            return IsEmpty ? other : this;
+            return other;
+        }
+
+        if (other.IsEmpty)
+        {
+            return this;
         }
 
         var merged = new ResourceItem[items.Length + other.items.Length];
@@ -197,10 +202,10 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
 
         var kept = items.AsSpan().ToArray();
         var count = kept.Length;
-        var next = 0;
+        var expectedPlace = 0;
         foreach (ref readonly var item in other.Items)
         {
-            var place = Find(kept.AsSpan(0, count), item, next);
+            var place = Find(kept.AsSpan(0, count), item, expectedPlace);
             if (place == NotFound)
             {
                 continue;
@@ -209,11 +214,12 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
             kept[place] = kept[place].Subtract(item);
             if (kept[place].IsEmpty)
             {
+                var lastItem = kept[count - 1];
+                kept[place] = lastItem;
                 count--;
-                kept[place] = kept[count];
             }
 
-            next = place;
+            expectedPlace = place;
         }
 
         return new ResourceSet(Trim(kept, count)).OrEmpty();
@@ -242,18 +248,18 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
         }
 
         var ordered = new List<ResourceItem>(items.Length);
-        var left = items.ToList();
+        var unmatched = items.ToList();
         foreach (var wanted in example.items)
         {
-            var place = left.FindIndex(item => item.IsLike(wanted));
+            var place = unmatched.FindIndex(item => item.IsLike(wanted));
             if (place >= 0)
             {
-                ordered.Add(left[place]);
-                left.RemoveAt(place);
+                ordered.Add(unmatched[place]);
+                unmatched.RemoveAt(place);
             }
         }
 
-        return new([.. ordered, .. left]);
+        return new([.. ordered, .. unmatched]);
     }
 
     /// <summary>
@@ -310,7 +316,7 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     /// </summary>
     public ResourceSet ShrinkTo(Func<string, long?> limitOf)
     {
-        var left = new Dictionary<string, long>(StringComparer.Ordinal);
+        var allowanceByName = new Dictionary<string, long>(StringComparer.Ordinal);
         var kept = new List<ResourceItem>(items.Length);
         foreach (ref readonly var item in Items)
         {
@@ -320,17 +326,17 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
                 continue;
             }
 
-            var rest = left.GetValueOrDefault(item.Key.Name, limit);
-            var isTooLarge = item.Amount > rest;
+            var allowance = allowanceByName.GetValueOrDefault(item.Key.Name, limit);
+            var isTooLarge = item.Amount > allowance;
             if (isTooLarge && item.Key.IsExclusive)
             {
                 continue;
             }
 
-            var shrunk = isTooLarge ? item with { Amount = rest } : item;
+            var shrunk = isTooLarge ? item with { Amount = allowance } : item;
             if (!shrunk.IsEmpty)
             {
-                left[item.Key.Name] = rest - shrunk.Amount;
+                allowanceByName[item.Key.Name] = allowance - shrunk.Amount;
                 kept.Add(shrunk);
             }
         }
@@ -382,14 +388,14 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
 
     private static ResourceSet Merge(ResourceItem[] given)
     {
-        if (given.Length > 1)
+        if (given.Length <= 1)
         {
-            // The items after the first are merged into the start of the same array.
-            var count = Append(given.AsSpan(1), given, count: 1);
-            given = Trim(given, count);
+            return new ResourceSet(given).OrEmpty();
         }
 
-        return new ResourceSet(given).OrEmpty();
+        // The array is its own buffer: the first item is in place, and the others are appended.
+        var count = Append(added: given.AsSpan(1), merged: given, count: 1);
+        return new ResourceSet(Trim(given, count));
     }
 
     /// <summary>
@@ -406,7 +412,7 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
             keyIndex = [.. merged.Take(count).Select(item => item.Key)];
         }
 
-        var next = 0;
+        var expectedPlace = 0;
         foreach (ref readonly var item in added)
         {
             var isAddable = !item.Key.IsExclusive || item.Key.Details.IsShared;
@@ -414,7 +420,7 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
             var place = NotFound;
             if (isAddable && mayBePresent)
             {
-                place = Find(merged.AsSpan(0, count), item, next);
+                place = Find(merged.AsSpan(0, count), item, expectedPlace);
             }
 
             if (place == NotFound)
@@ -425,7 +431,7 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
             else
             {
                 merged[place] = merged[place].Add(item);
-                next = place + 1;
+                expectedPlace = place + 1;
             }
         }
 
@@ -436,9 +442,9 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     /// The place of a like item, or NotFound. The search begins where it is expected, since most
     /// sets have the same order.
     /// </summary>
-    private static int Find(ReadOnlySpan<ResourceItem> among, in ResourceItem wanted, int first)
+    private static int Find(ReadOnlySpan<ResourceItem> among, in ResourceItem wanted, int start)
     {
-        for (var i = first; i < among.Length; i++)
+        for (var i = start; i < among.Length; i++)
         {
             if (among[i].IsLike(wanted))
             {
@@ -446,7 +452,8 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
             }
         }
 
-        for (var i = Math.Min(first, among.Length) - 1; i >= 0; i--)
+        var skippedCount = Math.Min(start, among.Length);
+        for (var i = skippedCount - 1; i >= 0; i--)
         {
             if (among[i].IsLike(wanted))
             {
@@ -462,10 +469,10 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     {
         // Equal whole disks or volumes may occur several times, and each needs its own match.
         HashSet<int>? taken = null;
-        var next = 0;
+        var expectedPlace = 0;
         foreach (ref readonly var wanted in other.Items)
         {
-            var place = Find(items, wanted, next);
+            var place = Find(items, wanted, expectedPlace);
             if (place != NotFound && wanted.Key.IsExclusive)
             {
                 taken ??= [];
@@ -480,7 +487,7 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
                 return false;
             }
 
-            next = place + 1;
+            expectedPlace = place + 1;
         }
 
         return true;
@@ -501,20 +508,20 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
 
     private bool IsOrderedAs(ResourceSet example)
     {
-        var next = 0;
+        var position = 0;
         foreach (ref readonly var item in Items)
         {
-            while (next < example.items.Length && !example.items[next].IsLike(item))
+            while (position < example.items.Length && !example.items[position].IsLike(item))
             {
-                next++;
+                position++;
             }
 
-            if (next >= example.items.Length)
+            if (position >= example.items.Length)
             {
                 return false;
             }
 
-            next++;
+            position++;
         }
 
         return true;
@@ -563,8 +570,8 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
 
     private ResourceSet ToOfferOrder()
     {
-        var last = Where(static (key, _) => !IsOfferedFirst(key));
-        var ordered = Where(static (key, _) => IsOfferedFirst(key)).Add(last);
+        var offeredLast = Where(static (key, _) => !IsOfferedFirst(key));
+        var ordered = Where(static (key, _) => IsOfferedFirst(key)).Add(offeredLast);
         return ordered.IsOrderedAs(this) ? this : ordered;
     }
 
