@@ -392,7 +392,7 @@ internal sealed class AgentTable(IdGenerator ids)
 /// </summary>
 internal sealed class AgentOffers : IReadOnlyCollection<Offer>
 {
-    private Offer? _last;
+    private Offer? _lastOffer;
 
     public int Count { get; private set; }
 
@@ -400,17 +400,17 @@ internal sealed class AgentOffers : IReadOnlyCollection<Offer>
 
     public void Add(Offer offer)
     {
-        offer.PreviousOnAgent = _last;
-        if (_last is null)
+        offer.PreviousOnAgent = _lastOffer;
+        if (_lastOffer is null)
         {
             First = offer;
         }
         else
         {
-            _last.NextOnAgent = offer;
+            _lastOffer.NextOnAgent = offer;
         }
 
-        _last = offer;
+        _lastOffer = offer;
         Count++;
     }
 
@@ -432,7 +432,7 @@ internal sealed class AgentOffers : IReadOnlyCollection<Offer>
         }
         else
         {
-            _last = offer.PreviousOnAgent;
+            _lastOffer = offer.PreviousOnAgent;
         }
 
         // A removed offer must not keep others in memory.

@@ -304,13 +304,14 @@ internal sealed class AgentRegistration(Simulator simulator)
     private void Readmit(Agent agent)
     {
         var wasUnreachable = agent.Status == AgentStatus.Unreachable;
+        var wasAwaitedByNewMaster = !wasUnreachable;
         agent.Status = AgentStatus.Registered;
         agent.RegisteredAt = simulator.Now;
         RecordReregistration(agent);
         simulator.Note(agent, AgentChange.Back);
         agent.UnreachableAt = null;
         simulator.Allocator.Add(agent);
-        if (!wasUnreachable)
+        if (wasAwaitedByNewMaster)
         {
             // A new master announces the agent before its tasks.
             PublishAdded(agent);

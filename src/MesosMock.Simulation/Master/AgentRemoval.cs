@@ -196,13 +196,18 @@ internal sealed class AgentRemoval(Simulator simulator)
     /// </summary>
     private void ReportGoneByOperator(ClusterTask task, TaskPlace placeOfLost)
     {
-        var isAware = task.Framework.Has(Capabilities.PartitionAware);
-        var status = simulator.Statuses.MarkedGone(
-            task,
-            task.Framework.StateFor(TaskState.GoneByOperator),
-            isAware ? TaskStatusReason.AgentRemovedByOperator : TaskStatusReason.AgentRemoved);
+        var reason = TaskStatusReason.AgentRemoved;
+        var place = placeOfLost;
+        if (task.Framework.Has(Capabilities.PartitionAware))
+        {
+            reason = TaskStatusReason.AgentRemovedByOperator;
+            place = TaskPlace.Completed;
+        }
+
+        var state = task.Framework.StateFor(TaskState.GoneByOperator);
+        var status = simulator.Statuses.MarkedGone(task, state, reason);
         simulator.TaskLifecycle.Stop(task);
-        simulator.Tasks.Lose(task, status, isAware ? TaskPlace.Completed : placeOfLost);
+        simulator.Tasks.Lose(task, status, place);
     }
 
     private void ReleaseAllResources(Agent agent)

@@ -253,24 +253,26 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     private void SubscribeWithId(string streamId, FrameworkId id, SubscribeCall subscribe)
     {
         var info = subscribe.FrameworkInfo;
-        var framework = simulator.FrameworkTable.Known.Find(id);
-        if (framework is null)
+        if (simulator.FrameworkTable.TryFind(id, out var framework))
         {
-            framework = Recover(id, info);
-        }
-        else if (FrameworkUpdateValidation.ValidatePrincipal(framework.Info, info) is { } error)
-        {
-            Refuse(streamId, info, new MasterRefusal(RefusalKind.PrincipalChanged, error));
+            if (FrameworkUpdateValidation.ValidatePrincipal(framework.Info, info) is { } error)
+            {
+                Refuse(streamId, info, new MasterRefusal(RefusalKind.PrincipalChanged, error));
+                return;
+            }
+
+            Resubscribe(framework, streamId, subscribe);
             return;
         }
 
-        if (framework is null)
+        var recovered = Recover(id, info);
+        if (recovered is null)
         {
             Register(streamId, id, subscribe);
         }
         else
         {
-            Resubscribe(framework, streamId, subscribe);
+            Resubscribe(recovered, streamId, subscribe);
         }
     }
 
@@ -338,10 +340,10 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         // The update comes first, so that offers of a dropped role are rescinded on the old stream.
         RoleSubscriptions.Apply(
             simulator, framework, subscribe.SuppressedRoles, subscribe.OfferConstraints);
-        if (framework.StreamId is { } old)
+        if (framework.StreamId is { } oldStream)
         {
             simulator.Send(framework, Error(SubscriptionRules.FailedOver));
-            simulator.EndStream(old);
+            simulator.EndStream(oldStream);
             simulator.Messages.OnDisconnected(framework);
             simulator.Offers.DiscardAll(framework);
         }

@@ -49,9 +49,9 @@ internal sealed class FrameworkTable(int completedMax)
 
     public void Unbind(Framework framework)
     {
-        if (framework.StreamId is { } old)
+        if (framework.StreamId is { } streamId)
         {
-            _byStream.Remove(old);
+            _byStream.Remove(streamId);
         }
 
         framework.StreamId = null;

@@ -13,7 +13,7 @@ internal sealed class Inheritance(Simulator simulator)
     private readonly Dictionary<(FrameworkId, AgentId, ExecutorId), ExecutorInfo> _executors = [];
 
     // Tasks of agents that have not registered yet.
-    private readonly Dictionary<AgentId, List<TaskRecord>> _waiting = [];
+    private readonly Dictionary<AgentId, List<TaskRecord>> _waitingTasks = [];
 
     // The agents' dynamic reservations and volumes.
     private readonly Dictionary<AgentId, ResourceSet> _checkpointed = [];
@@ -51,8 +51,8 @@ internal sealed class Inheritance(Simulator simulator)
             }
             else
             {
-                _waiting.TryAdd(task.AgentId, []);
-                _waiting[task.AgentId].Add(task);
+                _waitingTasks.TryAdd(task.AgentId, []);
+                _waitingTasks[task.AgentId].Add(task);
             }
         }
     }
@@ -65,7 +65,7 @@ internal sealed class Inheritance(Simulator simulator)
             Restore(kept, agent);
         }
 
-        if (_waiting.Count > 0 && _waiting.Remove(agent.Id, out var tasks))
+        if (_waitingTasks.Count > 0 && _waitingTasks.Remove(agent.Id, out var tasks))
         {
             foreach (var task in tasks)
             {
@@ -236,8 +236,13 @@ internal sealed class Inheritance(Simulator simulator)
         var reservedFirst = free.Reserved.Add(free.Unreserved);
         foreach (var item in reservedFirst.Named(sum.Key.Name).Items)
         {
+            if (missing.IsEmpty)
+            {
+                break;
+            }
+
             var wouldSplitExclusive = item.Key.IsExclusive && item.Amount > missing.Amount;
-            if (missing.IsEmpty || item.Key.Kind != sum.Key.Kind || wouldSplitExclusive)
+            if (item.Key.Kind != sum.Key.Kind || wouldSplitExclusive)
             {
                 continue;
             }

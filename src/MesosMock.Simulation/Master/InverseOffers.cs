@@ -56,7 +56,7 @@ internal sealed class InverseOffers(Simulator simulator)
             _answers.Add(offer.Agent, answers);
         }
 
-        answers.RemoveAll(known => known.FrameworkId == offer.Framework.Id);
+        answers.RemoveAll(earlier => earlier.FrameworkId == offer.Framework.Id);
         answers.Add(new()
         {
             Status = answer,

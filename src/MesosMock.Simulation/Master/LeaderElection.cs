@@ -10,11 +10,11 @@ namespace MesosMock.Simulation.Master;
 internal sealed class LeaderElection(Simulator simulator)
 {
     // Agents that re-registered or are gone are removed when the queue is read.
-    private readonly Queue<Agent> _awaited = [];
+    private readonly Queue<Agent> _awaitedAgents = [];
     private readonly GiveUpTimer _giveUp = new();
 
     // Agents that look for a master.
-    private readonly List<Agent> _waiting = [];
+    private readonly List<Agent> _agentsSeekingMaster = [];
 
     /// <summary>
     /// The answer of an elected master that has not read its registry yet (src/master/http.cpp,
@@ -39,12 +39,12 @@ internal sealed class LeaderElection(Simulator simulator)
     {
         get
         {
-            while (_awaited.TryPeek(out var agent) && agent.Status != AgentStatus.Awaited)
+            while (_awaitedAgents.TryPeek(out var agent) && agent.Status != AgentStatus.Awaited)
             {
-                _awaited.Dequeue();
+                _awaitedAgents.Dequeue();
             }
 
-            return _awaited.Count > 0;
+            return _awaitedAgents.Count > 0;
         }
     }
 
@@ -72,7 +72,7 @@ internal sealed class LeaderElection(Simulator simulator)
         foreach (var agent in simulator.AgentTable.All.Where(agent => agent.IsRegistered))
         {
             simulator.Agents.Losses.Await(agent);
-            _awaited.Enqueue(agent);
+            _awaitedAgents.Enqueue(agent);
         }
 
         ForgetRecords();
@@ -143,7 +143,7 @@ internal sealed class LeaderElection(Simulator simulator)
     /// <summary>
     /// Registers an agent as soon as a master leads, unless it has another outage by then.
     /// </summary>
-    public void Expect(Agent agent) => _waiting.Add(agent);
+    public void Expect(Agent agent) => _agentsSeekingMaster.Add(agent);
 
     /// <summary>Whether an agent is recovered and has no outage of its own.</summary>
     public static bool IsAwaited(Agent agent) =>
@@ -161,8 +161,8 @@ internal sealed class LeaderElection(Simulator simulator)
         Group.Leader.Note("leads");
         simulator.Timers.Set(_giveUp, simulator.Now + simulator.Options.AgentReregisterTimeout);
         simulator.Allocator.OnElected();
-        var waiting = _waiting.ToArray();
-        _waiting.Clear();
+        var waiting = _agentsSeekingMaster.ToArray();
+        _agentsSeekingMaster.Clear();
         foreach (var agent in waiting.Where(agent => agent.Outage is null))
         {
             simulator.Agents.Return(agent);

@@ -43,7 +43,7 @@ internal sealed class MaintenancePlan(Simulator simulator)
     /// <summary>Replaces the schedule; it must be valid.</summary>
     public void Update(Schedule schedule)
     {
-        var old = _machines.ToDictionary();
+        var formerMachines = _machines.ToDictionary();
         _machines.Clear();
         Schedule = schedule;
         foreach (var window in schedule.Windows)
@@ -51,9 +51,15 @@ internal sealed class MaintenancePlan(Simulator simulator)
             foreach (var id in window.MachineIds)
             {
                 var key = MachineKey.Of(id);
-                var known = old.GetValueOrDefault(key);
-                var isDown = known is { IsDown: true };
-                _machines.Add(key, new Machine(known?.Id ?? id, window.Unavailability, isDown));
+                if (formerMachines.TryGetValue(key, out var machine))
+                {
+                    _machines.Add(key, machine with { Window = window.Unavailability });
+                }
+                else
+                {
+                    _machines.Add(key, new Machine(id, window.Unavailability, IsDown: false));
+                }
+
                 _everScheduled.Add(key);
             }
         }
@@ -78,9 +84,12 @@ internal sealed class MaintenancePlan(Simulator simulator)
     public void ForgetFormerMachines() => _everScheduled.IntersectWith(_machines.Keys);
 
     /// <summary>Whether a machine is part of the schedule, and down.</summary>
-    /// <returns>Null if the machine is not part of the schedule.</returns>
-    public bool? IsDown(MachineId id) =>
-        _machines.TryGetValue(MachineKey.Of(id), out var machine) ? machine.IsDown : null;
+    public bool IsDown(MachineId id) =>
+        _machines.TryGetValue(MachineKey.Of(id), out var machine) && machine.IsDown;
+
+    /// <summary>Whether a machine is part of the schedule, and not down yet.</summary>
+    public bool IsDraining(MachineId id) =>
+        _machines.TryGetValue(MachineKey.Of(id), out var machine) && !machine.IsDown;
 
     /// <summary>The machines that are down. Every new schedule must contain them.</summary>
     public IEnumerable<MachineId> DownMachines =>
@@ -165,12 +174,12 @@ internal sealed class MaintenancePlan(Simulator simulator)
     /// <summary>A machine runs one agent: the last one that tried to register restarts.</summary>
     private void Restart(HashSet<MachineKey> up)
     {
-        var returning = _shutDown.Where(agent => up.Contains(MachineKey.Of(agent)))
+        var newestAgentOfEachMachine = _shutDown.Where(agent => up.Contains(MachineKey.Of(agent)))
             .GroupBy(MachineKey.Of)
             .Select(agents => agents.Last())
             .ToArray();
         _shutDown.RemoveAll(agent => up.Contains(MachineKey.Of(agent)));
-        foreach (var agent in returning)
+        foreach (var agent in newestAgentOfEachMachine)
         {
             simulator.Agents.Replace(agent);
         }

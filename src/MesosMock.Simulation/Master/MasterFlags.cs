@@ -166,18 +166,11 @@ internal static class DurationFlag
             return "0ns";
         }
 
-        var index = Units.Length - 1;
-        while (index > 0 && duration.Ticks < Units[index].Ticks)
-        {
-            index--;
-        }
-
-        if (index > 0 && duration.Ticks % Units[index].Ticks != 0)
-        {
-            index--;
-        }
-
-        var (name, ticks) = Units[index];
+        // The smallest unit also serves for durations below it.
+        var fittingUnit = Units.LastOrDefault(unit => unit.Ticks <= duration.Ticks, Units[0]);
+        var smallerUnit = Units.LastOrDefault(unit => unit.Ticks < fittingUnit.Ticks, Units[0]);
+        var isWholeNumber = duration.Ticks % fittingUnit.Ticks == 0;
+        var (name, ticks) = isWholeNumber ? fittingUnit : smallerUnit;
         return StreamNumber.Format((double)duration.Ticks / ticks, Precision) + name;
     }
 }

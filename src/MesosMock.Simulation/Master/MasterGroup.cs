@@ -13,7 +13,7 @@ internal sealed class MasterGroup
     private readonly List<MasterProcess> _succession;
 
     // The leader that failed, while the next one is not elected yet.
-    private MasterProcess? _failed;
+    private MasterProcess? _failedLeader;
     private bool _isFailureUnnoticed;
     private Instant _electedAt;
 
@@ -43,16 +43,19 @@ internal sealed class MasterGroup
     /// <param name="isUnnoticed">Whether followers redirect to the old leader until then.</param>
     public void Fail(int wanted, bool isUnnoticed)
     {
-        var old = Leader;
-        var next = FindSuccessor(wanted) ?? old;
-        _succession.Remove(old);
-        old.IsDown = true;
-        Restart(next);
-        _succession.Remove(next);
-        _succession.Insert(0, next);
+        var oldLeader = Leader;
+        var successor = FindSuccessor(wanted) ?? oldLeader;
+        _succession.Remove(oldLeader);
+        oldLeader.IsDown = true;
+        if (successor.IsDown)
+        {
+            Restart(successor);
+        }
+
+        MoveToFront(successor);
 
         // A master that succeeds itself needs no election.
-        _failed = next == old ? null : old;
+        _failedLeader = successor == oldLeader ? null : oldLeader;
         _isFailureUnnoticed = isUnnoticed;
         _electedAt = _simulator.Now;
     }
@@ -60,9 +63,9 @@ internal sealed class MasterGroup
     /// <summary>Ends the election, if one is under way.</summary>
     public void Elect()
     {
-        if (_failed is not null)
+        if (_failedLeader is not null)
         {
-            _failed = null;
+            _failedLeader = null;
             _electedAt = _simulator.Now;
             Leader.Note("is elected");
         }
@@ -77,7 +80,7 @@ internal sealed class MasterGroup
             return;
         }
 
-        if (master == _failed)
+        if (master == _failedLeader)
         {
             Elect();
         }
@@ -104,6 +107,12 @@ internal sealed class MasterGroup
         return wantedCandidate ?? nextInLine ?? restartable;
     }
 
+    private void MoveToFront(MasterProcess master)
+    {
+        _succession.Remove(master);
+        _succession.Insert(0, master);
+    }
+
     /// <summary>A master's state, and the master that it takes for the leader, if any.</summary>
     private (MasterState State, MasterProcess? Leader) FindStateAndLeader(
         MasterProcess master, bool isRecovering)
@@ -128,9 +137,9 @@ internal sealed class MasterGroup
             return (MasterState.Following, master.OldLeader);
         }
 
-        if (_failed is not null)
+        if (_failedLeader is not null)
         {
-            return (MasterState.Following, _isFailureUnnoticed ? _failed : null);
+            return (MasterState.Following, _isFailureUnnoticed ? _failedLeader : null);
         }
 
         if (master != Leader)
@@ -146,7 +155,7 @@ internal sealed class MasterGroup
         var (state, leader) = FindStateAndLeader(master, isRecovering);
 
         // A dead leader keeps its place until its session with ZooKeeper has expired.
-        var line = _failed is null ? _succession : [_failed, .. _succession];
+        var line = _failedLeader is null ? _succession : [_failedLeader, .. _succession];
         var index = line.IndexOf(master);
         int? place = index < 0 ? null : index;
         return new MasterStatus(master.Number, master.Info, state, leader?.Number, place);

@@ -63,13 +63,13 @@ internal sealed class Reconciliation(Simulator simulator)
     /// <summary>Answers with the state of the last forwarded update.</summary>
     public void AnswerKnown(Framework framework, ClusterTask task)
     {
-        var last = task.Statuses.Count > 0 ? task.Statuses[^1] : null;
+        var lastStatus = task.Statuses.Count > 0 ? task.Statuses[^1] : null;
         var status = simulator.Statuses.Reconciled(
             task.Id, task.Agent.Id, task.StatusUpdateState ?? task.State) with
         {
-            Healthy = last?.Healthy,
-            CheckStatus = last?.CheckStatus,
-            ContainerStatus = last?.ContainerStatus,
+            Healthy = lastStatus?.Healthy,
+            CheckStatus = lastStatus?.CheckStatus,
+            ContainerStatus = lastStatus?.ContainerStatus,
         };
         simulator.SendUpdate(framework, TaskTable.WithExecutor(task, status));
     }

@@ -205,28 +205,7 @@ internal sealed class TaskTable(Simulator simulator)
     {
         if (!task.State.IsTerminal())
         {
-            if (!IsOver(task.State) && IsOver(newest))
-            {
-                simulator.Metrics.CountEnd(status);
-                task.OverAt ??= simulator.Now;
-            }
-
-            if (newest.IsTerminal())
-            {
-                task.Framework.Metrics.CountEnd(newest);
-            }
-
-            // Removing an unreachable task's framework does not change the task's outcome.
-            var isFrameworkRemoval =
-                task.State == TaskState.Unreachable && newest == TaskState.Killed;
-            if (!isFrameworkRemoval)
-            {
-                Ends.CountMove(task.State, newest);
-            }
-
-            task.Framework.TaskCounts.Count(task, sign: -1);
-            task.State = newest;
-            task.Framework.TaskCounts.Count(task, sign: 1);
+            ChangeState(task, status, newest);
         }
 
         var isNews = !RepeatsLastState(task, status) || IsCheckResult(status);
@@ -297,6 +276,32 @@ internal sealed class TaskTable(Simulator simulator)
         }
     }
 
+    private void ChangeState(ClusterTask task, TaskStatusInfo status, TaskState newest)
+    {
+        var becomesOver = !IsOver(task.State) && IsOver(newest);
+        if (becomesOver)
+        {
+            simulator.Metrics.CountEnd(status);
+            task.OverAt ??= simulator.Now;
+        }
+
+        if (newest.IsTerminal())
+        {
+            task.Framework.Metrics.CountEnd(newest);
+        }
+
+        // Removing an unreachable task's framework does not change the task's outcome.
+        var isFrameworkRemoval = task.State == TaskState.Unreachable && newest == TaskState.Killed;
+        if (!isFrameworkRemoval)
+        {
+            Ends.CountMove(task.State, newest);
+        }
+
+        task.Framework.TaskCounts.Count(task, sign: -1);
+        task.State = newest;
+        task.Framework.TaskCounts.Count(task, sign: 1);
+    }
+
     private static bool RepeatsLastState(ClusterTask task, TaskStatusInfo status) =>
         task.Statuses.Count > 0 && task.Statuses[^1].State == status.State;
 
@@ -307,19 +312,33 @@ internal sealed class TaskTable(Simulator simulator)
     /// <summary>Appends a status, or replaces the last one if it has the same state.</summary>
     private static void KeepStatus(ClusterTask task, TaskStatusInfo status)
     {
-        status = WithoutData(status);
-        var statuses = task.Statuses;
         if (RepeatsLastState(task, status))
         {
-            if (statuses[^1].Timestamp != status.Timestamp)
-            {
-                task.FirstTimes ??= [.. statuses.Select(kept => kept.Timestamp ?? 0)];
-            }
+            ReplaceLastStatus(task, WithoutData(status));
+        }
+        else
+        {
+            AppendStatus(task, WithoutData(status));
+        }
+    }
 
-            task.Statuses = [.. statuses.AsSpan()[..^1], status];
-            return;
+    private static void ReplaceLastStatus(ClusterTask task, TaskStatusInfo status)
+    {
+        var statuses = task.Statuses;
+        var wouldLoseFirstTime =
+            task.FirstTimes is null && statuses[^1].Timestamp != status.Timestamp;
+        if (wouldLoseFirstTime)
+        {
+            task.FirstTimes = [.. statuses.Select(kept => kept.Timestamp ?? 0)];
         }
 
+        var allButLast = statuses.AsSpan()[..^1];
+        task.Statuses = [.. allButLast, status];
+    }
+
+    private static void AppendStatus(ClusterTask task, TaskStatusInfo status)
+    {
+        var statuses = task.Statuses;
         var oldestToDrop = statuses.Count == StatusesMax ? 1 : 0;
         task.Statuses = [.. statuses.AsSpan()[oldestToDrop..], status];
         if (task.FirstTimes is { } times)
@@ -340,26 +359,27 @@ internal sealed class TaskTable(Simulator simulator)
             task.StatusUpdateUuid = null;
         }
 
-        var known = task.Statuses;
-        if (known.Any(IsFromMaster))
+        var statusesAtMaster = task.Statuses;
+        if (statusesAtMaster.Any(IsFromMaster))
         {
             task.Earlier = [.. task.View.History.TakeLast(StatusesMax)];
         }
 
         var statuses = new List<TaskStatusInfo>();
         var times = new List<double>();
-        for (var i = 0; i < known.Count; i++)
+        for (var i = 0; i < statusesAtMaster.Count; i++)
         {
-            if (!IsFromMaster(known[i]))
+            if (!IsFromMaster(statusesAtMaster[i]))
             {
-                var firstTime = task.FirstTimes?[i] ?? known[i].Timestamp;
-                Keep(known[i], firstTime ?? 0);
+                var firstTime = task.FirstTimes?[i] ?? statusesAtMaster[i].Timestamp;
+                Keep(statusesAtMaster[i], firstTime ?? 0);
             }
         }
 
         foreach (var status in task.Updates?.All ?? [])
         {
-            if (known.All(kept => kept.Uuid != status.Uuid))
+            var hasReachedMaster = statusesAtMaster.Any(kept => kept.Uuid == status.Uuid);
+            if (!hasReachedMaster)
             {
                 Keep(WithoutData(status), status.Timestamp ?? 0);
             }

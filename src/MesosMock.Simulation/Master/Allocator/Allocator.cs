@@ -293,11 +293,11 @@ internal abstract class Allocator(Simulator simulator)
 
     private FilterExpiry GetOrStartExpiry(RoleSubscription subscription, TimeSpan duration)
     {
-        foreach (var (known, open) in _newExpiries)
+        foreach (var (owner, startedExpiry) in _newExpiries)
         {
-            if (ReferenceEquals(known, subscription))
+            if (ReferenceEquals(owner, subscription))
             {
-                return open;
+                return startedExpiry;
             }
         }
 

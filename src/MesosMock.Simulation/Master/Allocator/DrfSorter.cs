@@ -114,17 +114,26 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
                 return;
             }
 
-            var moving = entries[index];
-            var hole = index;
-            while (hole > 0 && moving.Precedes(entries[hole - 1]))
-            {
-                entries[hole] = entries[hole - 1];
-                hole--;
-            }
-
-            entries[hole] = moving;
-            moves += index - hole;
+            var sortedIndex = MoveToSortedPlace(entries, index);
+            moves += index - sortedIndex;
         }
+    }
+
+    /// <summary>Moves an entry in front of all earlier entries that it precedes.</summary>
+    /// <returns>Its new index.</returns>
+    private static int MoveToSortedPlace<T>(List<T> entries, int index)
+        where T : ShareEntry
+    {
+        var entry = entries[index];
+        var target = index;
+        while (target > 0 && entry.Precedes(entries[target - 1]))
+        {
+            entries[target] = entries[target - 1];
+            target--;
+        }
+
+        entries[target] = entry;
+        return target;
     }
 
     private void ChangeAllocation(

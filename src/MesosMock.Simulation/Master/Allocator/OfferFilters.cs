@@ -92,7 +92,7 @@ internal sealed class AgentSlots
     {
         for (var filter = slot.Filter; filter is not null; filter = filter.Next)
         {
-            filter.Expiry.Forget();
+            filter.Expiry.OnFilterCleared();
             FilterCount--;
         }
 
@@ -125,20 +125,20 @@ internal sealed class AgentSlots
 internal sealed class FilterExpiry(RoleSubscription subscription, TimerQueue timers) : Timer
 {
     private readonly List<(Agent Agent, ResourceSet Refused)> _refused = [];
-    private int _left;
+    private int _activeFilters;
 
     public void Add(Agent agent, ResourceSet refused)
     {
         _refused.Add((agent, refused));
-        _left++;
+        _activeFilters++;
         subscription.Slots.AddFilter(agent, new OfferFilter(refused, this));
     }
 
     /// <summary>One of its filters was cleared early.</summary>
-    public void Forget()
+    public void OnFilterCleared()
     {
-        _left--;
-        if (_left == 0)
+        _activeFilters--;
+        if (_activeFilters == 0)
         {
             timers.Cancel(this);
         }

@@ -66,6 +66,11 @@ internal sealed class OfferPolicy(Simulator simulator)
         }
 
         var alternatives = subscription.MinAllocatable ?? _minimums;
+        if (alternatives.Count == 0)
+        {
+            return true;
+        }
+
         for (var i = 0; i < alternatives.Count; i++)
         {
             if (resources.Contains(alternatives[i]))
@@ -74,8 +79,7 @@ internal sealed class OfferPolicy(Simulator simulator)
             }
         }
 
-        var hasNoMinimum = alternatives.Count == 0;
-        return hasNoMinimum;
+        return false;
     }
 
     /// <summary>
@@ -93,15 +97,16 @@ internal sealed class OfferPolicy(Simulator simulator)
             return;
         }
 
-        var known = agents.Count(agent => agent.Status == AgentStatus.Awaited);
-        var expected = (int)(known * options.AllocatorAgentRecoveryFactor);
-        _missingAgents = Math.Max(expected - agents.Count(agent => agent.IsRegistered), 0);
+        var awaited = agents.Count(agent => agent.Status == AgentStatus.Awaited);
+        var registered = agents.Count(agent => agent.IsRegistered);
+        var expected = (int)(awaited * options.AllocatorAgentRecoveryFactor);
+        _missingAgents = Math.Max(expected - registered, 0);
         if (IsAwaitingAgents)
         {
             simulator.Timers.Set(_resume, simulator.Now + options.AllocatorRecoveryTimeout);
             simulator.Emit(new Effect.Note(
                 NoteLevel.Information,
-                $"There is a quota, so offers wait until {expected} of {known} agents are back, "
+                $"There is a quota, so offers wait until {expected} of {awaited} agents are back, "
                     + $"for {DurationText.Format(options.AllocatorRecoveryTimeout)} at most"));
         }
     }

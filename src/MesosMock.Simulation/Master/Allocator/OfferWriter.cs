@@ -18,7 +18,7 @@ internal sealed class OfferWriter
         _written = new(ReferenceEqualityComparer.Instance);
 
     // The last result, because the offers of one run are mostly alike.
-    private (ResourceSet? Set, ResourceFormat Format, Repeated<Resource> Wire) _last;
+    private (ResourceSet? Set, ResourceFormat Format, Repeated<Resource> Wire) _lastWritten;
 
     public WireOffer Write(Offer offer)
     {
@@ -46,29 +46,36 @@ internal sealed class OfferWriter
         var framework = offer.Framework;
         var role = framework.Has(Capabilities.MultiRole) ? offer.Role : null;
         var format = new ResourceFormat(role, framework.Has(Capabilities.ReservationRefinement));
-        if (!ReferenceEquals(offer.Resources, _last.Set) || format != _last.Format)
+        if (ReferenceEquals(offer.Resources, _lastWritten.Set) && format == _lastWritten.Format)
         {
-            if (_written.Count == SetsMax)
-            {
-                _written.Clear();
-            }
-
-            if (!_written.TryGetValue(offer.Resources, out var written))
-            {
-                written = [];
-                _written.Add(offer.Resources, written);
-            }
-
-            if (!written.TryGetValue(format, out var wire))
-            {
-                wire = offer.Resources.ToWire(format);
-                written.Add(format, wire);
-            }
-
-            _last = (offer.Resources, format, wire);
+            return _lastWritten.Wire;
         }
 
-        return _last.Wire;
+        var wire = GetOrWrite(offer.Resources, format);
+        _lastWritten = (offer.Resources, format, wire);
+        return wire;
+    }
+
+    private Repeated<Resource> GetOrWrite(ResourceSet resources, ResourceFormat format)
+    {
+        if (_written.Count == SetsMax)
+        {
+            _written.Clear();
+        }
+
+        if (!_written.TryGetValue(resources, out var wireByFormat))
+        {
+            wireByFormat = [];
+            _written.Add(resources, wireByFormat);
+        }
+
+        if (!wireByFormat.TryGetValue(format, out var wire))
+        {
+            wire = resources.ToWire(format);
+            wireByFormat.Add(format, wire);
+        }
+
+        return wire;
     }
 }
 

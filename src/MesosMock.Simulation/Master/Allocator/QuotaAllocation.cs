@@ -73,8 +73,10 @@ internal sealed class QuotaAllocation
             return;
         }
 
-        var allowed = quota.Limits.Subtract(Consumed(role).Add(guaranteed.Quantities));
-        var withinLimits = chargeable.Subtract(guaranteed).ShrinkTo(allowed.Find);
+        var consumedWithGuarantee = Consumed(role).Add(guaranteed.Quantities);
+        var remainingLimits = quota.Limits.Subtract(consumedWithGuarantee);
+        var beyondGuarantee = chargeable.Subtract(guaranteed);
+        var withinLimits = beyondGuarantee.ShrinkTo(remainingLimits.Find);
         var extra = LeaveHeadroom(withinLimits);
         var uncharged = available.Subtract(chargeable).Items.ToArray();
         var outsideQuota = ResourceSet.Of(uncharged.Where(
@@ -99,9 +101,11 @@ internal sealed class QuotaAllocation
         }
 
         var chargeable = Chargeable(available);
-        var allowed = quota.Limits.Subtract(Consumed(role));
-        var extra = LeaveHeadroom(chargeable.ShrinkTo(allowed.Find));
-        if (TryGrant(subscription, agent, available.Subtract(chargeable).Add(extra)))
+        var outsideQuota = available.Subtract(chargeable);
+        var remainingLimits = quota.Limits.Subtract(Consumed(role));
+        var withinLimits = chargeable.ShrinkTo(remainingLimits.Find);
+        var extra = LeaveHeadroom(withinLimits);
+        if (TryGrant(subscription, agent, outsideQuota.Add(extra)))
         {
             if (!quota.IsDefault)
             {
@@ -175,11 +179,11 @@ internal sealed class QuotaAllocation
         {
             var reserved = agent.Total.Items.ToArray().Where(
                 item => item.Key.ReservationRole is { } holder && usage.Includes(holder));
-            var others = agent.UsedByRole
+            var usedOrOffered = agent.UsedByRole
                 .Concat(agent.Offers.Select(offer => (offer.Role, offer.Resources)))
                 .Where(used => usage.Includes(used.Role));
             sum = sum.Add(ResourceQuantities.From(reserved));
-            foreach (var used in others)
+            foreach (var used in usedOrOffered)
             {
                 sum = sum.Add(Chargeable(used.Resources).Quantities);
             }

@@ -45,7 +45,7 @@ internal sealed record AclNode(JsonTokenType Kind, int Line, string Name)
 
         // An artificial array holds the root value, so that every node has a parent.
         var top = new AclNode(JsonTokenType.StartArray, Line: 1, Name: "");
-        var open = new Stack<AclNode>([top]);
+        var openNodes = new Stack<AclNode>([top]);
         var line = 1;
         var countedBytes = 0;
         var pendingKey = "";
@@ -56,7 +56,19 @@ internal sealed record AclNode(JsonTokenType Kind, int Line, string Name)
                 var tokenStart = (int)reader.TokenStartIndex;
                 line += bytes.AsSpan(countedBytes..tokenStart).Count((byte)'\n');
                 countedBytes = tokenStart;
-                pendingKey = ReadToken(ref reader, line, pendingKey, open);
+                switch (reader.TokenType)
+                {
+                    case JsonTokenType.PropertyName:
+                        pendingKey = reader.GetString() ?? "";
+                        break;
+                    case JsonTokenType.EndObject or JsonTokenType.EndArray:
+                        openNodes.Pop();
+                        break;
+                    default:
+                        AddValue(ref reader, line, pendingKey, openNodes);
+                        pendingKey = "";
+                        break;
+                }
             }
 
             return top.Children[0];
@@ -81,33 +93,18 @@ internal sealed record AclNode(JsonTokenType Kind, int Line, string Name)
         return null;
     }
 
-    /// <returns>The key of the next value if the token is a key; otherwise empty.</returns>
-    private static string ReadToken(
-        ref Utf8JsonReader reader, int line, string name, Stack<AclNode> open)
+    /// <summary>Adds the reader's current value to the innermost open object or array.</summary>
+    private static void AddValue(
+        ref Utf8JsonReader reader, int line, string name, Stack<AclNode> openNodes)
     {
         var kind = reader.TokenType;
-        var text = kind is JsonTokenType.PropertyName or JsonTokenType.String
-            ? reader.GetString() ?? ""
-            : "";
-        if (kind == JsonTokenType.PropertyName)
-        {
-            return text;
-        }
-
-        if (kind is JsonTokenType.EndObject or JsonTokenType.EndArray)
-        {
-            open.Pop();
-            return "";
-        }
-
-        var node = new AclNode(kind, line, name) { Text = text };
-        open.Peek().Children.Add(node);
+        var text = kind == JsonTokenType.String ? reader.GetString() : null;
+        var node = new AclNode(kind, line, name) { Text = text ?? "" };
+        openNodes.Peek().Children.Add(node);
         if (kind is JsonTokenType.StartObject or JsonTokenType.StartArray)
         {
-            open.Push(node);
+            openNodes.Push(node);
         }
-
-        return "";
     }
 
     private static string DescribeWrongStart(string text)

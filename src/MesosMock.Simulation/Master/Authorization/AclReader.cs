@@ -168,6 +168,8 @@ internal sealed class AclReader
         const string Allowed = "allowed: \"ANY\", \"NONE\" or \"SOME\"";
         switch (node)
         {
+            case null or { Text: "SOME" }:
+                return AclEntityType.Some;
             case { Text: "ANY" }:
                 return AclEntityType.Any;
             case { Text: "NONE" }:
@@ -175,7 +177,7 @@ internal sealed class AclReader
             case { Kind: not JsonTokenType.String }:
                 Refuse(node, path, $"is {node.KindName}; {Allowed}");
                 break;
-            case { Text: not "SOME" }:
+            default:
                 Warn(node, path, $"{node.KindName} {Ignored}, so only listed values match; "
                     + Allowed + NearestName.Suggest(node.Text, Types));
                 break;

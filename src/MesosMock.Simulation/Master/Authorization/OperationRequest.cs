@@ -60,11 +60,12 @@ internal sealed record OperationRequest(AclAction Action, string? Value, Resourc
             AllocationInfo = allocation,
         };
 
-        // The object begins with the member "value". The JSON of an id has just that member, so it
-        // serves as the start once its closing brace is cut off.
-        var start = WireCodec.ToJson(new TaskId(Value))[..^1];
-        return $"perform action {NameOf(Action)} on object "
-            + $"{start},\"resource\":{WireCodec.ToJson(resource)}}}";
+        // An id is written as {"value":"..."}, which is the first member that is needed here.
+        var valueObject = WireCodec.ToJson(new TaskId(Value));
+        var valueMember = valueObject[1..^1];
+        var resourceMember = "\"resource\":" + WireCodec.ToJson(resource);
+        var json = "{" + valueMember + "," + resourceMember + "}";
+        return $"perform action {NameOf(Action)} on object {json}";
     }
 
     /// <summary>
@@ -85,9 +86,15 @@ internal sealed record OperationRequest(AclAction Action, string? Value, Resourc
     }
 
     /// <summary>Requests for reservations without a principal come last.</summary>
-    private static IEnumerable<OperationRequest> UnreserveInnermost(Repeated<Resource> resources) =>
-        resources.Select(resource => Unreserve(ReservationsOf(resource)[^1], resource))
-            .OrderBy(request => request.Value is null);
+    private static IEnumerable<OperationRequest> UnreserveInnermost(Repeated<Resource> resources)
+    {
+        var requests = resources
+            .Select(resource => Unreserve(ReservationsOf(resource)[^1], resource))
+            .ToArray();
+        var withPrincipal = requests.Where(request => request.Value is not null);
+        var withoutPrincipal = requests.Where(request => request.Value is null);
+        return withPrincipal.Concat(withoutPrincipal);
+    }
 
     private static OperationRequest DestroyVolume(Resource volume) =>
         new(AclAction.DestroyVolumes, volume.Disk?.Persistence?.Principal ?? "", volume);

@@ -79,6 +79,12 @@ internal sealed class FrameworkMetrics
     /// <summary>A counter for each value but the first, which is the unknown one.</summary>
     private static IEnumerable<(string Name, double Value)> ByType<T>(
         string kind, Func<T, long> count)
-        where T : struct, Enum => Enum.GetValues<T>().Skip(1)
-            .Select(type => ($"{kind}/{MetricNames.Snake(type)}", (double)count(type)));
+        where T : struct, Enum
+    {
+        var typesAfterUnknown = Enum.GetValues<T>().Skip(1);
+        foreach (var type in typesAfterUnknown)
+        {
+            yield return ($"{kind}/{MetricNames.Snake(type)}", count(type));
+        }
+    }
 }

@@ -22,7 +22,7 @@ internal sealed class MasterMetrics
     private readonly RoleHoldings _roleHoldings = new();
 
     // The last run of equal offers, which is not in the totals yet.
-    private (string Role, ResourceSet Resources, int Offers) _run = ("", ResourceSet.Empty, 0);
+    private (string Role, ResourceSet Resources, int Offers) _offerRun = ("", ResourceSet.Empty, 0);
 
     public long AllocationRuns { get; set; }
 
@@ -61,13 +61,13 @@ internal sealed class MasterMetrics
     {
         // Most offers come and go in runs with equal resources. A run is added to the totals at
         // once, when another one begins or the totals are read.
-        if (!ReferenceEquals(resources, _run.Resources) || role != _run.Role)
+        if (!ReferenceEquals(resources, _offerRun.Resources) || role != _offerRun.Role)
         {
             FlushOffers();
-            _run = (role, resources, 0);
+            _offerRun = (role, resources, 0);
         }
 
-        _run.Offers += sign;
+        _offerRun.Offers += sign;
     }
 
     /// <summary>
@@ -144,11 +144,11 @@ internal sealed class MasterMetrics
 
     private void FlushOffers()
     {
-        if (_run.Offers != 0)
+        if (_offerRun.Offers != 0)
         {
-            _offered.Add(_run.Resources, _run.Offers);
-            _roleHoldings.Offer(_run.Role, _run.Resources, _run.Offers);
-            _run.Offers = 0;
+            _offered.Add(_offerRun.Resources, _offerRun.Offers);
+            _roleHoldings.Offer(_offerRun.Role, _offerRun.Resources, _offerRun.Offers);
+            _offerRun.Offers = 0;
         }
     }
 }

@@ -128,7 +128,8 @@ internal static class SetQuotaHandler
         var agentsRescinded = 0;
         foreach (var agent in simulator.AgentTable.All.Where(agent => agent.IsOfferable))
         {
-            if (rescinded.Contains(guarantee) && agentsRescinded >= frameworks)
+            var hasAgentForEachFramework = agentsRescinded >= frameworks;
+            if (rescinded.Contains(guarantee) && hasAgentForEachFramework)
             {
                 return;
             }

@@ -133,14 +133,12 @@ internal static class ResourceCalls
         var recovered = ResourceSet.Empty;
         foreach (var offer in agent.Offers.ToArray())
         {
-            var rest = required.Subtract(offer.Resources);
-            var holdsNothingRequired = rest.Equals(required);
-            if (holdsNothingRequired)
+            if (!required.Overlaps(offer.Resources))
             {
                 continue;
             }
 
-            required = rest;
+            required = required.Subtract(offer.Resources);
             recovered = recovered.Add(offer.Resources);
             simulator.Offers.Rescind(offer, RefusalPeriod.Of(filters: null));
             var (_, missing) = ResourceConversions.Apply(recovered, operation, allocatedRole: null);

@@ -8,38 +8,38 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal sealed class LastLaunch
 {
-    private TaskInfo? _info;
-    private ResourcesView _resources = ResourcesView.Empty;
+    private TaskInfo? _lastTask;
+    private ResourcesView _lastResources = ResourcesView.Empty;
 
     /// <summary>Makes a valid task the last one.</summary>
     /// <returns>An equal description, and its resources.</returns>
     public (TaskInfo Info, ResourcesView Resources) Deduplicate(TaskInfo info, Agent agent)
     {
         // The first task has no predecessor, and is compared with itself.
-        var last = _info ?? info;
-        var hasSameResources = _info is not null && _info.Resources == info.Resources;
+        var previous = _lastTask ?? info;
+        var hasSameResources = _lastTask is not null && _lastTask.Resources == info.Resources;
         if (hasSameResources)
         {
-            _resources.IsShared = true;
+            _lastResources.IsShared = true;
         }
         else
         {
-            _resources = new(ResourceSet.FromWire(info.Resources));
+            _lastResources = new(ResourceSet.FromWire(info.Resources));
         }
 
-        _info = info with
+        _lastTask = info with
         {
             AgentId = ReuseIfEqual(agent.Id, info.AgentId),
-            Name = ReuseIfEqual(last.Name, info.Name),
-            Resources = hasSameResources ? last.Resources : info.Resources,
-            Command = ReuseIfEqual(last.Command, info.Command),
-            Container = ReuseIfEqual(last.Container, info.Container),
-            HealthCheck = ReuseIfEqual(last.HealthCheck, info.HealthCheck),
-            Labels = ReuseIfEqual(last.Labels, info.Labels),
+            Name = ReuseIfEqual(previous.Name, info.Name),
+            Resources = hasSameResources ? previous.Resources : info.Resources,
+            Command = ReuseIfEqual(previous.Command, info.Command),
+            Container = ReuseIfEqual(previous.Container, info.Container),
+            HealthCheck = ReuseIfEqual(previous.HealthCheck, info.HealthCheck),
+            Labels = ReuseIfEqual(previous.Labels, info.Labels),
         };
-        return (_info, _resources);
+        return (_lastTask, _lastResources);
     }
 
-    private static T ReuseIfEqual<T>(T known, T given) =>
-        EqualityComparer<T>.Default.Equals(known, given) ? known : given;
+    private static T ReuseIfEqual<T>(T existing, T given) =>
+        EqualityComparer<T>.Default.Equals(existing, given) ? existing : given;
 }

@@ -396,7 +396,7 @@ internal static class ResourceOperation
             return;
         }
 
-        if (operation.Destroy is { } destroy && operation.Type == OfferOperationType.Destroy)
+        if (operation is { Type: OfferOperationType.Destroy, Destroy: { } destroy })
         {
             RescindVolumes(ResourceSet.FromWire(destroy.Volumes), grant.Agent, simulator);
         }

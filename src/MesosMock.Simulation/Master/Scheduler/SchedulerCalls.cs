@@ -21,8 +21,8 @@ internal static class SchedulerCalls
             return LeaderElection.Refusal;
         }
 
-        var id = call.FrameworkId ?? default;
-        if (id.Value is null || !simulator.FrameworkTable.TryFind(id, out var framework))
+        if (call.FrameworkId is not { Value: not null } id
+            || !simulator.FrameworkTable.TryFind(id, out var framework))
         {
             return CallReply.BadRequest(UnknownFramework);
         }

@@ -9,14 +9,13 @@ internal static class TaskCalls
     {
         simulator.Metrics.Count(MasterCounter.MessagesKillTask);
         var task = framework.Tasks.Find(call.TaskId);
-        var target = task ?? framework.UnreachableTasks.Find(call.TaskId);
-        if (target is not null)
-        {
-            target.IsKillAsked = true;
-        }
-
         if (task is null)
         {
+            if (framework.UnreachableTasks.TryGet(call.TaskId, out var unreachable))
+            {
+                unreachable.IsKillAsked = true;
+            }
+
             simulator.Warn(
                 $"Cannot kill task {call.TaskId.Value} of framework {framework.Id.Value} "
                 + "because it is unknown; performing reconciliation");
@@ -25,6 +24,7 @@ internal static class TaskCalls
             return;
         }
 
+        task.IsKillAsked = true;
         if (call.AgentId is { } agentId && agentId != task.Agent.Id)
         {
             simulator.Warn(

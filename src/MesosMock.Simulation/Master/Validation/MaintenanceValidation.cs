@@ -55,7 +55,8 @@ internal static class MaintenanceValidation
         var mode = mustBeDown
             ? "DOWN mode and cannot be brought up"
             : "DRAINING mode and cannot be brought down";
-        return plan.IsDown(id) == mustBeDown
+        var isInRequiredMode = mustBeDown ? plan.IsDown(id) : plan.IsDraining(id);
+        return isInRequiredMode
             ? null
             : $"Machine '{WireCodec.ToJson(id)}' is not in {mode}";
     }

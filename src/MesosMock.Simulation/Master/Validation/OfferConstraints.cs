@@ -367,7 +367,9 @@ internal static class RegexProgramSize
 
         var counts = pattern[(position + 1)..close].Split(',');
         position = close;
-        var largest = counts[^1].Length > 0 ? counts[^1] : counts[0];
+        var minimum = counts[0];
+        var maximum = counts[^1];
+        var largest = maximum.Length == 0 ? minimum : maximum;
         return int.TryParse(largest, NumberStyles.None, CultureInfo.InvariantCulture, out var count)
             ? Math.Clamp(count, 1, RepetitionsMax)
             : 1;

@@ -69,23 +69,18 @@ internal static class OperationShapeValidation
     /// </returns>
     public static string? Validate(OfferOperation operation)
     {
-        var isLaunch =
-            operation.Type is OfferOperationType.Launch or OfferOperationType.LaunchGroup;
         var error = ValidateBody(operation);
-        if (error is null && operation.Type == OfferOperationType.Reserve)
+        if (operation.Type is OfferOperationType.Launch or OfferOperationType.LaunchGroup)
         {
-            error = ValidateSource(operation.Reserve);
+            return error ?? ValidateNoId(operation, operation.Type.Value);
         }
 
-        if (error is not null)
+        if (operation.Type == OfferOperationType.Reserve)
         {
-            return isLaunch ? error : $"Operation attempted with invalid resources: {error}";
+            error ??= ValidateSource(operation.Reserve);
         }
 
-        return isLaunch && operation.Id is not null
-            ? "The `id` field cannot be set on "
-                + $"{EnumNames<OfferOperationType>.Name(operation.Type!.Value)} operations"
-            : null;
+        return error is null ? null : $"Operation attempted with invalid resources: {error}";
     }
 
     /// <summary>Checks that the body exists and its resources have a valid shape.</summary>
@@ -126,6 +121,17 @@ internal static class OperationShapeValidation
             : Missing("A DESTROY_DISK offer", "destroy_disk"),
         _ => "Unknown offer operation",
     };
+
+    private static string? ValidateNoId(OfferOperation operation, OfferOperationType type)
+    {
+        if (operation.Id is null)
+        {
+            return null;
+        }
+
+        var name = EnumNames<OfferOperationType>.Name(type);
+        return $"The `id` field cannot be set on {name} operations";
+    }
 
     private static string? ValidateTask(TaskInfo task) =>
         ResourceValidation.Validate(task.Resources)

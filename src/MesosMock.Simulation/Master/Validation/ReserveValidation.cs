@@ -153,7 +153,8 @@ internal static class ReserveValidation
                     + " API only allows reservations to be made to unallocated resources";
         }
 
-        if (resource is not { Role: { } allocated, HasEmptyAllocation: false })
+        var allocated = resource.Role;
+        if (allocated is null || resource.HasEmptyAllocation)
         {
             return $"A reserve operation was attempted on unallocated resource {resource}, but"
                 + " frameworks can only perform reservations on allocated resources";

@@ -109,18 +109,23 @@ internal static class ResourceRules
     /// <summary>No name may be both revocable and non-revocable.</summary>
     public static string? ValidateRevocableMix(ResourceSet resources)
     {
-        string? mixed = null;
-        foreach (ref readonly var item in resources.Revocable.Items)
+        var revocable = resources.Revocable;
+        if (revocable.IsEmpty)
         {
-            // Mesos reports the mixed name that comes first in the alphabet.
-            var name = item.Key.Name;
-            var isFirst = mixed is null || string.CompareOrdinal(name, mixed) < 0;
-            if (isFirst && !resources.NonRevocable.Named(name).IsEmpty)
+            return null;
+        }
+
+        var mixedNames = new List<string>();
+        foreach (ref readonly var item in revocable.Items)
+        {
+            if (!resources.NonRevocable.Named(item.Key.Name).IsEmpty)
             {
-                mixed = name;
+                mixedNames.Add(item.Key.Name);
             }
         }
 
+        // Mesos reports the mixed name that comes first in the alphabet.
+        var mixed = mixedNames.Order(StringComparer.Ordinal).FirstOrDefault();
         return mixed is null
             ? null
             : $"Cannot use both revocable and non-revocable '{mixed}' at the same time";

@@ -83,9 +83,9 @@ internal static class TaskValidation
 
     private static MasterRefusal? ValidateExecutor(TaskInfo task, ITaskValidationContext context)
     {
-        var hasExecutor = task.Executor is not null;
-        var hasCommand = task.Command is not null;
-        if (hasExecutor == hasCommand)
+        var hasBoth = task.Executor is not null && task.Command is not null;
+        var hasNeither = task.Executor is null && task.Command is null;
+        if (hasBoth || hasNeither)
         {
             return new MasterRefusal(
                 RefusalKind.NeedsEitherCommandOrExecutor,
@@ -237,8 +237,13 @@ internal static class TaskLimitsValidation
         }
 
         // Mesos compares whole megabytes without a sign, so a limit of -1 or less is a huge one.
-        var isBelowRequest = mem > -1 && Math.Truncate(mem) < requested / FixedPoint.One;
-        return isBelowRequest
+        if (mem <= -1)
+        {
+            return null;
+        }
+
+        var requestedMegabytes = requested / FixedPoint.One;
+        return Math.Truncate(mem) < requestedMegabytes
             ? "The memory limit must be greater than or equal to the memory request"
             : null;
     }
