@@ -15,7 +15,6 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
     private readonly ActionArguments _arguments = new();
     private readonly List<KeyValuePair<string, string>> _pairs = [];
     private int _position = start;
-    private int _positionals;
 
     private ActionInfo Info => action.Info;
 
@@ -124,16 +123,14 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
 
     private ActionRefusal? ReadPositional(string word, int equals)
     {
-        var next = Info.Parameters.Where(parameter => parameter.IsPositional)
-            .Skip(_positionals)
-            .FirstOrDefault(parameter => !_arguments.Has(parameter.Name));
+        var next = Info.Parameters.FirstOrDefault(
+            parameter => parameter.IsPositional && !_arguments.Has(parameter.Name));
         if (next is null)
         {
             var looksLikeParameter = equals >= 0 && !IsField(word[..equals]);
             return looksLikeParameter ? UnknownParameter(word[..equals]) : Unexpected(word);
         }
 
-        _positionals++;
         if (!next.IsRest)
         {
             return Set(next.Name, word);

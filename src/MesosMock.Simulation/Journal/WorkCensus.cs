@@ -14,14 +14,14 @@ internal sealed class WorkCensus
     private readonly Dictionary<WorkKey, bool> _isPieceByKey = [];
     private readonly List<Piece> _pieces = [];
     private readonly List<ClusterTask> _nameless = [];
-    private readonly KnownWork? _known;
+    private readonly KnownWork? _baseline;
 
     /// <param name="simulator">The cluster.</param>
     /// <param name="isMeant">Selects the tasks.</param>
     /// <param name="known">What was learned at a time without faults; null for nothing.</param>
     public WorkCensus(Simulator simulator, Func<ClusterTask, bool> isMeant, KnownWork? known = null)
     {
-        _known = known;
+        _baseline = known;
         var byName = TasksOf(simulator).Where(isMeant).OrderBy(task => task.LaunchedAt)
             .GroupBy(WorkKey.ByName);
         foreach (var sameName in byName)
@@ -106,16 +106,16 @@ internal sealed class WorkCensus
     {
         var changes = FindLosses().Concat(FindArrivals()).OrderBy(change => change.At);
         var missing = new Queue<string>();
-        foreach (var (_, lost) in changes)
+        foreach (var change in changes)
         {
-            if (lost is null)
+            if (change is WorkLost loss)
             {
-                // Some frameworks give each launch a new name, so new work may replace lost work.
-                missing.TryDequeue(out _);
+                missing.Enqueue(loss.Name);
             }
             else
             {
-                missing.Enqueue(lost);
+                // Some frameworks give each launch a new name, so new work may replace lost work.
+                missing.TryDequeue(out _);
             }
         }
 
@@ -137,12 +137,12 @@ internal sealed class WorkCensus
     {
         foreach (var piece in _pieces.Where(piece => IsLost(piece.Tasks)))
         {
-            yield return new(EndOf(piece.Tasks[^1]), piece.Key.Text);
+            yield return new WorkLost(EndOf(piece.Tasks[^1]), piece.Key.Text);
         }
 
         foreach (var task in _nameless.Where(task => IsLost([task])))
         {
-            yield return new(EndOf(task), task.Id.Value);
+            yield return new WorkLost(EndOf(task), task.Id.Value);
         }
     }
 
@@ -150,12 +150,12 @@ internal sealed class WorkCensus
     {
         foreach (var piece in _pieces.Where(piece => piece.Tasks.Any(IsLiveOrHasRun)))
         {
-            yield return new(piece.Tasks[0].LaunchedAt, LostWork: null);
+            yield return new WorkArrived(piece.Tasks[0].LaunchedAt);
         }
 
         foreach (var task in _nameless.Where(IsLiveOrHasRun))
         {
-            yield return new(task.LaunchedAt, LostWork: null);
+            yield return new WorkArrived(task.LaunchedAt);
         }
     }
 
@@ -166,7 +166,7 @@ internal sealed class WorkCensus
     private IEnumerable<ClusterTask> FindNamelessCopies()
     {
         var running = _nameless.FindAll(Runs);
-        var hasSurplus = _known is not null && running.Count > _known.Nameless;
+        var hasSurplus = _baseline is not null && running.Count > _baseline.Nameless;
         if (!hasSurplus)
         {
             // Each task is the only copy of its work, so any one stands for all.
@@ -199,7 +199,7 @@ internal sealed class WorkCensus
 
     private bool IsOnePiece(IGrouping<WorkKey, ClusterTask> tasks)
     {
-        if (_known is not null && _known.Keys.TryGetValue(tasks.Key, out var wasOnePiece))
+        if (_baseline is not null && _baseline.Keys.TryGetValue(tasks.Key, out var wasOnePiece))
         {
             return wasOnePiece;
         }
@@ -276,9 +276,11 @@ internal sealed class WorkCensus
     private static double LastStatusTime(ClusterTask task) =>
         task.Statuses is [.., var last] ? last.Timestamp.GetValueOrDefault() : 0;
 
-    /// <param name="At">When work was lost, or new work arrived.</param>
-    /// <param name="LostWork">The name of the lost work; null for an arrival.</param>
-    private readonly record struct WorkChange(Instant At, string? LostWork);
+    private abstract record WorkChange(Instant At);
+
+    private sealed record WorkLost(Instant At, string Name) : WorkChange(At);
+
+    private sealed record WorkArrived(Instant At) : WorkChange(At);
 
     /// <param name="Key">What its tasks share.</param>
     /// <param name="Tasks">Its tasks, in the order of their launches.</param>

@@ -10,7 +10,7 @@ internal sealed class HealthyTasks(Simulator simulator)
 {
     private readonly HashSet<ClusterTask> _ended = [];
     private string? _stream;
-    private Instant _since;
+    private Instant _steadyAt;
     private bool _isInterrupted;
     private bool _hasHadAction;
     private bool _mayReplaceTasks;
@@ -34,7 +34,7 @@ internal sealed class HealthyTasks(Simulator simulator)
         _launchesAtLastLook = presence.Framework.Launches;
         _ended.Clear();
         _endedAtLaunch = 0;
-        _since = simulator.Now;
+        _steadyAt = simulator.Now;
         _isInterrupted = false;
         _hasHadAction = false;
         _mayReplaceTasks = tasks.Services.Exists(task => task.IsKillAsked);
@@ -69,20 +69,20 @@ internal sealed class HealthyTasks(Simulator simulator)
             NoteDisturbances(task);
         }
 
-        var killedOnRequest = FindKilled();
-        NoteLaunches(framework, hasKilled: killedOnRequest.Length > 0);
-        string[] killed = MayKill() ? [] : killedOnRequest;
-        if (killed is not [] && !_isInterrupted)
+        var killed = FindKilled();
+        NoteLaunches(framework, hasKilled: killed.Length > 0);
+        var hasKilledHealthyTask = killed.Length > 0 && !MayKill();
+        if (!_isInterrupted)
         {
-            if (!_hasHadAction)
+            if (hasKilledHealthyTask)
             {
-                KillsByDesign = true;
+                OnKillWithoutInterruption();
             }
 
-            AllowReplacing();
+            return null;
         }
 
-        if (KillsByDesign || !_isInterrupted || Tasks is [])
+        if (KillsByDesign || Tasks is [])
         {
             return null;
         }
@@ -99,7 +99,7 @@ internal sealed class HealthyTasks(Simulator simulator)
         }
 
         var name = framework.Info.Name;
-        if (killed.Length > 0)
+        if (hasKilledHealthyTask)
         {
             _harm = new(ProblemKind.HealthyTaskKilled, name) { Tasks = killed, IsFinal = true };
         }
@@ -111,8 +111,19 @@ internal sealed class HealthyTasks(Simulator simulator)
         return _harm;
     }
 
+    /// <summary>The framework has its own reason for such a kill, so it is no harm.</summary>
+    private void OnKillWithoutInterruption()
+    {
+        if (!_hasHadAction)
+        {
+            KillsByDesign = true;
+        }
+
+        AllowReplacing();
+    }
+
     private bool HasDuplicatedUpdate(FaultRule rule) =>
-        rule.Fault is UpdateDuplicate && rule.LastFiredAt is { } firedAt && firedAt >= _since;
+        rule.Fault is UpdateDuplicate && rule.LastFiredAt is { } firedAt && firedAt >= _steadyAt;
 
     /// <summary>Whether a task has ended, and not by its framework's KILL.</summary>
     private bool HasEnded(ClusterTask task) => _ended.Contains(task);

@@ -11,9 +11,14 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
     /// </summary>
     public bool IsByNumber(JobOutcome usual)
     {
-        if (usual.Names != JobNames.Seen)
+        if (usual.Names == JobNames.None)
         {
-            return usual.Names == JobNames.None;
+            return true;
+        }
+
+        if (usual.Names == JobNames.Written)
+        {
+            return false;
         }
 
         // Names that differ from run to run say nothing. But a new plain word among known names is
@@ -61,20 +66,23 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
             }
         }
 
-        var isLost = lost.Count > 0;
-        var wrong = isLost ? lost : twice;
-        if (wrong.Count == 0)
+        if (lost.Count > 0)
         {
-            return null;
+            return CreateProblem(ProblemKind.WorkUnfinished, lost);
         }
 
-        var kind = isLost ? ProblemKind.WorkUnfinished : ProblemKind.WorkFinishedTwice;
-        return new(kind, framework)
+        if (twice.Count > 0)
         {
-            Tasks = isByNumber ? [] : wrong,
+            return CreateProblem(ProblemKind.WorkFinishedTwice, twice) with { IsFinal = true };
+        }
+
+        return null;
+
+        Problem CreateProblem(ProblemKind kind, List<string> names) => new(kind, framework)
+        {
+            Tasks = isByNumber ? [] : names,
             Found = Finished.Count,
             Expected = usual.Finished.Count,
-            IsFinal = !isLost,
         };
     }
 }

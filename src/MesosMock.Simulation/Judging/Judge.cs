@@ -237,9 +237,10 @@ internal sealed class Judge
             return HasNoWork ? null : absence with { Tasks = [.. Undone] };
         }
 
-        if (workProblem is null or { EndsByItself: true })
+        var hasLastingWorkProblem = workProblem is { EndsByItself: false };
+        if (!hasLastingWorkProblem && FindAgentAway() is { } agentAway)
         {
-            workProblem = FindAgentAway() ?? workProblem;
+            workProblem = agentAway;
         }
 
         var problem = absence ?? harm ?? workProblem;
@@ -302,7 +303,8 @@ internal sealed class Judge
         var difference = usual is null ? null : job.CompareWith(usual, Name);
         if (absence is { Kind: ProblemKind.ProcessEnded })
         {
-            if (usual is not null && usual.ExitCode != job.ExitCode)
+            var hasOtherExitCode = usual is not null && usual.ExitCode != job.ExitCode;
+            if (hasOtherExitCode)
             {
                 return absence;
             }
@@ -312,13 +314,15 @@ internal sealed class Judge
 
         // A job that has left can do no more work, but its process may yet report that.
         var mayYetReport = host.HasProcess && _presence.AbsentFor <= Steadiness.JobEndTime;
-        if (absence is { Kind: ProblemKind.Left } && difference is not null && !mayYetReport)
+        var isOver = absence is { Kind: ProblemKind.Left } && !mayYetReport;
+        if (isOver && difference is not null)
         {
             return difference with { IsFinal = true };
         }
 
         // A job may leave before its process exits.
-        if (absence is not null && !Framework.HasLeft)
+        var isAbsentWithoutTeardown = absence is not null && !Framework.HasLeft;
+        if (isAbsentWithoutTeardown)
         {
             return absence;
         }

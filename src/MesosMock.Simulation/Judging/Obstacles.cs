@@ -73,24 +73,29 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
             .Take(SizesMax).ToList();
         var active = simulator.AgentTable.All
             .Where(agent => agent is { IsReachable: true, IsDeactivated: false });
-        Doubt? doubt = null;
-        foreach (var agent in active)
+        var withRoom = active.Where(agent => HasRoom(agent, sizes, countsAsFree: AnyOffer));
+        Doubt? lastObstacle = null;
+        foreach (var agent in withRoom)
         {
-            if (!HasRoom(agent, sizes, countsAsFree: _ => true))
+            var obstacle = FindObstacleAt(agent, sizes);
+            if (obstacle is null)
             {
-                continue;
+                return null; // this agent can be offered
             }
 
-            doubt = FindObstacleAt(agent, sizes);
-            if (doubt is null)
-            {
-                return null;
-            }
+            lastObstacle = obstacle;
+        }
+
+        if (lastObstacle is not null)
+        {
+            return lastObstacle;
         }
 
         // Without a subject, the doubt says that no agent is alive and active.
         var subject = sizes.Count > 0 && active.Any() ? Describe(sizes[0]) : "";
-        return doubt ?? new(DoubtKind.NoRoom, subject, FindWayToRoom());
+        return new(DoubtKind.NoRoom, subject, FindWayToRoom());
+
+        static bool AnyOffer(Offer _) => true;
     }
 
     private static Blocks NeedsOf(ProblemKind kind) => kind switch
@@ -162,16 +167,24 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         return rule is null ? null : Doubt.Of(rule);
     }
 
-    /// <summary>
-    /// What a rule keeps the framework from doing. A fault that waits for attempts counts only if
-    /// it has hit one since the framework was steady, and can fire again.
-    /// </summary>
+    /// <summary>What a rule keeps the framework from doing.</summary>
     private Blocks BlockedBy(FaultRule rule)
     {
         var blocked = rule.Fault.BlocksNow(framework);
-        if (!rule.GoesOn || rule.LastHitOf(framework) is not { } hit || hit < Since)
+        if (rule.GoesOn && LastHitStillExcuses(rule))
         {
-            return blocked;
+            blocked |= rule.Fault.BlocksWhenFiring;
+        }
+
+        return blocked;
+    }
+
+    /// <summary>Only a hit since the framework was steady can excuse it.</summary>
+    private bool LastHitStillExcuses(FaultRule rule)
+    {
+        if (rule.LastHitOf(framework) is not { } hit || hit < Since)
+        {
+            return false;
         }
 
         var hitsAll = rule.Options is { Probability: >= 1, Every: null, Cooldown.Ticks: 0 };
@@ -180,7 +193,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
 
         // Only a task that has ended surely tells the framework to try again.
         var mayNotKnow = hitsAll && rule.Fault.BlocksWhenFiring != Blocks.Running;
-        return isRecent || mayNotKnow ? blocked | rule.Fault.BlocksWhenFiring : blocked;
+        return isRecent || mayNotKnow;
     }
 
     private Doubt? FindSlowClock(Problem problem)

@@ -12,10 +12,10 @@ internal sealed class WorkComparison
     private readonly Simulator _simulator;
     private readonly Presence _presence;
     private readonly bool _jobsAreReplicas;
-    private readonly HashSet<string>? _pieces;
-    private Instant _since;
-    private long? _fingerprint;
-    private Problem? _problem;
+    private readonly HashSet<string>? _steadyPieces;
+    private Instant _steadyAt;
+    private long? _comparedFingerprint;
+    private Problem? _cachedProblem;
 
     /// <summary>Takes the present tasks as the steady ones.</summary>
     /// <param name="presence">The framework.</param>
@@ -29,7 +29,7 @@ internal sealed class WorkComparison
         _presence = presence;
         _simulator = simulator;
         _jobsAreReplicas = countsJobs;
-        _since = simulator.Now;
+        _steadyAt = simulator.Now;
         Replicas =
             tasks.Services.Count(task => !task.IsKillAsked && task.State != TaskState.Killing);
         if (learnsWork)
@@ -41,7 +41,7 @@ internal sealed class WorkComparison
 
         if (learnsWork || Replicas <= Steadiness.CensusTasksMax)
         {
-            _pieces = [.. tasks.Services.Select(task => WorkCensus.PieceOf(task, Known))];
+            _steadyPieces = [.. tasks.Services.Select(task => WorkCensus.PieceOf(task, Known))];
         }
     }
 
@@ -84,34 +84,32 @@ internal sealed class WorkComparison
         };
 
     /// <summary>The framework is steady, so what it has lost before is mended.</summary>
-    public void OnSteady() => _since = _simulator.Now;
+    public void OnSteady() => _steadyAt = _simulator.Now;
 
     /// <returns>Null if the tasks are as they should be.</returns>
     public Problem? Compare(TaskSurvey tasks, bool ignoresJobs)
     {
-        if (tasks.Fingerprint == _fingerprint)
+        if (tasks.Fingerprint == _comparedFingerprint)
         {
-            return _problem;
+            return _cachedProblem;
         }
 
-        _fingerprint = tasks.Fingerprint;
+        _comparedFingerprint = tasks.Fingerprint;
         IsByNumber = !TakesCensus;
-        _problem = CompareServices(tasks);
-        if (_problem is null && TakesCensus && !ignoresJobs && !_jobsAreReplicas)
+        _cachedProblem = CompareServices(tasks);
+        if (_cachedProblem is null && TakesCensus && !ignoresJobs && !_jobsAreReplicas)
         {
-            _problem = CompareJobs(tasks);
+            _cachedProblem = CompareJobs(tasks);
         }
 
-        return _problem;
+        return _cachedProblem;
     }
 
     private Problem? CompareServices(TaskSurvey tasks)
     {
         var census = TakesCensus ? TakeCensus(ofServices: true) : null;
         var hasNameless = census is { HasNameless: true };
-        var surplusMayBeNewWork = MayGrow && hasNameless;
-        var copies = census is null || surplusMayBeNewWork ? [] : census.FindCopies();
-        Copies = copies.Count > 1 ? copies : [];
+        Copies = census is null ? [] : FindCopies(census);
         var problem = new Problem(ProblemKind.WorkMissing, Framework.Info.Name)
         {
             Found = tasks.Running,
@@ -146,13 +144,25 @@ internal sealed class WorkComparison
         }
 
         var pieces = tasks.Services.Select(task => WorkCensus.PieceOf(task, Known));
-        var runsSameWork = _pieces is not null && _pieces.IsSubsetOf(pieces);
+        var runsSameWork = _steadyPieces is not null && _steadyPieces.IsSubsetOf(pieces);
         if (hasNameless || !runsSameWork)
         {
             IsByNumber = true;
         }
 
         return null;
+    }
+
+    private IReadOnlyList<string> FindCopies(WorkCensus census)
+    {
+        var surplusMayBeNewWork = MayGrow && census.HasNameless;
+        if (surplusMayBeNewWork)
+        {
+            return [];
+        }
+
+        var copies = census.FindCopies();
+        return copies.Count > 1 ? copies : [];
     }
 
     /// <returns>No name at all if the names do not explain the whole lack.</returns>
@@ -166,7 +176,7 @@ internal sealed class WorkComparison
 
         // The census leaves out the work that the framework has killed itself.
         var live = tasks.Services.Select(task => WorkCensus.PieceOf(task, Known));
-        var expected = _pieces ?? [];
+        var expected = _steadyPieces ?? [];
         var absent = expected.Except(live).Order(StringComparer.Ordinal).ToArray();
         return absent.Length == lack ? absent : [];
     }
@@ -187,7 +197,7 @@ internal sealed class WorkComparison
 
         var names = lost.Select(task => task.Info.Name).ToHashSet();
         var launched = Framework.Tasks.Concat(Framework.CompletedTasks)
-            .Where(task => task.LaunchedAt >= _since)
+            .Where(task => task.LaunchedAt >= _steadyAt)
             .Except(lost);
         var areAllRelaunched = names.IsSubsetOf(launched.Select(task => task.Info.Name));
         if (!areAllRelaunched)
@@ -203,13 +213,13 @@ internal sealed class WorkComparison
 
     private bool IsLost(ClusterTask task)
     {
-        var hasEndedSince = task.OverAt is { } overAt && overAt >= _since;
+        var hasEndedSince = task.OverAt is { } overAt && overAt >= _steadyAt;
         var isWell = task.State is TaskState.Finished or TaskState.Running;
         return hasEndedSince && !isWell && !task.IsKillAsked;
     }
 
     private bool EndedBeforeBaseline(ClusterTask task) =>
-        task.OverAt is { } overAt && overAt < _since && task.State != TaskState.Running;
+        task.OverAt is { } overAt && overAt < _steadyAt && task.State != TaskState.Running;
 
     private WorkCensus TakeCensus(bool ofServices)
     {

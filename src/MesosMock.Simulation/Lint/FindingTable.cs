@@ -14,7 +14,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
     private readonly Dictionary<(string Rule, string Owner, string Subject), Finding> _kept = [];
 
     // The number of kept findings of each kind. A kind is one rule for one framework.
-    private readonly Dictionary<(string Rule, string Owner), int> _kinds = [];
+    private readonly Dictionary<(string Rule, string Owner), int> _countsByKind = [];
     private readonly List<LintNews> _news = [];
     private readonly (Glob Rule, Glob Framework)[] _ignored =
         [.. options.Ignore.Select(ParseIgnorePattern)];
@@ -32,7 +32,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
         IsEnabled: true);
 
     /// <summary>Whether some rule has several findings for one framework.</summary>
-    private bool HasRepeatedKinds => _kinds.Count < _kept.Count;
+    private bool HasRepeatedKinds => _countsByKind.Count < _kept.Count;
 
     /// <param name="rule">The rule.</param>
     /// <param name="owner">What tells frameworks apart: the id, or the name without one.</param>
@@ -42,31 +42,31 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
     {
         _view = null;
         var key = (rule.Id, owner, Truncate(claim.Subject));
-        var known = _kept.GetValueOrDefault(key);
+        var existing = _kept.GetValueOrDefault(key);
         var severity = claim.Severity ?? rule.Severity;
-        var isNews = known is null || severity > known.Severity;
+        var isNews = existing is null || severity > existing.Severity;
         Finding finding;
-        if (known is null)
+        if (existing is null)
         {
             _lastNumber++;
             var created = Create(rule, name, claim, severity);
             finding = created with { Number = _lastNumber, Count = 1, First = simulator.Now };
         }
-        else if (severity > known.Severity)
+        else if (severity > existing.Severity)
         {
             var worse = Create(rule, name, claim, severity);
             finding = worse with
             {
-                Number = known.Number,
-                Count = known.Count,
-                First = known.First,
+                Number = existing.Number,
+                Count = existing.Count,
+                First = existing.First,
             };
         }
         else
         {
-            finding = known with
+            finding = existing with
             {
-                Count = known.Count + 1,
+                Count = existing.Count + 1,
                 Last = simulator.Now,
                 LastEntry = simulator.Journal.Last,
             };
@@ -78,7 +78,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
             simulator.Observers.Stories.OnFinding(finding, newestEvidence);
         }
 
-        if (known is null)
+        if (existing is null)
         {
             var kind = (rule.Id, owner);
             if (!TryMakeRoom(finding, kind))
@@ -86,7 +86,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
                 return;
             }
 
-            _kinds[kind] = _kinds.GetValueOrDefault(kind) + 1;
+            _countsByKind[kind] = _countsByKind.GetValueOrDefault(kind) + 1;
             _lowestRank = Math.Min(_lowestRank, RankOf(finding));
         }
 
@@ -167,7 +167,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
         }
 
         _dropped++;
-        var mustBeKept = !_kinds.ContainsKey(kind) && HasRepeatedKinds;
+        var mustBeKept = !_countsByKind.ContainsKey(kind) && HasRepeatedKinds;
         var mayDisplace = mustBeKept || RankOf(finding) > _lowestRank;
         return mayDisplace && TryDropMildestFor(finding, mustBeKept);
     }
@@ -177,7 +177,8 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
         var candidates = _kept.AsEnumerable();
         if (HasRepeatedKinds)
         {
-            candidates = candidates.Where(entry => _kinds[(entry.Key.Rule, entry.Key.Owner)] > 1);
+            candidates = candidates.Where(
+                entry => _countsByKind[(entry.Key.Rule, entry.Key.Owner)] > 1);
         }
 
         // The lowest rank is dropped first, and within a rank the highest number.
@@ -189,10 +190,10 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
         }
 
         var kind = (key.Rule, key.Owner);
-        _kinds[kind]--;
-        if (_kinds[kind] == 0)
+        _countsByKind[kind]--;
+        if (_countsByKind[kind] == 0)
         {
-            _kinds.Remove(kind);
+            _countsByKind.Remove(kind);
         }
 
         _kept.Remove(key);

@@ -176,23 +176,18 @@ public sealed class Linter
 
     internal void OnCall(in SeenCall seen)
     {
-        // The framework id decides whose call it is. It needs no lookup if the stream matches.
-        var framework = FindByStream(seen.StreamId);
-        var isOnOwnStream = framework is not null
-            && framework.Id == seen.Call.FrameworkId
-            && framework.Stream?.Id == seen.StreamId;
-        if (!isOnOwnStream && seen.Call.FrameworkId is { } id)
+        if (FindCaller(seen) is not { } framework)
         {
-            framework = Find(id) ?? framework;
+            return;
         }
 
-        if (framework is not null && HasLongId(seen))
+        if (HasLongId(seen))
         {
             StopWatching(framework);
         }
         else
         {
-            framework?.OnCall(seen);
+            framework.OnCall(seen);
         }
     }
 
@@ -363,6 +358,27 @@ public sealed class Linter
             framework.OnSubscribed(stream);
             name.OnAttempt(attempt with { Framework = framework });
         }
+    }
+
+    /// <summary>The framework with the call's id, or else the one that has its stream.</summary>
+    private WatchedFramework? FindCaller(in SeenCall seen)
+    {
+        var streamOwner = FindByStream(seen.StreamId);
+        if (seen.Call.FrameworkId is not { } id)
+        {
+            return streamOwner;
+        }
+
+        // The usual call needs no second lookup.
+        var isOnOwnStream = streamOwner is not null
+            && streamOwner.Id == id
+            && streamOwner.Stream?.Id == seen.StreamId;
+        if (isOnOwnStream)
+        {
+            return streamOwner;
+        }
+
+        return Find(id) ?? streamOwner;
     }
 
     private WatchedFramework? FindByStream(string? streamId) =>

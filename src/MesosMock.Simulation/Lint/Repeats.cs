@@ -45,28 +45,30 @@ internal sealed class RecentMap<T>
     // At least this many are kept, and at most twice as many.
     private const int Kept = 10_000;
 
-    private Dictionary<string, T> _new = [];
-    private Dictionary<string, T> _old = [];
+    private Dictionary<string, T> _newGeneration = [];
+    private Dictionary<string, T> _oldGeneration = [];
 
-    public bool IsEmpty => _new.Count == 0;
+    public bool IsEmpty => _newGeneration.Count == 0;
 
     public T? Find(string key) =>
-        _new.TryGetValue(key, out var value) ? value : _old.GetValueOrDefault(key);
+        _newGeneration.TryGetValue(key, out var value)
+            ? value
+            : _oldGeneration.GetValueOrDefault(key);
 
     public void Set(string key, T value)
     {
-        if (_new.Count >= Kept)
+        if (_newGeneration.Count >= Kept)
         {
-            (_new, _old) = (_old, _new);
-            _new.Clear();
+            (_newGeneration, _oldGeneration) = (_oldGeneration, _newGeneration);
+            _newGeneration.Clear();
         }
 
-        _new[key] = value;
+        _newGeneration[key] = value;
     }
 
     public void Clear()
     {
-        _new.Clear();
-        _old.Clear();
+        _newGeneration.Clear();
+        _oldGeneration.Clear();
     }
 }

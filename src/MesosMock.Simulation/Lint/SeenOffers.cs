@@ -13,8 +13,8 @@ namespace MesosMock.Simulation.Lint;
 internal sealed class SeenOffers(WatchedFramework framework)
 {
     // Each master numbers its offers from 0. An offer of the last one may still be used by mistake.
-    private MasterOffers _current = new(framework.Simulator.Ids);
-    private MasterOffers? _former;
+    private MasterOffers _currentMaster = new(framework.Simulator.Ids);
+    private MasterOffers? _formerMaster;
 
     // An open offer is void once this number has grown since it was sent.
     private long _endedSubscriptions;
@@ -28,7 +28,7 @@ internal sealed class SeenOffers(WatchedFramework framework)
     /// <summary>Finds the record of an offer that the master has.</summary>
     public SeenOffer? Find(Offer known)
     {
-        ref var offer = ref _current.Locate(known.Number);
+        ref var offer = ref _currentMaster.Locate(known.Number);
         return Unsafe.IsNullRef(ref offer) ? null : WithFate(offer);
     }
 
@@ -44,7 +44,7 @@ internal sealed class SeenOffers(WatchedFramework framework)
                 {
                     IsDisturbed = !seen.IsGenuine,
                 };
-                _current.Add(offer.Id, sent);
+                _currentMaster.Add(offer.Id, sent);
             }
         }
         else if (seen.Event.Rescind is { OfferId: var id })
@@ -90,26 +90,26 @@ internal sealed class SeenOffers(WatchedFramework framework)
 
     private void MakeRoom()
     {
-        var hasNewMaster = _current.Ids != framework.Simulator.Ids;
+        var hasNewMaster = _currentMaster.Ids != framework.Simulator.Ids;
         if (hasNewMaster)
         {
-            _former = _current;
-            _current = new MasterOffers(framework.Simulator.Ids);
+            _formerMaster = _currentMaster;
+            _currentMaster = new MasterOffers(framework.Simulator.Ids);
         }
 
-        _current.ForgetOldest(framework.Record.Offers);
+        _currentMaster.ForgetOldest(framework.Record.Offers);
     }
 
     private ref SeenOffer Locate(OfferId id)
     {
-        if (_current.Ids.TryReadOfferNumber(id, out var number))
+        if (_currentMaster.Ids.TryReadOfferNumber(id, out var number))
         {
-            return ref _current.Locate(number);
+            return ref _currentMaster.Locate(number);
         }
 
-        if (_former is not null && _former.Ids.TryReadOfferNumber(id, out number))
+        if (_formerMaster is not null && _formerMaster.Ids.TryReadOfferNumber(id, out number))
         {
-            return ref _former.Locate(number);
+            return ref _formerMaster.Locate(number);
         }
 
         return ref Unsafe.NullRef<SeenOffer>();
@@ -135,8 +135,8 @@ internal sealed class SeenOffers(WatchedFramework framework)
         // At least this many are kept beside those that the framework holds.
         private const int Kept = 1000;
 
-        private Dictionary<long, SeenOffer> _new = [];
-        private Dictionary<long, SeenOffer> _old = [];
+        private Dictionary<long, SeenOffer> _newGeneration = [];
+        private Dictionary<long, SeenOffer> _oldGeneration = [];
 
         public IdGenerator Ids => ids;
 
@@ -145,25 +145,25 @@ internal sealed class SeenOffers(WatchedFramework framework)
         {
             if (ids.TryReadOfferNumber(id, out var number))
             {
-                _new[number] = offer;
+                _newGeneration[number] = offer;
             }
         }
 
         /// <returns>A null reference for an offer that is not here.</returns>
         public ref SeenOffer Locate(long number)
         {
-            ref var offer = ref CollectionsMarshal.GetValueRefOrNullRef(_new, number);
+            ref var offer = ref CollectionsMarshal.GetValueRefOrNullRef(_newGeneration, number);
             if (!Unsafe.IsNullRef(ref offer))
             {
                 return ref offer;
             }
 
-            return ref CollectionsMarshal.GetValueRefOrNullRef(_old, number);
+            return ref CollectionsMarshal.GetValueRefOrNullRef(_oldGeneration, number);
         }
 
         public void ForgetOldest(PagedList<Offer, OfferView> held)
         {
-            if (_new.Count < Kept + held.Count)
+            if (_newGeneration.Count < Kept + held.Count)
             {
                 return;
             }
@@ -171,14 +171,14 @@ internal sealed class SeenOffers(WatchedFramework framework)
             // The old generation is dropped, except for the offers that are still held.
             foreach (var offer in held)
             {
-                if (_old.TryGetValue(offer.Number, out var seen))
+                if (_oldGeneration.TryGetValue(offer.Number, out var seen))
                 {
-                    _new.TryAdd(offer.Number, seen);
+                    _newGeneration.TryAdd(offer.Number, seen);
                 }
             }
 
-            (_new, _old) = (_old, _new);
-            _new.Clear();
+            (_newGeneration, _oldGeneration) = (_oldGeneration, _newGeneration);
+            _newGeneration.Clear();
         }
     }
 }

@@ -14,8 +14,8 @@ internal sealed class SeenTasks(WatchedFramework framework)
 
     private readonly Dictionary<string, SeenTask> _tasks = [];
     private long _changes;
-    private string? _lastName;
-    private int _sweepAt = 2 * EndedMax;
+    private string? _sharedName;
+    private int _sweepAtCount = 2 * EndedMax;
 
     /// <summary>Whether a task that is not here may have existed all the same.</summary>
     public bool HasForgotten { get; private set; }
@@ -85,14 +85,14 @@ internal sealed class SeenTasks(WatchedFramework framework)
             }
 
             // Tasks in a row mostly have equal names. They share one string to save memory.
-            if (_lastName != info.Name)
+            if (_sharedName != info.Name)
             {
-                _lastName = info.Name;
+                _sharedName = info.Name;
             }
 
             Put(new SeenTask(info.TaskId)
             {
-                Name = _lastName,
+                Name = _sharedName,
                 LaunchedAt = framework.Now,
                 LaunchEntry = seen.Entry,
                 IsLaunchIntercepted = seen.IsIntercepted,
@@ -131,7 +131,7 @@ internal sealed class SeenTasks(WatchedFramework framework)
     {
         MarkChanged(task);
         _tasks[task.Id.Value] = task;
-        if (_tasks.Count >= _sweepAt)
+        if (_tasks.Count >= _sweepAtCount)
         {
             Sweep();
         }
@@ -152,7 +152,7 @@ internal sealed class SeenTasks(WatchedFramework framework)
             }
         }
 
-        _sweepAt = Math.Max(2 * EndedMax, 2 * _tasks.Count);
+        _sweepAtCount = Math.Max(2 * EndedMax, 2 * _tasks.Count);
     }
 }
 

@@ -80,7 +80,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
         _isHarmed = false;
         _blamedSince = null;
-        if (judgement.Problem is null)
+        var isCalmTimeOver = judgement.Problem is null;
+        if (isCalmTimeOver)
         {
             _isRecoveryFirm = true;
         }
@@ -226,8 +227,11 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         }
 
         var showsCount = cause.MayRepeat && Failures.Count > 1;
-        var first = _firstRecovery is { } time && !showsCount ? $"{After(time)}, and again " : "";
-        var end = $"recovered {first}{After(recovery)}{Running}";
+        var end = $"recovered {After(recovery)}{Running}";
+        if (!showsCount && _firstRecovery is { } first)
+        {
+            end = $"recovered {After(first)}, and again {After(recovery)}{Running}";
+        }
 
         // If a problem had lasted long, the next action may have ended it, and not the framework.
         var promptLimit = Limits.Usual.Prompt * simulator.Clock.Speed;

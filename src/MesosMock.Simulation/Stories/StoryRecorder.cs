@@ -24,9 +24,9 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     private readonly List<StoryDraft> _undecided = [];
 
     // The numbers of actions by the entries that they caused.
-    private readonly Dictionary<long, long> _causes = [];
+    private readonly Dictionary<long, long> _actionsByEntry = [];
     private readonly Queue<long> _causeOrder = new();
-    private readonly Dictionary<int, StoryDraft> _rules = [];
+    private readonly Dictionary<int, StoryDraft> _storiesByRule = [];
 
     // The stories by the ids of launched tasks that their faults are going to fail.
     private readonly Dictionary<string, StoryDraft> _doomed = [];
@@ -34,7 +34,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
 
     // The entries of the action that runs now; its story begins when it has succeeded.
     private List<JournalEntry>? _entriesOfRunningAction;
-    private int _lastRule;
+    private int _lastOldRule;
 
     private bool _hasChanged;
     private Instant _changedAt;
@@ -107,7 +107,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         }
 
         _entriesOfRunningAction = [];
-        _lastRule = simulator.Faults.Rules is [.., var last] ? last.Number : 0;
+        _lastOldRule = simulator.Faults.Rules is [.., var last] ? last.Number : 0;
     }
 
     /// <param name="action">The action that has run.</param>
@@ -121,13 +121,13 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
             return;
         }
 
-        FaultRule[] rules = [.. simulator.Faults.Rules.Where(rule => rule.Number > _lastRule)];
+        FaultRule[] rules = [.. simulator.Faults.Rules.Where(rule => rule.Number > _lastOldRule)];
         var story = new StoryStart(action, result, simulator).Begin(rules);
         var earlier = _followed.Find(followed => followed.End.Problem is not null)?.End.Judgement;
         Add(story);
         foreach (var rule in rules)
         {
-            _rules[rule.Number] = story;
+            _storiesByRule[rule.Number] = story;
         }
 
         Remember(result.Sequence, story);
@@ -289,19 +289,19 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         _stories.Remove(story);
         _followed.Remove(story);
         _undecided.Remove(story);
-        foreach (var (number, _) in _rules.Where(rule => rule.Value == story).ToArray())
+        foreach (var (number, _) in _storiesByRule.Where(rule => rule.Value == story).ToArray())
         {
-            _rules.Remove(number);
+            _storiesByRule.Remove(number);
         }
     }
 
     private void Remember(long entry, StoryDraft story)
     {
-        _causes[entry] = story.Head.Sequence;
+        _actionsByEntry[entry] = story.Head.Sequence;
         _causeOrder.Enqueue(entry);
         if (_causeOrder.Count > CausesMax)
         {
-            _causes.Remove(_causeOrder.Dequeue());
+            _actionsByEntry.Remove(_causeOrder.Dequeue());
         }
     }
 
@@ -351,7 +351,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         foreach (var rule in simulator.Faults.Rules)
         {
             if (Lapses.ForbidsClosing(rule, framework, now)
-                && _rules.TryGetValue(rule.Number, out var story))
+                && _storiesByRule.TryGetValue(rule.Number, out var story))
             {
                 story.Add(Lapses.OfClosing(now - story.Head.Time));
             }
@@ -378,10 +378,10 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
             return null;
         }
 
-        if (entry.Kind == JournalKind.Fault && !_causes.ContainsKey(entry.Cause))
+        if (entry.Kind == JournalKind.Fault && !_actionsByEntry.ContainsKey(entry.Cause))
         {
             var ruleNumber = entry.Count;
-            return _rules.GetValueOrDefault(ruleNumber);
+            return _storiesByRule.GetValueOrDefault(ruleNumber);
         }
 
         if (entry.Kind == JournalKind.Draw && entry.State is { } state && state != "TASK_FINISHED")
@@ -400,7 +400,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     }
 
     private StoryDraft? FindRememberedCause(long entry) =>
-        _causes.TryGetValue(entry, out var action) ? FindStory(action) : null;
+        _actionsByEntry.TryGetValue(entry, out var action) ? FindStory(action) : null;
 
     private StoryDraft? FindStory(long action) =>
         _stories.FindLast(story => story.Head.Sequence == action);
@@ -514,7 +514,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
 
     private void NoteDoomed(ClusterTask task)
     {
-        if (_rules.Values.FirstOrDefault(story => story.Cause.Dooms(task)) is { } cause)
+        if (_storiesByRule.Values.FirstOrDefault(story => story.Cause.Dooms(task)) is { } cause)
         {
             if (_doomed.Count >= CausesMax)
             {
@@ -563,13 +563,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         _hasChanged = false;
         _lookedAt = Now;
 
-        var followTimeAfterEffect = judgement switch
-        {
-            { Verdict: Verdict.Pass or Verdict.Weak or Verdict.Fail } => Steadiness.CalmTime,
-            { Doubt.IsFinal: true } => Limits.Usual.Prompt,
-            _ => TimeSpan.MaxValue,
-        };
-        var decided = _undecided.FindAll(story => Now - story.LastEffect >= followTimeAfterEffect);
+        var decided = _undecided.FindAll(story => IsDecided(story, judgement));
         decided.ForEach(StopFollowing);
         if (!IsFollowing)
         {
@@ -577,15 +571,28 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         }
     }
 
+    private bool IsDecided(StoryDraft story, Judgement judgement)
+    {
+        var sinceLastEffect = Now - story.LastEffect;
+        return judgement.Verdict is Verdict.Pass or Verdict.Weak or Verdict.Fail
+            ? sinceLastEffect >= Steadiness.CalmTime
+            : judgement.Doubt is { IsFinal: true } && sinceLastEffect >= Limits.Usual.Prompt;
+    }
+
     /// <returns>Null without a framework.</returns>
     private string? DescribeRunning()
     {
         var all = judges.All.ToList();
+        if (all.Count == 0)
+        {
+            return null;
+        }
+
         var replicas = all.Sum(judge => judge.Steady?.Replicas ?? 0);
         var kind = all.Exists(judge => judge.HasJobs) ? " services" : "";
         var count = replicas == 0 ? "" : $", {replicas:N0} of {replicas:N0}{kind} running";
         var isByNumber = all.Exists(judge => judge.Steady is { IsByNumber: true });
         var method = isByNumber ? $", {JudgementText.ByNumber}" : "";
-        return all.Count == 0 ? null : count + method;
+        return count + method;
     }
 }

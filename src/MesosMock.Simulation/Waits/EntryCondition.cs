@@ -61,18 +61,18 @@ internal sealed class EntryCondition(
 
     public override void Miss() => _hasMissedEntries = true;
 
-    public override bool? IsMet(in WaitFacts facts) => CompareCount();
+    public override Truth Evaluate(in WaitFacts facts) => CompareCount();
 
     public override IEnumerable<Unmet> FindUnmet()
     {
-        var isMet = CompareCount();
-        if (isMet is null)
+        var truth = CompareCount();
+        if (truth == Truth.Unknown)
         {
             yield return new Unmet(
                 $"whether {this} came {comparison} times is not known: the journal has "
                 + "forgotten its first entries (wait with after, or let [journal] keep more)");
         }
-        else if (!isMet.Value)
+        else if (truth == Truth.False)
         {
             var seen = $"{this} came {_count} times, not {comparison}";
             var text = _nearestText is null ? seen : $"{seen}; nearest: {_nearestText}";
@@ -116,8 +116,8 @@ internal sealed class EntryCondition(
         return new Glob(type).Matches(entry.Type);
     }
 
-    private bool? CompareCount() =>
-        _hasMissedEntries ? comparison.HoldsFrom(_count) : comparison.Holds(_count);
+    private Truth CompareCount() =>
+        _hasMissedEntries ? comparison.EvaluateAtLeast(_count) : ToTruth(comparison.Holds(_count));
 
     private static bool Matches(in JournalEntry entry, string field, Glob glob) => field switch
     {

@@ -73,12 +73,12 @@ internal sealed class InventoryCondition(
         return null;
     }
 
-    public override bool? IsMet(in WaitFacts facts)
+    public override Truth Evaluate(in WaitFacts facts)
     {
         if (facts.Simulator is not { } simulator)
         {
             WhyNot = $"count({text}) is not known without a cluster";
-            return null;
+            return Truth.Unknown;
         }
 
         var count = kind == Operation
@@ -86,7 +86,7 @@ internal sealed class InventoryCondition(
             : simulator.AgentTable.All.Sum(CountOn);
         var isMet = comparison.Holds(count);
         WhyNot = isMet ? null : $"count({text}) is {count}, not {comparison}";
-        return isMet;
+        return ToTruth(isMet);
     }
 
     /// <summary>The fields of a kind. The first one is the default field.</summary>

@@ -66,9 +66,9 @@ public sealed class WaitExpression
 
     internal bool IsMet(in WaitFacts facts)
     {
-        var isMet = _root.IsMet(facts);
-        IsForgotten = isMet is null;
-        return isMet == true;
+        var truth = _root.Evaluate(facts);
+        IsForgotten = truth == Truth.Unknown;
+        return truth == Truth.True;
     }
 
     /// <summary>

@@ -170,7 +170,7 @@ internal sealed class WaitJudge(Simulator simulator, Judges judges) : IJudgesLis
         var next = candidates.FirstOrDefault();
         if (next is null && _isPinned)
         {
-            return;
+            return; // a pinned judge stays until its framework has a successor
         }
 
         Awaited = next;

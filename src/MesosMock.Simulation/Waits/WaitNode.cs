@@ -20,28 +20,58 @@ internal abstract class WaitNode(params WaitNode[] parts)
     public virtual void Miss() => Array.ForEach(parts, part => part.Miss());
 
     /// <summary>Whether the expression holds now.</summary>
-    /// <returns>Null if that depends on entries that are no longer in the journal.</returns>
-    public abstract bool? IsMet(in WaitFacts facts);
+    public abstract Truth Evaluate(in WaitFacts facts);
 
     /// <summary>What is missing; empty if it holds.</summary>
     public abstract IEnumerable<Unmet> FindUnmet();
+
+    protected static Truth ToTruth(bool holds) => holds ? Truth.True : Truth.False;
+
+    /// <summary>Evaluates every part, so that each can describe what is missing.</summary>
+    protected (bool AnyTrue, bool AnyFalse, bool AnyUnknown) EvaluateParts(in WaitFacts facts)
+    {
+        var anyTrue = false;
+        var anyFalse = false;
+        var anyUnknown = false;
+        foreach (var part in parts)
+        {
+            switch (part.Evaluate(facts))
+            {
+                case Truth.True:
+                    anyTrue = true;
+                    break;
+                case Truth.False:
+                    anyFalse = true;
+                    break;
+                case Truth.Unknown:
+                    anyUnknown = true;
+                    break;
+            }
+        }
+
+        return (anyTrue, anyFalse, anyUnknown);
+    }
+}
+
+/// <summary>Whether a condition holds.</summary>
+internal enum Truth
+{
+    False,
+    True,
+
+    /// <summary>Facts are missing, such as entries that are no longer in the journal.</summary>
+    Unknown,
 }
 
 /// <summary>Parts that must all hold at the same time.</summary>
 internal sealed class AllOf(WaitNode[] parts) : WaitNode(parts)
 {
-    public override bool? IsMet(in WaitFacts facts)
+    public override Truth Evaluate(in WaitFacts facts) => EvaluateParts(facts) switch
     {
-        // Every part is asked, so that each can describe what is missing.
-        bool? areAllMet = true;
-        foreach (var part in Parts)
-        {
-            var isMet = part.IsMet(facts);
-            areAllMet &= isMet; // false outweighs null, and null outweighs true
-        }
-
-        return areAllMet;
-    }
+        { AnyFalse: true } => Truth.False,
+        { AnyUnknown: true } => Truth.Unknown,
+        _ => Truth.True,
+    };
 
     public override IEnumerable<Unmet> FindUnmet() =>
         Parts.SelectMany(part => part.FindUnmet());
@@ -50,18 +80,12 @@ internal sealed class AllOf(WaitNode[] parts) : WaitNode(parts)
 /// <summary>Parts of which at least one must hold.</summary>
 internal sealed class AnyOf(WaitNode[] parts) : WaitNode(parts)
 {
-    public override bool? IsMet(in WaitFacts facts)
+    public override Truth Evaluate(in WaitFacts facts) => EvaluateParts(facts) switch
     {
-        // Every part is asked, so that each can describe what is missing.
-        bool? isAnyMet = false;
-        foreach (var part in Parts)
-        {
-            var isMet = part.IsMet(facts);
-            isAnyMet |= isMet; // true outweighs null, and null outweighs false
-        }
-
-        return isAnyMet;
-    }
+        { AnyTrue: true } => Truth.True,
+        { AnyUnknown: true } => Truth.Unknown,
+        _ => Truth.False,
+    };
 
     public override IEnumerable<Unmet> FindUnmet()
     {
@@ -73,18 +97,23 @@ internal sealed class AnyOf(WaitNode[] parts) : WaitNode(parts)
 /// <summary>A condition that must not hold.</summary>
 internal sealed class NotOf(WaitNode part, string text) : WaitNode(part)
 {
-    private bool? _partHolds = false;
+    private Truth _truthOfPart = Truth.False;
 
-    public override bool? IsMet(in WaitFacts facts)
+    public override Truth Evaluate(in WaitFacts facts)
     {
-        _partHolds = Parts[0].IsMet(facts);
-        return !_partHolds;
+        _truthOfPart = Parts[0].Evaluate(facts);
+        return _truthOfPart switch
+        {
+            Truth.True => Truth.False,
+            Truth.False => Truth.True,
+            _ => Truth.Unknown,
+        };
     }
 
-    public override IEnumerable<Unmet> FindUnmet() => _partHolds switch
+    public override IEnumerable<Unmet> FindUnmet() => _truthOfPart switch
     {
-        true => [new Unmet($"{text}: it does")],
-        null => Parts[0].FindUnmet(),
+        Truth.True => [new Unmet($"{text}: it does")],
+        Truth.Unknown => Parts[0].FindUnmet(),
         _ => [],
     };
 }
@@ -98,10 +127,10 @@ internal sealed class CountCondition(Selector selector, Comparison comparison, s
 {
     private int _lastCount;
 
-    public override bool? IsMet(in WaitFacts facts)
+    public override Truth Evaluate(in WaitFacts facts)
     {
         _lastCount = facts.Count(selector);
-        return comparison.Holds(_lastCount);
+        return ToTruth(comparison.Holds(_lastCount));
     }
 
     public override IEnumerable<Unmet> FindUnmet()
@@ -139,15 +168,15 @@ internal readonly record struct Comparison(string Operator, int Number)
     };
 
     /// <summary>Compares a count of which only a lower limit is known.</summary>
-    /// <param name="least">The lower limit.</param>
-    /// <returns>Null if the unknown rest decides.</returns>
-    public bool? HoldsFrom(int least)
+    public Truth EvaluateAtLeast(int least) => Operator switch
     {
-        // The result is certain if every higher count gives the same one.
-        var equalActsLikeGreater = Operator is ">=" or "<";
-        var isCertain = equalActsLikeGreater ? least >= Number : least > Number;
-        return isCertain ? Holds(least) : null;
-    }
+        ">=" => least >= Number ? Truth.True : Truth.Unknown,
+        ">" => least > Number ? Truth.True : Truth.Unknown,
+        "!=" => least > Number ? Truth.True : Truth.Unknown,
+        "<" => least >= Number ? Truth.False : Truth.Unknown,
+        "<=" => least > Number ? Truth.False : Truth.Unknown,
+        _ => least > Number ? Truth.False : Truth.Unknown, // "==" and "="
+    };
 
     public override string ToString() => $"{Operator} {Number}";
 }

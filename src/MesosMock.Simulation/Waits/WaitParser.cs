@@ -354,8 +354,14 @@ internal sealed class WaitParser(string text, bool isOfScenario)
         while (_position < text.Length)
         {
             // A value in quotes is skipped, since its parentheses do not count.
-            var current = EndOfQuote(text, _position);
-            _position = current + 1;
+            if (FindClosingQuote(text, _position) is { } closingQuote)
+            {
+                _position = closingQuote + 1;
+                continue;
+            }
+
+            var current = _position;
+            _position++;
             if (text[current] == '(')
             {
                 depth++;
@@ -379,10 +385,13 @@ internal sealed class WaitParser(string text, bool isOfScenario)
         var parts = new List<string>();
         var start = 0;
 
-        // Each step skips one character, or a whole value in quotes.
-        for (var at = 0; at < arguments.Length; at = EndOfQuote(arguments, at) + 1)
+        for (var at = 0; at < arguments.Length; at++)
         {
-            if (arguments[at] == ',')
+            if (FindClosingQuote(arguments, at) is { } closingQuote)
+            {
+                at = closingQuote; // a comma in quotes separates nothing
+            }
+            else if (arguments[at] == ',')
             {
                 parts.Add(arguments[start..at].Trim());
                 start = at + 1;
@@ -394,7 +403,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
 
     private static string Unquote(string value)
     {
-        var isWhollyQuoted = value.Length > 1 && EndOfQuote(value, 0) == value.Length - 1;
+        var isWhollyQuoted = value.Length > 1 && FindClosingQuote(value, 0) == value.Length - 1;
         return isWhollyQuoted
             ? value[1..^1].Replace(EscapedQuote, "\"", StringComparison.Ordinal)
             : value.Trim('"');
@@ -402,20 +411,20 @@ internal sealed class WaitParser(string text, bool isOfScenario)
 
     /// <summary>Where a value in quotes ends; see <see cref="QuotedText"/>.</summary>
     /// <returns>
-    /// The given place if none begins there: a quote within a word is ordinary text.
+    /// Null if none begins at the start: a quote within a word is ordinary text.
     /// </returns>
-    private static int EndOfQuote(string text, int start)
+    private static int? FindClosingQuote(string text, int start)
     {
         if (text[start] != '"')
         {
-            return start;
+            return null;
         }
 
         var before = text.AsSpan(0, start).TrimEnd();
         var beginsValue = before.IsEmpty || before[^1] is '(' or ',' or '=';
         if (!beginsValue)
         {
-            return start;
+            return null;
         }
 
         var quote = text.IndexOf('"', start + 1);
@@ -429,7 +438,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
             quote = text.IndexOf('"', quote + EscapedQuote.Length);
         }
 
-        return start;
+        return null;
     }
 
     private bool TryReadWord(string word)

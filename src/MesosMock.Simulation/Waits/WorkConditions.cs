@@ -44,19 +44,19 @@ internal sealed class WorkCondition(string word, Selector selector, Comparison c
 
     private const int NamesMax = 5;
 
-    public override bool? IsMet(in WaitFacts facts)
+    public override Truth Evaluate(in WaitFacts facts)
     {
         if (facts.Simulator is not { } simulator)
         {
             WhyNot = $"{word}({selector}) is not known without a cluster";
-            return null;
+            return Truth.Unknown;
         }
 
         var census = new WorkCensus(simulator, selector.Matches, facts.Scenario?.KnownWork);
         var names = word == Copies ? census.FindCopies() : census.FindMissing();
         var isMet = comparison.Holds(names.Count);
         WhyNot = isMet ? null : Describe(names, census.Naming);
-        return isMet;
+        return ToTruth(isMet);
     }
 
     private string Describe(IReadOnlyList<string> names, string? naming)
@@ -86,19 +86,24 @@ internal sealed class SteadyCondition : StateCondition
 
     public override Doubt? Doubt => _doubt;
 
-    public override bool? IsMet(in WaitFacts facts)
+    public override Truth Evaluate(in WaitFacts facts)
     {
         if (facts.Scenario is { } scenario)
         {
-            var isSteady = scenario.IsSteady(out var whyNot);
-            WhyNot = isSteady == true ? null : $"not steady: {whyNot}";
-            return isSteady;
+            var truth = scenario.IsSteady(out var whyNot) switch
+            {
+                true => Truth.True,
+                false => Truth.False,
+                null => Truth.Unknown,
+            };
+            WhyNot = truth == Truth.True ? null : $"not steady: {whyNot}";
+            return truth;
         }
 
         if (facts.Simulator is not { } simulator)
         {
             WhyNot = "steady is not known without a cluster";
-            return null;
+            return Truth.Unknown;
         }
 
         _began ??= simulator.Observers.RealTime.Now;
@@ -108,7 +113,7 @@ internal sealed class SteadyCondition : StateCondition
         {
             var excuse = _doubt is null ? "" : $"; unclear: {_doubt.Text}";
             WhyNot = $"not steady: {problem.Text}{excuse}";
-            return false;
+            return Truth.False;
         }
 
         // The client may just have done something to the framework that has not shown yet.
@@ -116,11 +121,11 @@ internal sealed class SteadyCondition : StateCondition
         if (isEarly)
         {
             WhyNot = $"steady needs a wait of {SpanText.Rough(Steadiness.CalmTime)}";
-            return null;
+            return Truth.Unknown;
         }
 
         WhyNot = null;
-        return true;
+        return Truth.True;
     }
 }
 
@@ -130,14 +135,14 @@ internal sealed class ProcessCondition(bool isExit, int? code, Comparison compar
 {
     public const string Word = "process";
 
-    public override bool? IsMet(in WaitFacts facts)
+    public override Truth Evaluate(in WaitFacts facts)
     {
         // Only the expression of a scenario has this word.
         var scenario = facts.Scenario!;
         var count = HasHappened(scenario) ? 1 : 0;
         var isMet = comparison.Holds(count);
         WhyNot = isMet ? null : DescribeProcess(scenario);
-        return isMet;
+        return ToTruth(isMet);
     }
 
     private bool HasHappened(IScenarioFacts scenario)

@@ -22,19 +22,19 @@ internal sealed class AddFault : ClusterAction
     public override ActionOutcome Run(ActionContext context)
     {
         var simulator = context.Simulator;
-        var (options, problem) = FaultText.Read(context.Arguments.Required(Id), PairsOf(context));
-        FaultRule? rule = null;
-        if (options is not null)
+        var (options, textProblem) =
+            FaultText.Read(context.Arguments.Required(Id), PairsOf(context));
+        if (options is null)
         {
-            // For a rule that is added now, the time counts from now.
-            var elapsed = simulator.Now - simulator.Started;
-            (rule, problem) = simulator.Faults.Add(options with { At = options.At + elapsed });
+            return Refuse(textProblem!); // without options, there is a problem
         }
 
-        if (problem is not null)
+        // For a rule that is added now, the time counts from now.
+        var elapsed = simulator.Now - simulator.Started;
+        var (rule, ruleProblem) = simulator.Faults.Add(options with { At = options.At + elapsed });
+        if (ruleProblem is not null)
         {
-            return ActionRefusal.Unknown(
-                $"{problem.Key}: {problem.Message}", problem.Given ?? "", problem.Known ?? []);
+            return Refuse(ruleProblem);
         }
 
         var number = rule!.Number; // without a problem, the rule was added
@@ -44,6 +44,9 @@ internal sealed class AddFault : ClusterAction
             UndoAction = $"fault heal {number}",
         };
     }
+
+    private static ActionRefusal Refuse(FaultProblem problem) => ActionRefusal.Unknown(
+        $"{problem.Key}: {problem.Message}", problem.Given ?? "", problem.Known ?? []);
 
     /// <summary>The settings of the rule and of its fault, with the keys of a file.</summary>
     private static List<KeyValuePair<string, string>> PairsOf(ActionContext context)

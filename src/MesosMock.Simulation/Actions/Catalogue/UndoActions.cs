@@ -44,7 +44,7 @@ internal sealed class UndoAction : ClusterAction
         }
 
         var candidates = context.Simulator.Actions.History.Undoable;
-        var canUndoAny = candidates.Any(past => Refuse(past, context) is null);
+        var canUndoAny = candidates.Any(past => CanUndo(past, context));
         return canUndoAny ? null : ActionRefusal.Impossible(Nothing);
     }
 
@@ -95,8 +95,8 @@ internal sealed class UndoAction : ClusterAction
         string? firstRefusal = null;
         foreach (var past in context.Simulator.Actions.History.Undoable.ToArray())
         {
-            var isUndoableAfterRefusals = refused.Count > 0 && Refuse(past, context) is null;
-            if (isUndoableAfterRefusals)
+            var isNewerActionRefused = refused.Count > 0;
+            if (isNewerActionRefused && CanUndo(past, context))
             {
                 refused.ForEach(action => action.IsSkipped = true);
                 return ActionRefusal.Impossible(
@@ -159,6 +159,9 @@ internal sealed class UndoAction : ClusterAction
         var reason = context.Simulator.Actions.Check(undoLine)[0]?.Message;
         return reason is null ? null : $"{line} cannot be undone now: {reason}";
     }
+
+    private static bool CanUndo(PastAction past, ActionContext context) =>
+        Refuse(past, context) is null;
 
     private static long NumberIn(string text) => long.Parse(text, CultureInfo.InvariantCulture);
 }

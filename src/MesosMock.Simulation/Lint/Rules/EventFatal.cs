@@ -5,9 +5,9 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class EventFatal : FrameworkRule
 {
-    private readonly Dictionary<string, (TimeSpan First, TimeSpan Last, long Entry)> _kinds = [];
-    private readonly Dictionary<string, long> _fatal = [];
-    private readonly HashSet<string> _survived = [];
+    private readonly Dictionary<string, (TimeSpan First, TimeSpan Last, long Entry)> _arrivals = [];
+    private readonly Dictionary<string, long> _firstFatalEntries = [];
+    private readonly HashSet<string> _survivedKinds = [];
 
     public override LintRuleInfo Info => field ??= new()
     {
@@ -24,7 +24,7 @@ internal sealed class EventFatal : FrameworkRule
 
     public override Traffic Watches => Traffic.Update | Traffic.OtherEvent;
 
-    public override void OnSubscribed(SeenStream stream) => _kinds.Clear();
+    public override void OnSubscribed(SeenStream stream) => _arrivals.Clear();
 
     public override void OnEvent(in SeenEvent seen)
     {
@@ -39,16 +39,16 @@ internal sealed class EventFatal : FrameworkRule
         };
         if (kind is not null)
         {
-            var first = _kinds.TryGetValue(kind, out var times) ? times.First : Now;
-            _kinds[kind] = (first, Now, seen.Entry);
+            var first = _arrivals.TryGetValue(kind, out var times) ? times.First : Now;
+            _arrivals[kind] = (first, Now, seen.Entry);
         }
     }
 
     public override void OnEnded(SeenStream stream)
     {
         var recentSince = Now - WatchedFramework.InFlight;
-        var earlier = _kinds.Where(pair => pair.Value.First < recentSince);
-        _survived.UnionWith(earlier.Select(pair => pair.Key));
+        var earlier = _arrivals.Where(pair => pair.Value.First < recentSince);
+        _survivedKinds.UnionWith(earlier.Select(pair => pair.Key));
 
         var wasClosedWhileHealthy =
             stream.IsEndedByClient && !stream.IsBlocked && stream.Error is null;
@@ -58,7 +58,7 @@ internal sealed class EventFatal : FrameworkRule
             return;
         }
 
-        var recent = _kinds.Where(pair => pair.Value.Last >= recentSince).ToArray();
+        var recent = _arrivals.Where(pair => pair.Value.Last >= recentSince).ToArray();
         if (recent.Length != 1)
         {
             return;
@@ -66,12 +66,12 @@ internal sealed class EventFatal : FrameworkRule
 
         var kind = recent[0].Key;
         var entry = recent[0].Value.Entry;
-        if (kind is "TASK_FINISHED" or "TASK_KILLED" || _survived.Contains(kind))
+        if (kind is "TASK_FINISHED" or "TASK_KILLED" || _survivedKinds.Contains(kind))
         {
             return;
         }
 
-        if (_fatal.TryGetValue(kind, out var firstEntry))
+        if (_firstFatalEntries.TryGetValue(kind, out var firstEntry))
         {
             Report(
                 kind,
@@ -82,7 +82,7 @@ internal sealed class EventFatal : FrameworkRule
         }
         else
         {
-            _fatal.Add(kind, entry);
+            _firstFatalEntries.Add(kind, entry);
         }
     }
 }

@@ -7,7 +7,7 @@ internal sealed class HbHasty : FrameworkRule
     private static readonly TimeSpan SilenceMin = Seconds(1);
     private static readonly TimeSpan Tolerance = Seconds(0.25);
 
-    private (TimeSpan At, TimeSpan Silence, long Entry)? _last;
+    private (TimeSpan At, TimeSpan Silence, long Entry)? _lastClose;
     private TimeSpan _longestSilence;
 
     public override LintRuleInfo Info => field ??= new()
@@ -41,17 +41,19 @@ internal sealed class HbHasty : FrameworkRule
         }
 
         var silence = SilenceOf(previous, endedAt);
-        if (_last is { } last && Now - last.At < Window && LooksLikeTimeout(silence, last.Silence))
+        if (_lastClose is { } earlierClose
+            && Now - earlierClose.At < Window
+            && LooksLikeTimeout(silence, earlierClose.Silence))
         {
             Report(
                 NoSubject,
                 $"{Name} gives its master up after {Text(silence)} of silence; heartbeats come "
                     + $"every {Text(Simulator.Options.HeartbeatInterval)}",
-                last.Entry,
+                earlierClose.Entry,
                 previous.EndEntry);
         }
 
-        _last = (Now, silence, previous.EndEntry);
+        _lastClose = (Now, silence, previous.EndEntry);
     }
 
     public override void OnTick(SeenStream stream)

@@ -6,7 +6,7 @@ internal sealed class KillForgotten : FrameworkRule
 {
     private static readonly TimeSpan Limit = Seconds(120);
 
-    private readonly Dictionary<TaskId, (TimeSpan At, long Entry)> _lost = [];
+    private readonly Dictionary<TaskId, (TimeSpan At, long Entry)> _lostKills = [];
 
     public override LintRuleInfo Info => field ??= new()
     {
@@ -24,7 +24,7 @@ internal sealed class KillForgotten : FrameworkRule
     {
         if (seen.Kill is { } kill)
         {
-            if (_lost.Remove(kill.TaskId))
+            if (_lostKills.Remove(kill.TaskId))
             {
                 // The framework has retried the lost KILL.
                 return;
@@ -35,23 +35,23 @@ internal sealed class KillForgotten : FrameworkRule
             // A framework may rely only on a KILL that was answered with 202.
             if (isFirstKill && seen.HasFaultFired && seen.Reply.IsSuccess)
             {
-                _lost.Add(kill.TaskId, (Now, seen.Entry));
+                _lostKills.Add(kill.TaskId, (Now, seen.Entry));
             }
         }
         else if (seen.Reconcile is { Tasks.IsEmpty: true })
         {
-            _lost.Clear();
+            _lostKills.Clear();
         }
 
         foreach (var task in seen.Reconcile?.Tasks ?? [])
         {
-            _lost.Remove(task.TaskId);
+            _lostKills.Remove(task.TaskId);
         }
     }
 
     public override Owed? FindOwed(SeenStream stream)
     {
-        foreach (var (id, kill) in _lost)
+        foreach (var (id, kill) in _lostKills)
         {
             if (Framework.Tasks.Find(id) is { State: TaskState.Running })
             {
@@ -65,14 +65,14 @@ internal sealed class KillForgotten : FrameworkRule
 
     public override void OnTick(SeenStream stream)
     {
-        foreach (var (id, (at, entry)) in _lost)
+        foreach (var (id, (at, entry)) in _lostKills)
         {
             if (Framework.Since(at) <= Limit)
             {
                 continue;
             }
 
-            _lost.Remove(id);
+            _lostKills.Remove(id);
             if (Framework.Tasks.Find(id) is { State: TaskState.Running } task
                 && Framework.Tasks.FindRunning(task) is not null)
             {

@@ -73,18 +73,26 @@ internal sealed class LaunchNoPause : FrameworkRule
         var hasStem = !WorkKey.StemOf(task.Id.Value).IsEmpty;
         var byId = Extend(_byId, work, failure, hasStem);
         var byName = Extend(_byName, name, failure, hasStem: false);
-        if (byId.IsLoop || (byName.IsLoop && NameIdentifiesWork(name)))
+        if (byId.IsLoop)
         {
-            var failures = byId.IsLoop ? byId.Failures : byName.Failures;
-            var subject = name.Length > 0 ? name : SubjectOf(task.Id);
-            Report(
-                subject,
-                $"{subject} was launched {FailuresMin} times in {Text(failures.Span)}, and failed "
-                    + "at once each time",
-                failures.FirstEntry,
-                task.LaunchEntry,
-                entry);
+            ReportLoop(byId.Failures, task, name, entry);
         }
+        else if (byName.IsLoop && NameIdentifiesWork(name))
+        {
+            ReportLoop(byName.Failures, task, name, entry);
+        }
+    }
+
+    private void ReportLoop(Repeats failures, SeenTask task, string name, long entry)
+    {
+        var subject = name.Length > 0 ? name : SubjectOf(task.Id);
+        Report(
+            subject,
+            $"{subject} was launched {FailuresMin} times in {Text(failures.Span)}, and failed "
+            + "at once each time",
+            failures.FirstEntry,
+            task.LaunchEntry,
+            entry);
     }
 
     /// <summary>Each launch of a chain follows the failure of the one before.</summary>

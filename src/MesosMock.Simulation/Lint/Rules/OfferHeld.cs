@@ -44,13 +44,14 @@ internal sealed class OfferHeld : FrameworkRule
 
     /// <summary>Reports offers above a number that are held for too long.</summary>
     /// <returns>The number of the newest offer that is reported.</returns>
-    private long ReportHeld(TimeSpan limit, long reported, Severity severity)
+    private long ReportHeld(TimeSpan limit, long reportedUpTo, Severity severity)
     {
+        var newestReported = reportedUpTo;
         var count = 0;
         SeenOffer oldest = default;
         foreach (var offer in Framework.Record.Offers)
         {
-            if (offer.Number <= reported || offer.Subscription.IsSuppressed)
+            if (offer.Number <= newestReported || offer.Subscription.IsSuppressed)
             {
                 continue;
             }
@@ -73,7 +74,7 @@ internal sealed class OfferHeld : FrameworkRule
             }
 
             count++;
-            reported = offer.Number;
+            newestReported = offer.Number;
         }
 
         if (count > 0)
@@ -83,6 +84,6 @@ internal sealed class OfferHeld : FrameworkRule
             Report(new Claim(NoSubject, message, oldest.Entry) { Severity = severity });
         }
 
-        return reported;
+        return newestReported;
     }
 }

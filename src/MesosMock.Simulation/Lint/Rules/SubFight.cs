@@ -54,9 +54,12 @@ internal sealed class SubFight : FrameworkRule
     /// <summary>The undisturbed stream that got ERROR when the rival took over; or null.</summary>
     private SeenStream? FindFailedOverStream(SeenStream current)
     {
-        // The current stream and the rival's are newer, but the rival of framework.duel has none.
-        var newerStreams = current.TakesOverInternalStream ? 1 : 2;
-        var old = Framework.Streams.SkipLast(newerStreams).LastOrDefault();
-        return old is { Error: SubscriptionRules.FailedOver, WasDisturbed: false } ? old : null;
+        var earlier = Framework.Streams.SkipLast(1); // without the current stream
+
+        // The rival of framework.duel has no stream in the list.
+        var beforeRival = current.TakesOverInternalStream ? earlier : earlier.SkipLast(1);
+        var stream = beforeRival.LastOrDefault();
+        var isFailedOver = stream is { Error: SubscriptionRules.FailedOver, WasDisturbed: false };
+        return isFailedOver ? stream : null;
     }
 }

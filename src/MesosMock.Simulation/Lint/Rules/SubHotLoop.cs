@@ -11,7 +11,7 @@ internal sealed class SubHotLoop : AttemptRule
 
     // Failures are counted by the master's number, since asking each master in turn is one try.
     private readonly Dictionary<int, Repeats> _failures = [];
-    private string? _id;
+    private string? _frameworkId;
 
     // The first redirect since an attempt has reached the leader; null for none.
     private TimeSpan? _redirectedAt;
@@ -33,15 +33,14 @@ internal sealed class SubHotLoop : AttemptRule
         var hasSucceeded = attempt.Framework is not null;
 
         // Many clients of one name may each fail once.
-        var isAnonymous = _id is null && Caller.IsShared;
-        if (hasSucceeded || attempt.Id != _id || isAnonymous)
+        var isAnonymous = _frameworkId is null && Caller.IsShared;
+        if (hasSucceeded || attempt.Id != _frameworkId || isAnonymous)
         {
             _failures.Clear();
-            _id = attempt.Id;
+            _frameworkId = attempt.Id;
             _redirectedAt = null;
         }
 
-        var mayFollowRedirect = false;
         if (attempt.Follower is null)
         {
             _redirectedAt = null;
@@ -49,14 +48,18 @@ internal sealed class SubHotLoop : AttemptRule
         else if (attempt.Follower.IsRedirect)
         {
             _redirectedAt ??= attempt.At;
-            mayFollowRedirect = attempt.At - _redirectedAt.Value <= WatchedFramework.InFlight;
         }
 
-        if (!hasSucceeded && !mayFollowRedirect)
+        if (!hasSucceeded && !MayStillFollowRedirect(attempt))
         {
             CountFailure(attempt);
         }
     }
+
+    private bool MayStillFollowRedirect(Attempt attempt) =>
+        attempt.Follower is { IsRedirect: true }
+        && _redirectedAt is { } redirectedAt
+        && attempt.At - redirectedAt <= WatchedFramework.InFlight;
 
     private void CountFailure(Attempt attempt)
     {

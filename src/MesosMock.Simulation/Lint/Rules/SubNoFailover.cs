@@ -2,7 +2,7 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class SubNoFailover : AttemptRule
 {
-    private SeenStream? _reported;
+    private SeenStream? _reportedStream;
 
     public override LintRuleInfo Info => field ??= new()
     {
@@ -22,26 +22,26 @@ internal sealed class SubNoFailover : AttemptRule
             return;
         }
 
-        var old = Caller.Frameworks.LastOrDefault(other => other != attempt.Framework);
-        if (old is null || !WasRemovedWithoutTimeout(old.Record))
+        var predecessor = Caller.Frameworks.LastOrDefault(other => other != attempt.Framework);
+        if (predecessor is null || !WasRemovedWithoutTimeout(predecessor.Record))
         {
             return;
         }
 
-        var last = old.LastStream;
-        var brokeWithTasks = last.RunningAtEnd > 0 && last.Error is null;
-        var isLongAgo = attempt.At - last.EndedAt > Repeats.Minute;
-        if (!brokeWithTasks || isLongAgo || last == _reported)
+        var lastStream = predecessor.LastStream;
+        var brokeWithTasks = lastStream.RunningAtEnd > 0 && lastStream.Error is null;
+        var isLongAgo = attempt.At - lastStream.EndedAt > Repeats.Minute;
+        if (!brokeWithTasks || isLongAgo || lastStream == _reportedStream)
         {
             return;
         }
 
-        _reported = last;
+        _reportedStream = lastStream;
         Report(new Claim(
             NoSubject,
-            $"a broken connection killed {Counts.Of(last.RunningAtEnd, "task")} of {Name}, "
+            $"a broken connection killed {Counts.Of(lastStream.RunningAtEnd, "task")} of {Name}, "
             + "since its failover_timeout is 0",
-            last.EndEntry,
+            lastStream.EndEntry,
             attempt.Entry));
     }
 

@@ -9,16 +9,16 @@ internal sealed class VolumeAbandoned : FrameworkRule
     // This many volumes, and this many pieces of work, are remembered. Further ones are not judged.
     private const int RememberedMax = 10_000;
 
-    // Work whose replicas cannot be told apart has no placement, and is not judged.
-    private const Placement? AmbiguousReplicas = null;
-
     // A framework that moves on purpose needs an offer before it can destroy the old volume.
     private static readonly TimeSpan Limit = Seconds(15);
 
     private readonly Dictionary<(AgentId Agent, string Id), SeenVolume> _volumes = [];
 
-    // The last launch of each piece of work, or AmbiguousReplicas.
-    private readonly Dictionary<string, Placement?> _placements = [];
+    // The last launch of each piece of work that is judged.
+    private readonly Dictionary<string, Placement> _placements = [];
+
+    // Work whose replicas cannot be told apart has no placement, and is not judged.
+    private readonly HashSet<string> _ambiguousWork = [];
     private readonly List<Move> _moves = [];
 
     public override LintRuleInfo Info => field ??= new()
@@ -38,6 +38,8 @@ internal sealed class VolumeAbandoned : FrameworkRule
 
     public override Traffic Watches => Traffic.Accept;
 
+    private int RememberedWorkCount => _placements.Count + _ambiguousWork.Count;
+
     public override void OnCall(in SeenCall seen)
     {
         if (seen.Accept is not { } accept)
@@ -45,7 +47,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
             return;
         }
 
-        if (_placements.Count == 0 && !InvolvesVolume(accept))
+        if (RememberedWorkCount == 0 && !InvolvesVolume(accept))
         {
             return;
         }
@@ -146,8 +148,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
     private void OnLaunch(TaskInfo info, in SeenCall seen)
     {
         var work = WorkKey.OfLaunch(info.Name, info.TaskId);
-        var isKnown = _placements.TryGetValue(work, out var old);
-        if (seen.IsIntercepted && old is not null)
+        if (seen.IsIntercepted)
         {
             // A fault may carry the launch out later, unseen.
             _placements.Remove(work);
@@ -161,36 +162,72 @@ internal sealed class VolumeAbandoned : FrameworkRule
         var resources = task.Resources.Add(task.Executor?.Resources ?? ResourceSet.Empty);
         SeenVolume[] volumes =
             [.. VolumesOf(resources).Select(key => FindOrAdd(task.Agent.Id, key, isEmpty: false))];
-        var isEmpty = Array.TrueForAll(volumes, volume => volume.IsEmpty);
-        var hadRun = old is not null && (old.HadRun || HasRun(old.Task));
-        var keepsVolume = old is not null && volumes.Intersect(old.Volumes).Any();
-        var placement = new Placement(task, volumes, seen.Entry, hadRun && keepsVolume);
+        var placement = new Placement(task, volumes, seen.Entry)
+        {
+            StartsWithoutData = Array.TrueForAll(volumes, volume => volume.IsEmpty),
+        };
         foreach (var volume in volumes)
         {
             volume.User = task;
             volume.IsEmpty = false;
         }
 
-        if (!isKnown && volumes.Length > 0 && _placements.Count < RememberedMax)
+        if (_ambiguousWork.Contains(work))
         {
-            _placements[work] = HasReplica(task, work) ? AmbiguousReplicas : placement;
+            return;
         }
-        else if (old is not null)
-        {
-            var isSameCall = old.Entry == seen.Entry;
-            var predecessor = Framework.Tasks.Find(old.Task.Id);
-            if (isSameCall || predecessor is null || predecessor.IsLive)
-            {
-                // The new task may be a second replica.
-                _placements[work] = AmbiguousReplicas;
-                return;
-            }
 
-            _placements[work] = placement;
-            if (hadRun && isEmpty && !keepsVolume)
-            {
-                OnMove(old, placement, predecessor);
-            }
+        if (_placements.TryGetValue(work, out var previous))
+        {
+            OnRelaunch(work, previous, placement);
+        }
+        else
+        {
+            OnFirstLaunch(work, placement);
+        }
+    }
+
+    private void OnFirstLaunch(string work, Placement placement)
+    {
+        if (placement.Volumes.Length == 0 || RememberedWorkCount >= RememberedMax)
+        {
+            return;
+        }
+
+        if (HasReplica(placement.Task, work))
+        {
+            _ambiguousWork.Add(work);
+        }
+        else
+        {
+            _placements.Add(work, placement);
+        }
+    }
+
+    private void OnRelaunch(string work, Placement previous, Placement placement)
+    {
+        var isSameCall = previous.Entry == placement.Entry;
+        var predecessor = Framework.Tasks.Find(previous.Task.Id);
+        if (isSameCall || predecessor is null || predecessor.IsLive)
+        {
+            // The new task may be a second replica.
+            _placements.Remove(work);
+            _ambiguousWork.Add(work);
+            return;
+        }
+
+        var hadData = previous.InheritsData || HasRun(previous.Task);
+        var keepsVolume = placement.Volumes.Intersect(previous.Volumes).Any();
+        if (keepsVolume)
+        {
+            _placements[work] = placement with { InheritsData = hadData };
+            return;
+        }
+
+        _placements[work] = placement;
+        if (hadData && placement.StartsWithoutData)
+        {
+            OnMove(previous, placement, predecessor);
         }
     }
 
@@ -200,7 +237,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
         return task is not null && task.LaunchedAt == Simulator.Now ? task : null;
     }
 
-    private void OnMove(Placement old, Placement placement, SeenTask predecessor)
+    private void OnMove(Placement previous, Placement placement, SeenTask predecessor)
     {
         var hasEndedOnPurpose = predecessor.IsKillAsked
             || predecessor.State is TaskState.Finished or TaskState.GoneByOperator;
@@ -209,7 +246,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
             return;
         }
 
-        var left = Array.Find(old.Volumes, volume => IsLeftBehind(old.Task, volume));
+        var left = Array.Find(previous.Volumes, volume => IsLeftBehind(previous.Task, volume));
         if (left is null)
         {
             return;
@@ -217,20 +254,20 @@ internal sealed class VolumeAbandoned : FrameworkRule
 
         var storage = placement.Volumes.Length > 0 ? "on an empty volume" : "without a volume";
         var claim = new Claim(
-            old.Task.Info.Name,
+            previous.Task.Info.Name,
             $"{Name} launched {placement.Task.Id.Value} {storage}"
-                + $", but the data of {old.Task.Id.Value} is still in the volume {left.Id} on "
-                + Short(old.Task.Agent.Id.Value),
-            old.Entry,
+                + $", but the data of {previous.Task.Id.Value} is still in the volume {left.Id} on "
+                + Short(previous.Task.Agent.Id.Value),
+            previous.Entry,
             predecessor.StateEntry,
             placement.Entry);
-        if (!old.Task.Agent.IsOfferable)
+        if (!previous.Task.Agent.IsOfferable)
         {
             Report(claim);
         }
         else if (_moves.Count < RememberedMax)
         {
-            _moves.Add(new Move(old.Task, left, claim, Now, placement.Entry));
+            _moves.Add(new Move(previous.Task, left, claim, Now, placement.Entry));
         }
     }
 
@@ -291,9 +328,14 @@ internal sealed class VolumeAbandoned : FrameworkRule
     /// <param name="Task">The master's record of it.</param>
     /// <param name="Volumes">Its volumes, and those of its executor.</param>
     /// <param name="Entry">Its number in the journal.</param>
-    /// <param name="HadRun">Whether an earlier task of the work ran on these volumes.</param>
-    private sealed record Placement(
-        ClusterTask Task, SeenVolume[] Volumes, long Entry, bool HadRun);
+    private sealed record Placement(ClusterTask Task, SeenVolume[] Volumes, long Entry)
+    {
+        /// <summary>Whether it was launched on empty volumes, or on none.</summary>
+        public bool StartsWithoutData { get; init; }
+
+        /// <summary>Whether an earlier task of the work ran on these volumes.</summary>
+        public bool InheritsData { get; init; }
+    }
 
     private sealed record Move(
         ClusterTask From, SeenVolume Volume, Claim Claim, TimeSpan At, long Entry);
