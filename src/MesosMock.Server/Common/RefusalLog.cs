@@ -8,10 +8,10 @@ namespace MesosMock.Server;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RefusalLog : ILoggerFactory, ILogger
 {
-    private volatile string? _last;
+    private volatile string? _lastRefusal;
 
     /// <summary>The line about credentials or TLS; null if nobody was refused.</summary>
-    public string? Last => _last;
+    public string? Last => _lastRefusal;
 
     /// <inheritdoc/>
     public ILogger CreateLogger(string categoryName) => this;
@@ -37,7 +37,7 @@ public sealed class RefusalLog : ILoggerFactory, ILogger
         ArgumentNullException.ThrowIfNull(formatter);
         if (eventId.Id is ServerLog.AuthenticationFailedId or ServerLog.HandshakeFailedId)
         {
-            _last = formatter(state, exception);
+            _lastRefusal = formatter(state, exception);
         }
     }
 

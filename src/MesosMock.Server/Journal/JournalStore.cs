@@ -99,14 +99,18 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
         {
             // The lock blocks new entries, so the ring is copied in two pieces, not one by one.
             var ring = CollectionsMarshal.AsSpan(_entries);
-            var offset = OffsetAfter(after);
-            var count = Math.Min(entries.Length, ring.Length - offset);
-            var start = count > 0 ? (_oldestIndex + offset) % ring.Length : 0;
-            var countBeforeWrap = Math.Min(count, ring.Length - start);
-            var countAfterWrap = count - countBeforeWrap;
-            ring.Slice(start, countBeforeWrap).CopyTo(entries);
-            ring[..countAfterWrap].CopyTo(entries[countBeforeWrap..]);
-            return count;
+            var olderPart = ring[_oldestIndex..];
+            var newerPart = ring[.._oldestIndex];
+            var skipped = CountUpTo(after);
+            if (skipped >= olderPart.Length)
+            {
+                var skippedOfNewer = skipped - olderPart.Length;
+                return CopyWhatFits(newerPart[skippedOfNewer..], entries);
+            }
+
+            var olderCount = CopyWhatFits(olderPart[skipped..], entries);
+            var newerCount = CopyWhatFits(newerPart, entries[olderCount..]);
+            return olderCount + newerCount;
         }
     }
 
@@ -116,7 +120,7 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
         var found = new List<JournalEntry>();
         lock (_lock)
         {
-            for (var i = OffsetAfter(after); i < _entries.Count && found.Count < limit; i++)
+            for (var i = CountUpTo(after); i < _entries.Count && found.Count < limit; i++)
             {
                 var entry = _entries[(_oldestIndex + i) % _entries.Count];
                 if (query.Matches(entry))
@@ -204,10 +208,18 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
         }
     }
 
+    /// <returns>The number of entries that were copied.</returns>
+    private static int CopyWhatFits(ReadOnlySpan<JournalEntry> source, Span<JournalEntry> target)
+    {
+        var count = Math.Min(source.Length, target.Length);
+        source[..count].CopyTo(target);
+        return count;
+    }
+
     /// <summary>
-    /// The place of the first later entry. Numbers have no gaps, so there is no search.
+    /// Counts the kept entries up to and including a number. Numbers have no gaps.
     /// </summary>
-    private int OffsetAfter(long after)
+    private int CountUpTo(long sequence)
     {
         if (_entries.Count == 0)
         {
@@ -215,8 +227,8 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
         }
 
         var oldest = _entries[_oldestIndex].Sequence;
-        var firstWanted = after + 1;
-        return (int)Math.Clamp(firstWanted - oldest, 0, _entries.Count);
+        var count = sequence - oldest + 1;
+        return (int)Math.Clamp(count, 0, _entries.Count);
     }
 
     private void Keep(in JournalEntry entry)

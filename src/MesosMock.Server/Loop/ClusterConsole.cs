@@ -4,7 +4,7 @@ namespace MesosMock.Server.Loop;
 internal sealed class ClusterConsole(ClusterLoop loop) : IClusterConsole, ITaskOutputs
 {
     private readonly Lock _lock = new();
-    private Task _last = Task.CompletedTask;
+    private Task _lastPost = Task.CompletedTask;
 
     public void TakeView(Action<ClusterView> take) => Post(loop.TakeViewAsync, take);
 
@@ -27,7 +27,7 @@ internal sealed class ClusterConsole(ClusterLoop loop) : IClusterConsole, ITaskO
     {
         lock (_lock)
         {
-            _last = PostAsync(_last, post, take);
+            _lastPost = PostAsync(_lastPost, post, take);
         }
     }
 

@@ -170,41 +170,49 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
 
     private void Run()
     {
-        var turns = 0;
-        IThreadPoolWorkItem? streamWrite = null;
-        do
+        for (var turn = 0; turn < TurnsPerRunMax; turn++)
         {
-            // Another entry waits, so the pool writes the stream that the last turn has left.
-            if (streamWrite is not null)
-            {
-                ThreadPool.UnsafeQueueUserWorkItem(streamWrite, preferLocal: true);
-                streamWrite = null;
-            }
-
-            if (turns == TurnsPerRunMax)
-            {
-                ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
-                return;
-            }
-
             // This cannot fail, since an entry is queued before _unfinished counts it.
             _mailbox.TryDequeue(out var posted);
             TakeTurn(posted);
-            turns++;
-            streamWrite = _hub.EndTurn();
-        }
-        while (Interlocked.Decrement(ref _unfinished) > 0);
+            var streamWrite = _hub.EndTurn();
 
-        // No command waits for the loop, so writing the stream here costs less than waking a
-        // thread. But the awaits of a stream must not capture the context of a library's caller.
-        if (SynchronizationContext.Current is null
-            && TaskScheduler.Current == TaskScheduler.Default)
-        {
-            streamWrite?.Execute();
+            var entriesLeft = Interlocked.Decrement(ref _unfinished);
+            if (entriesLeft == 0)
+            {
+                WriteAfterLastTurn(streamWrite);
+                return;
+            }
+
+            // This thread takes the next turn, so the pool writes the stream.
+            if (streamWrite is not null)
+            {
+                ThreadPool.UnsafeQueueUserWorkItem(streamWrite, preferLocal: true);
+            }
         }
-        else if (streamWrite is not null)
+
+        // A thread of the pool takes the remaining turns.
+        ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
+    }
+
+    /// <summary>No command waits, so writing here costs less than waking a thread.</summary>
+    private static void WriteAfterLastTurn(IThreadPoolWorkItem? streamWrite)
+    {
+        if (streamWrite is null)
+        {
+            return;
+        }
+
+        // The awaits of a stream must not capture the context of a library's caller.
+        var hasCallerContext = SynchronizationContext.Current is not null
+            || TaskScheduler.Current != TaskScheduler.Default;
+        if (hasCallerContext)
         {
             ThreadPool.UnsafeQueueUserWorkItem(streamWrite, preferLocal: false);
+        }
+        else
+        {
+            streamWrite.Execute();
         }
     }
 
@@ -252,27 +260,14 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         if (posted is null)
         {
             CountTick(now);
+            _cluster.AdvanceTo(now);
+            _wakeUp.Disarm();
         }
         else
         {
             _commands++;
-        }
-
-        _cluster.AdvanceTo(now);
-        if (posted is null)
-        {
-            _wakeUp.Disarm();
-        }
-        else if (posted.Read is { } read)
-        {
-            read(_cluster);
-        }
-        else if (posted.Command is { } command)
-        {
-            reply = _log is null ? _cluster.Apply(command) : ApplyAndRecord(command, now, _log);
-
-            // Timers that the command made due at this moment fire in this turn.
             _cluster.AdvanceTo(now);
+            reply = CarryOut(posted, now);
         }
 
         // The log is written before any effect or reply leaves the loop.
@@ -293,6 +288,21 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         _waits?.AfterTurn(_cluster);
         RealTime?.EndTurn(NeedsTurns, _tick);
         _wakeUp.ArmFor(_cluster.NextDue);
+        return reply;
+    }
+
+    private CallReply CarryOut(MailboxEntry posted, Instant now)
+    {
+        if (posted.Command is not { } command)
+        {
+            posted.Read?.Invoke(_cluster);
+            return CallReply.Done;
+        }
+
+        var reply = _log is null ? _cluster.Apply(command) : ApplyAndRecord(command, now, _log);
+
+        // Timers that the command made due at this moment fire in this turn.
+        _cluster.AdvanceTo(now);
         return reply;
     }
 
@@ -369,11 +379,11 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
 
     private void TakeEffects()
     {
-        var before = _effects.Count;
+        var firstNewIndex = _effects.Count;
         _cluster.TakeEffects(_effects);
         if (_log is not null)
         {
-            foreach (var effect in CollectionsMarshal.AsSpan(_effects)[before..])
+            foreach (var effect in CollectionsMarshal.AsSpan(_effects)[firstNewIndex..])
             {
                 _log.Digest(effect);
             }

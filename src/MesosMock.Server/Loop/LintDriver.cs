@@ -8,7 +8,7 @@ namespace MesosMock.Server.Loop;
 /// </summary>
 internal sealed class LintDriver(Linter linter, StreamHub hub, RealTime time, ILogger logger)
 {
-    private TimeSpan _lastTick;
+    private TimeSpan _lastTickAt;
     private TimeSpan _pausedTotal;
 
     /// <summary>Whether time counts towards no limit, because the framework is suspended.</summary>
@@ -41,9 +41,9 @@ internal sealed class LintDriver(Linter linter, StreamHub hub, RealTime time, IL
     public IReadOnlyList<Command.Report> EndTurn()
     {
         // A timer may fire a little early.
-        if (linter.Now - _lastTick >= Linter.TickInterval * 0.9)
+        if (linter.Now - _lastTickAt >= Linter.TickInterval * 0.9)
         {
-            _lastTick = linter.Now;
+            _lastTickAt = linter.Now;
             linter.Tick(hub.IsStalled);
         }
 

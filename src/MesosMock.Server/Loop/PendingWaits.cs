@@ -35,7 +35,7 @@ internal sealed class PendingWaits(JournalStore journal)
 
             // Watch first, so that no entry is missed; a wait ignores an entry that comes twice.
             journal.Watcher = Observe;
-            foreach (var entry in journal.Read(wait.Seen, int.MaxValue, JournalQuery.All))
+            foreach (var entry in journal.Read(wait.LastObserved, int.MaxValue, JournalQuery.All))
             {
                 wait.Observe(entry);
             }
@@ -103,7 +103,7 @@ internal sealed class PendingWait(WaitExpression expression, long after)
     public long After { get; } = after;
 
     /// <summary>The number of the last entry that it observed.</summary>
-    public long Seen { get; private set; } = after;
+    public long LastObserved { get; private set; } = after;
 
     /// <summary>Whether the wait has yet to count the findings from before its start.</summary>
     public bool NeedsFindings { get; set; }
@@ -111,18 +111,18 @@ internal sealed class PendingWait(WaitExpression expression, long after)
     /// <summary>Observes an entry, unless it has already observed it.</summary>
     public void Observe(in JournalEntry entry)
     {
-        if (entry.Sequence <= Seen)
+        if (entry.Sequence <= LastObserved)
         {
             return;
         }
 
-        var hasMissedEntries = entry.Sequence > Seen + 1;
+        var hasMissedEntries = entry.Sequence > LastObserved + 1;
         if (hasMissedEntries)
         {
             expression.Miss();
         }
 
-        Seen = entry.Sequence;
+        LastObserved = entry.Sequence;
 
         // ObserveEarlierFindings will count such a finding, and it must not count twice.
         var isCountedLater = NeedsFindings && entry.Kind == JournalKind.Lint;

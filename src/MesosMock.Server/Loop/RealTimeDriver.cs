@@ -15,15 +15,15 @@ internal sealed class RealTimeDriver(RealTime real, TimeProvider time, bool dete
 
     private readonly long _start = time.GetTimestamp();
     private ITimer? _timer;
-    private TimeSpan _lastTurn;
+    private TimeSpan _lastTurnAt;
     private bool _isArmed;
     private volatile bool _hasFired;
 
     public void BeginTurn()
     {
         var now = time.GetElapsedTime(_start);
-        var gap = now - _lastTurn;
-        _lastTurn = now;
+        var gap = now - _lastTurnAt;
+        _lastTurnAt = now;
         if (detectsStalls && _isArmed && gap >= StallMin)
         {
             // One interval counts as running time, so that limits run out even if all turns stall.

@@ -30,7 +30,7 @@ internal sealed class OutputFile : IAsyncDisposable
     public SafePipeHandle Handle => _pipe.ClientSafePipeHandle;
 
     /// <summary>Adds a line of the agent.</summary>
-    public void WriteLine(string line) => TryWrite(Encoding.UTF8.GetBytes($"{line}\n"));
+    public void WriteLine(string line) => WriteOrDrop(Encoding.UTF8.GetBytes($"{line}\n"));
 
     /// <summary>Writes what is left in the pipe, and closes the file.</summary>
     public async ValueTask DisposeAsync()
@@ -57,20 +57,26 @@ internal sealed class OutputFile : IAsyncDisposable
 
             // The read may complete on the thread of the sockets, which a disk must not block.
             await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-            if (!isOverLimit)
+            if (isOverLimit)
             {
-                TryWrite(buffer.AsSpan(0, (int)Math.Min(count, bytesLeft)));
+                continue;
+            }
+
+            if (count <= bytesLeft)
+            {
+                WriteOrDrop(buffer.AsSpan(0, count));
                 bytesLeft -= count;
-                isOverLimit = bytesLeft < 0;
-                if (isOverLimit)
-                {
-                    WriteLine("\nMesosMock drops the rest; see [run_tasks] max_output_bytes");
-                }
+            }
+            else
+            {
+                WriteOrDrop(buffer.AsSpan(0, (int)bytesLeft));
+                WriteLine("\nMesosMock drops the rest; see [run_tasks] max_output_bytes");
+                isOverLimit = true;
             }
         }
     }
 
-    private void TryWrite(ReadOnlySpan<byte> bytes)
+    private void WriteOrDrop(ReadOnlySpan<byte> bytes)
     {
         try
         {

@@ -89,11 +89,13 @@ internal static partial class Posix
         () =>
         {
             var info = new byte[StructureSize];
-            while (WaitWithoutReaping(ById, id, info, ExitedAndKept) < 0
-                && Marshal.GetLastPInvokeError() == Interrupted)
+            bool isInterruptedBySignal;
+            do
             {
-                // A signal for this process has ended the call.
+                var hasFailed = WaitWithoutReaping(ById, id, info, ExitedAndKept) < 0;
+                isInterruptedBySignal = hasFailed && Marshal.GetLastPInvokeError() == Interrupted;
             }
+            while (isInterruptedBySignal);
         },
         CancellationToken.None,
         TaskCreationOptions.LongRunning | TaskCreationOptions.RunContinuationsAsynchronously,

@@ -69,7 +69,7 @@ internal sealed class ProcessHost : IAsyncDisposable
 
                 break;
             case Effect.DeleteDirectory delete:
-                if (Directory.TryDelete(delete.Path) is { } deleteError)
+                if (Directory.Delete(delete.Path) is { } deleteError)
                 {
                     _logger.MasterWarns($"Cannot delete a volume: {deleteError}");
                 }

@@ -19,7 +19,7 @@ internal sealed class ProcessTrees : IAsyncDisposable
     // A program that forks faster than it is killed is left to the guard.
     private const int KillRoundsMax = 100;
 
-    private readonly string _mark = $"{MarkName}={Guid.NewGuid():N}-";
+    private readonly string _markPrefix = $"{MarkName}={Guid.NewGuid():N}-";
     private readonly ConcurrentDictionary<int, Tree> _bySession = new();
     private readonly IReadOnlyList<KeyValuePair<string, string>> _environment;
     private readonly ProcessGuard _guard;
@@ -29,8 +29,8 @@ internal sealed class ProcessTrees : IAsyncDisposable
     // The signals that wait for the next look at /proc, in order. One look serves all of them, so
     // the list holds only what the loop asks for during one look.
     private List<SignalRequest> _requests = [];
-    private Task _sending = Task.CompletedTask;
-    private long _lastNumber;
+    private Task _lastBatch = Task.CompletedTask;
+    private long _lastMarkNumber;
 
     /// <param name="environment">Variables for all programs.</param>
     /// <param name="deleted">The directory to delete in the end; null for none.</param>
@@ -38,7 +38,7 @@ internal sealed class ProcessTrees : IAsyncDisposable
     public ProcessTrees(IEnumerable<KeyValuePair<string, string>> environment, string? deleted)
     {
         _environment = [new("PATH", SearchPath), .. environment];
-        _guard = new(_mark, deleted);
+        _guard = new(_markPrefix, deleted);
     }
 
     /// <summary>The only variable that programs inherit, so that they find what the user does.
@@ -53,7 +53,7 @@ internal sealed class ProcessTrees : IAsyncDisposable
     /// <exception cref="Win32Exception">It cannot be executed.</exception>
     public Tree Start(ProgramLaunch program, SafePipeHandle? output, SafePipeHandle? errors)
     {
-        var mark = $"{_mark}{Interlocked.Increment(ref _lastNumber)}";
+        var mark = $"{_markPrefix}{Interlocked.Increment(ref _lastMarkNumber)}";
         var variables = new OrderedDictionary<string, string>();
         foreach (var (name, value) in _environment.Concat(program.Environment))
         {
@@ -87,7 +87,7 @@ internal sealed class ProcessTrees : IAsyncDisposable
             var beginsBatch = _requests.Count == 1;
             if (beginsBatch)
             {
-                _sending = SendAsync(_sending);
+                _lastBatch = SendAsync(_lastBatch);
             }
         }
     }
@@ -112,7 +112,7 @@ internal sealed class ProcessTrees : IAsyncDisposable
         lock (_requestsLock)
         {
             Signal(tree, Posix.SignalKill);
-            killing = _sending;
+            killing = _lastBatch;
         }
 
         await killing.ConfigureAwait(false);
@@ -139,9 +139,9 @@ internal sealed class ProcessTrees : IAsyncDisposable
         return paths.FirstOrDefault(File.Exists) ?? throw new Win32Exception(NoSuchFile);
     }
 
-    private async Task SendAsync(Task before)
+    private async Task SendAsync(Task previousBatch)
     {
-        await before.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        await previousBatch.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         List<SignalRequest> requests;
         lock (_requestsLock)
         {
@@ -217,18 +217,19 @@ internal sealed class ProcessTrees : IAsyncDisposable
 
             // The null entry ends the recursion if parents form a cycle.
             owners[id] = null;
-            if (entries.TryGetValue(id, out var entry))
+            if (!entries.TryGetValue(id, out var entry))
             {
-                var owner = _bySession.GetValueOrDefault(entry.Session) ?? OwnerOf(entry.Parent);
-                if (owner is null && entry.FindVariable(_mark) is { } mark)
-                {
-                    owner = byMark.GetValueOrDefault(mark);
-                }
-
-                owners[id] = owner;
+                return null;
             }
 
-            return owners[id];
+            var owner = _bySession.GetValueOrDefault(entry.Session) ?? OwnerOf(entry.Parent);
+            if (owner is null && entry.FindVariable(_markPrefix) is { } mark)
+            {
+                owner = byMark.GetValueOrDefault(mark);
+            }
+
+            owners[id] = owner;
+            return owner;
         }
     }
 
@@ -290,7 +291,8 @@ internal sealed record ProcessEntry(int Id, int Parent, int Session, long Start,
         }
 
         // A process whose first thread has ended looks like a zombie while others run.
-        var isZombie = fields[StateField] == "Z" && fields[ThreadCountField] is "0" or "1";
+        var hasOtherThreads = fields[ThreadCountField] is not ("0" or "1");
+        var isZombie = fields[StateField] == "Z" && !hasOtherThreads;
         return new ProcessEntry(
             id,
             int.Parse(fields[ParentField], CultureInfo.InvariantCulture),

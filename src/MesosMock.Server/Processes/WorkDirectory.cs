@@ -92,9 +92,10 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
             }
 
             var oldest = _ended.Dequeue();
-            if (TryDelete(oldest) is { } why)
+            if (Delete(oldest) is { } why)
             {
-                return Directory.Exists(oldest) ? why : null;
+                var isGoneAlready = !Directory.Exists(oldest);
+                return isGoneAlready ? null : why;
             }
 
             // An error is expected here: it ends the deletion at the first parent that is in use.
@@ -122,7 +123,7 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
     });
 
     /// <returns>Why it failed; null if it worked.</returns>
-    public string? TryDelete(string path) => CatchFileError(() =>
+    public string? Delete(string path) => CatchFileError(() =>
     {
         var folder = Confine(path);
         var parent = Path.GetDirectoryName(folder)!; // it is below the root

@@ -56,14 +56,14 @@ internal abstract class EventStream(
     private int _end;
     private int _unsentBytes;
     private bool _isOver;
-    private bool _isCut;
+    private bool _hasLostRecord;
     private ShapedOutput? _shaped;
-    private Task<FlushResult>? _lateFlush;
+    private Task<FlushResult>? _pendingFlush;
     private ITimer? _heartbeats;
 
     // 1 while the timer that sends held events is set.
     private int _isReleaseSet;
-    private ITimer? _release;
+    private ITimer? _releaseTimer;
     private long _flushedAt;
 
     /// <summary>The stream's id in the simulator and in the log.</summary>
@@ -91,7 +91,7 @@ internal abstract class EventStream(
     private TimeSpan TimeSinceFlush =>
         context.HoldClock.GetElapsedTime(Volatile.Read(ref _flushedAt));
 
-    private bool IsBehind => _lateFlush is { IsCompleted: false };
+    private bool IsBehind => _pendingFlush is { IsCompleted: false };
 
     private bool IsClientLost => (StreamEnd)_end is StreamEnd.ByClient or StreamEnd.BehindBound;
 
@@ -161,9 +161,9 @@ internal abstract class EventStream(
         if (!wasReleaseSet)
         {
             var never = Timeout.InfiniteTimeSpan;
-            _release ??= context.HoldClock.CreateTimer(
+            _releaseTimer ??= context.HoldClock.CreateTimer(
                 static stream => ((EventStream)stream!).Release(), this, never, never);
-            _release.Change(HoldTime, never);
+            _releaseTimer.Change(HoldTime, never);
         }
 
         return true;
@@ -182,10 +182,10 @@ internal abstract class EventStream(
         {
             while (_waiting.TryDequeue(out var entry))
             {
-                var unwritten = Process(entry, buffer);
-                if (unwritten is { IsCompleted: false })
+                var pendingWrite = Process(entry, buffer);
+                if (pendingWrite is { IsCompleted: false })
                 {
-                    _ = ResumeAfterAsync(unwritten);
+                    _ = ResumeAfterAsync(pendingWrite);
                     return;
                 }
 
@@ -199,6 +199,8 @@ internal abstract class EventStream(
             }
 
             Flush();
+
+            // Gives up the claim. An entry may have come just before, so the loop looks again.
             Interlocked.Exchange(ref _isPumping, 0);
         }
         while (!_waiting.IsEmpty && TryClaimWriting());
@@ -207,7 +209,7 @@ internal abstract class EventStream(
     public void Dispose()
     {
         _heartbeats?.Dispose();
-        _release?.Dispose();
+        _releaseTimer?.Dispose();
     }
 
     /// <summary>Where the event that is sent now is kept; null if it is not kept.</summary>
@@ -241,7 +243,7 @@ internal abstract class EventStream(
             if (firstCompleted == _finishing.Task)
             {
                 // The end of a stream does not wait for a client that is behind.
-                _lateFlush = flush;
+                _pendingFlush = flush;
                 throw new OperationCanceledException();
             }
         }
@@ -260,9 +262,9 @@ internal abstract class EventStream(
 
     private bool TryClaimWriting() => Interlocked.Exchange(ref _isPumping, 1) == 0;
 
-    private async Task ResumeAfterAsync(Task unwritten)
+    private async Task ResumeAfterAsync(Task pendingWrite)
     {
-        await unwritten;
+        await pendingWrite;
         ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: true);
     }
 
@@ -288,7 +290,7 @@ internal abstract class EventStream(
             Flush();
             End();
         }
-        else if (!_isCut && !IsClientLost)
+        else if (!_hasLostRecord && !IsClientLost)
         {
             return StartWrite(entry, buffer);
         }
@@ -326,7 +328,7 @@ internal abstract class EventStream(
         catch (OperationCanceledException)
         {
             // The stream ended meanwhile, so the rest of the record is useless.
-            _isCut = true;
+            _hasLostRecord = true;
         }
         catch (Exception error)
         {
@@ -346,7 +348,7 @@ internal abstract class EventStream(
         if (IsBehind)
         {
             // Finish is ignored if a normal end is queued already, so the flag records the loss.
-            _isCut = true;
+            _hasLostRecord = true;
             Finish(StreamEnd.BehindBound);
             return;
         }
@@ -399,7 +401,7 @@ internal abstract class EventStream(
         }
         else
         {
-            _lateFlush = flush.AsTask();
+            _pendingFlush = flush.AsTask();
         }
     }
 
@@ -443,13 +445,14 @@ internal abstract class EventStream(
     private void End()
     {
         _isOver = true;
-        var end = (StreamEnd)_end;
-        var isBehind = IsBehind && end != StreamEnd.ByFault;
-        var hasLostEvents = _isCut || isBehind;
-        if (hasLostEvents && end != StreamEnd.ByClient)
+        var requestedEnd = (StreamEnd)_end;
+        var wasTooSlow = requestedEnd switch
         {
-            end = StreamEnd.BehindBound;
-        }
+            StreamEnd.ByClient => false,
+            StreamEnd.ByFault => _hasLostRecord,
+            _ => _hasLostRecord || IsBehind,
+        };
+        var end = wasTooSlow ? StreamEnd.BehindBound : requestedEnd;
 
         if (_shaped is not { } shaped)
         {

@@ -17,7 +17,7 @@ internal sealed class ShapedOutput
         new UnboundedChannelOptions { SingleReader = true });
 
     // In order: a random delay never lets a record or a piece overtake another.
-    private readonly Queue<Piece> _due = new();
+    private readonly Queue<Piece> _scheduled = new();
     private readonly Queue<ReadOnlyMemory<byte>> _silenced = new();
     private readonly List<ReadOnlyMemory<byte>> _gathered = [];
     private readonly RecordOutput _output;
@@ -25,9 +25,9 @@ internal sealed class ShapedOutput
     private readonly Action<StreamEnd> _finish;
     private readonly long _start;
     private StreamShape _shape = StreamShape.Usual;
-    private TimeSpan _lastDue;
+    private TimeSpan _nextPieceDue;
     private long _bytesHeld;
-    private long _records;
+    private long _recordCount;
     private bool _isEnding;
     private bool _isAbandoned;
 
@@ -50,8 +50,7 @@ internal sealed class ShapedOutput
     {
         // A single record always fits, however long it is.
         var bytesHeld = Interlocked.Add(ref _bytesHeld, record.Length);
-        if (bytesHeld > _context.BacklogBytesMax
-            && Interlocked.Read(ref _bytesHeld) > record.Length)
+        if (bytesHeld > _context.BacklogBytesMax && HoldsOthersThan(record))
         {
             _finish(StreamEnd.BehindBound);
             return;
@@ -72,6 +71,9 @@ internal sealed class ShapedOutput
         Volatile.Write(ref _isAbandoned, true);
         _items.Writer.TryComplete();
     }
+
+    private bool HoldsOthersThan(ReadOnlyMemory<byte> record) =>
+        Interlocked.Read(ref _bytesHeld) > record.Length;
 
     private async Task RunAsync()
     {
@@ -101,7 +103,7 @@ internal sealed class ShapedOutput
     /// <returns>Whether there is, or may be, more to do.</returns>
     private async ValueTask<bool> WriteNextAsync()
     {
-        if (!_due.TryPeek(out var next))
+        if (!_scheduled.TryPeek(out var next))
         {
             var isOver = _isEnding && !_shape.IsSilent;
             if (isOver)
@@ -121,7 +123,7 @@ internal sealed class ShapedOutput
             return true;
         }
 
-        _due.Dequeue();
+        _scheduled.Dequeue();
         Interlocked.Add(ref _bytesHeld, -next.Bytes.Length);
         var flush = await _output.WriteAsync(next.Bytes.Span);
         if (flush.IsCompleted)
@@ -175,28 +177,37 @@ internal sealed class ShapedOutput
     private void ApplyShape(StreamShape shape)
     {
         _shape = shape;
-        _lastDue = Now;
-        var late = _due.ToArray();
-        _due.Clear();
-        foreach (var piece in late)
+        MakeAllPiecesDueNow();
+        EnqueueGathered();
+        if (shape.IsSilent)
         {
-            _due.Enqueue(piece with { Due = _lastDue });
+            return;
         }
 
-        EnqueueGathered();
-        while (!shape.IsSilent && _silenced.TryDequeue(out var record))
+        while (_silenced.TryDequeue(out var record))
         {
             Schedule(record, isHeartbeat: false);
         }
     }
 
+    private void MakeAllPiecesDueNow()
+    {
+        _nextPieceDue = Now;
+        var pieces = _scheduled.ToArray();
+        _scheduled.Clear();
+        foreach (var piece in pieces)
+        {
+            _scheduled.Enqueue(piece with { Due = _nextPieceDue });
+        }
+    }
+
     private void Schedule(ReadOnlyMemory<byte> record, bool isHeartbeat)
     {
-        _records++;
+        _recordCount++;
         var due = Now + ComputeDelay(isHeartbeat);
-        if (due > _lastDue)
+        if (due > _nextPieceDue)
         {
-            _lastDue = due;
+            _nextPieceDue = due;
         }
 
         if (_shape.Coalesce > 1)
@@ -205,10 +216,10 @@ internal sealed class ShapedOutput
             return;
         }
 
-        foreach (var piece in RecordSplitter.Split(record, _shape, _records))
+        foreach (var piece in RecordSplitter.Split(record, _shape, _recordCount))
         {
             Enqueue(piece);
-            _lastDue += _shape.PieceGap;
+            _nextPieceDue += _shape.PieceGap;
         }
     }
 
@@ -224,7 +235,7 @@ internal sealed class ShapedOutput
         {
             // The top bits of the hash make a fraction from 0 to 1, and that a factor from -1 to 1.
             const int FractionBits = 53;
-            var topBits = RecordSplitter.Mix(_records, 0) >> (64 - FractionBits);
+            var topBits = RecordSplitter.Mix(_recordCount, 0) >> (64 - FractionBits);
             var fraction = topBits / (double)(1UL << FractionBits);
             delay += _shape.Jitter * ((2 * fraction) - 1);
         }
@@ -253,10 +264,10 @@ internal sealed class ShapedOutput
 
     private void Enqueue(ReadOnlyMemory<byte> piece)
     {
-        _due.Enqueue(new Piece(piece, _lastDue));
+        _scheduled.Enqueue(new Piece(piece, _nextPieceDue));
         if (_shape.BytesPerSecond is { } rate)
         {
-            _lastDue += TimeSpan.FromSeconds((double)piece.Length / rate);
+            _nextPieceDue += TimeSpan.FromSeconds((double)piece.Length / rate);
         }
     }
 
@@ -400,7 +411,9 @@ internal static class RecordCorrupter
         var record = Framed(body);
         var bodyStart = record.Length - body.Length;
         var length = damage.Bytes ?? (bodyStart + at);
-        return record[..Math.Clamp(length, 1, record.Length - 1)];
+        var allButOneByte = record.Length - 1;
+        var keptLength = Math.Clamp(length, min: 1, max: allButOneByte);
+        return record[..keptLength];
     }
 
     private static byte[] Replace(ReadOnlySpan<byte> body, int at, byte value)

@@ -155,7 +155,7 @@ internal sealed class StreamHub(ILogger logger)
     /// none.</returns>
     public IThreadPoolWorkItem? EndTurn()
     {
-        IThreadPoolWorkItem? last = null;
+        IThreadPoolWorkItem? leftToCaller = null;
         foreach (var stream in _touched)
         {
             stream.IsTouched = false;
@@ -168,13 +168,14 @@ internal sealed class StreamHub(ILogger logger)
 
             if (stream.Pump() is { } writing)
             {
-                StartInPool(last);
-                last = writing;
+                // The caller gets only one write, so the pool takes the previous one.
+                StartInPool(leftToCaller);
+                leftToCaller = writing;
             }
         }
 
         _touched.Clear();
-        return last;
+        return leftToCaller;
     }
 
     private static void StartInPool(IThreadPoolWorkItem? writing)

@@ -32,14 +32,14 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     private readonly StripedCounter _missed = new();
     private volatile bool _isOn;
     private long _bytes;
-    private long _messages;
+    private long _addedCount;
     private long _second;
     private int _keptThisSecond;
     private int _limitThisSecond = RecordsMax;
     private long _messagesBeforeSecond;
 
     // The newest message that was dropped to stay within the limit of bytes.
-    private long _forgotten;
+    private long _lastForgotten;
 
     public bool IsOn => _isOn;
 
@@ -50,7 +50,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
             // A call is counted as a message first. In this order, calls never exceed messages.
             var acknowledgements = _acknowledgements.Value;
             var calls = _calls.Value;
-            var messages = Interlocked.Read(ref _messages) + _missed.Value;
+            var messages = Interlocked.Read(ref _addedCount) + _missed.Value;
             return new(calls, acknowledgements, messages - calls);
         }
     }
@@ -61,8 +61,8 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     {
         get
         {
-            var lastForgotten = Interlocked.Read(ref _forgotten);
-            var lastOverwritten = Interlocked.Read(ref _messages) - RecordsMax;
+            var lastForgotten = Interlocked.Read(ref _lastForgotten);
+            var lastOverwritten = Interlocked.Read(ref _addedCount) - RecordsMax;
             return Math.Max(lastForgotten, lastOverwritten) + 1;
         }
     }
@@ -71,7 +71,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
 
     public IReadOnlyList<TrafficRecord> Read(long after)
     {
-        var last = Interlocked.Read(ref _messages);
+        var last = Interlocked.Read(ref _addedCount);
         var records = new List<TrafficRecord>();
         for (var number = Math.Max(after + 1, First); number <= last; number++)
         {
@@ -82,7 +82,8 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
                 break;
             }
 
-            if (record.Sequence == number)
+            var isOverwritten = record.Sequence > number;
+            if (!isOverwritten)
             {
                 records.Add(record);
             }
@@ -114,7 +115,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     public void Add(TrafficRecord record)
     {
         var arrivedAt = time.GetUtcNow() - record.Latency;
-        var number = Interlocked.Increment(ref _messages);
+        var number = Interlocked.Increment(ref _addedCount);
         if (record.IsCall)
         {
             CountCall(isAcknowledgement: record.Message?.UpdateUuid is not null);
@@ -132,7 +133,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         var totalBytes = Interlocked.Add(ref _bytes, cost - replacedCost);
         if (totalBytes > BytesMax)
         {
-            Forget(number - 1);
+            Forget(lastDroppable: number - 1);
         }
     }
 
@@ -193,11 +194,12 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         Interference? interference = null)
     {
         var isAcknowledgement = message?.UpdateUuid is not null;
-        if (!TryReserveCall(context, isAcknowledgement)
-            || context.Features.Get<PendingCall>() is not { } pending)
+        if (!TryReserveCall(context, isAcknowledgement))
         {
             return;
         }
+
+        var pending = context.Features.Get<PendingCall>()!; // a reserved call has one
 
         var headers = context.Request.Headers;
         Add(new TrafficRecord
@@ -282,41 +284,46 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     /// <returns>False if a newer one is there, since this thread was suspended.</returns>
     private bool TryPut(int index, TrafficRecord record)
     {
-        var before = Volatile.Read(ref _records[index]);
-        while (before is null || before.Sequence < record.Sequence)
+        var occupant = Volatile.Read(ref _records[index]);
+        while (occupant is null || occupant.Sequence < record.Sequence)
         {
-            var found = Interlocked.CompareExchange(ref _records[index], record, before);
-            if (ReferenceEquals(found, before))
+            var found = Interlocked.CompareExchange(ref _records[index], record, occupant);
+            var isStored = ReferenceEquals(found, occupant);
+            if (isStored)
             {
                 return true;
             }
 
-            before = found;
+            // Another thread has changed the slot meanwhile.
+            occupant = found;
         }
 
         return false;
     }
 
     /// <summary>Drops the oldest messages until the others are small enough.</summary>
-    /// <param name="last">The last message that may be dropped.</param>
-    private void Forget(long last)
+    /// <param name="lastDroppable">The last message that may be dropped.</param>
+    private void Forget(long lastDroppable)
     {
         lock (_forgetting)
         {
-            for (var number = First;
-                number <= last && Interlocked.Read(ref _bytes) > BytesMax;
-                number++)
+            for (var number = First; number <= lastDroppable; number++)
             {
+                if (Interlocked.Read(ref _bytes) <= BytesMax)
+                {
+                    return;
+                }
+
                 var index = IndexOf(number);
-                Interlocked.Exchange(ref _forgotten, number);
+                Interlocked.Exchange(ref _lastForgotten, number);
                 var cost = Interlocked.Exchange(ref _costs[index], 0);
                 Interlocked.Add(ref _bytes, -cost);
 
                 // A newer one may be there by now.
-                var old = _records[index];
-                if (old?.Sequence == number)
+                var occupant = _records[index];
+                if (occupant?.Sequence == number)
                 {
-                    Interlocked.CompareExchange(ref _records[index], null, old);
+                    Interlocked.CompareExchange(ref _records[index], null, occupant);
                 }
             }
         }
@@ -353,9 +360,9 @@ internal sealed class StripedCounter
         get
         {
             var sum = 0L;
-            for (var index = Spacing; index < _counts.Length; index += Spacing)
+            for (var stripe = 1; stripe <= Stripes; stripe++)
             {
-                sum += Interlocked.Read(ref _counts[index]);
+                sum += Interlocked.Read(ref _counts[Spacing * stripe]);
             }
 
             return sum;
