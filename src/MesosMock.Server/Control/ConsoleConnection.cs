@@ -26,51 +26,51 @@ internal sealed class ConsoleConnection(EndpointServices services, int number)
     private readonly SnapshotWriter _writer = new();
     private readonly TimeProvider _time = services.Streams.Time;
     private readonly ArrayBufferWriter<byte> _answer = new();
-    private IEnumerator<ReadOnlyMemory<byte>>? _pieces;
-    private TimeSpan _cost;
+    private IEnumerator<ReadOnlyMemory<byte>>? _unsentPieces;
+    private TimeSpan _snapshotCost;
     private long _lastAnswerAt;
-    private long _lastEntry;
-    private long _lastMessage;
-    private int _part;
+    private long _lastSentEntry;
+    private long _lastSentMessage;
+    private int _partNumber;
 
     /// <summary>Identifies the last answer: <see cref="SnapshotHeaders.Part"/>.</summary>
-    public string Part => string.Create(CultureInfo.InvariantCulture, $"{number}.{_part}");
+    public string Part => string.Create(CultureInfo.InvariantCulture, $"{number}.{_partNumber}");
 
     /// <summary>The next part of a snapshot, or the first one of the next snapshot.</summary>
     public async Task<ReadOnlyMemory<byte>> NextAsync(CancellationToken cancellation)
     {
-        _part++;
-        _pieces ??= await BeginAsync(cancellation);
+        _partNumber++;
+        _unsentPieces ??= await BeginAsync(cancellation);
         var start = _time.GetTimestamp();
         _answer.ResetWrittenCount();
         while (_answer.WrittenCount < AnswerSize)
         {
-            if (!_pieces.MoveNext())
+            if (!_unsentPieces.MoveNext())
             {
-                _pieces.Dispose();
-                _pieces = null;
+                _unsentPieces.Dispose();
+                _unsentPieces = null;
                 break;
             }
 
-            _answer.Write(_pieces.Current.Span);
+            _answer.Write(_unsentPieces.Current.Span);
         }
 
         _lastAnswerAt = _time.GetTimestamp();
-        _cost += _time.GetElapsedTime(start, _lastAnswerAt);
+        _snapshotCost += _time.GetElapsedTime(start, _lastAnswerAt);
         return _answer.WrittenMemory;
     }
 
     private async Task<IEnumerator<ReadOnlyMemory<byte>>> BeginAsync(
         CancellationToken cancellation)
     {
-        var pause = _cost * PausePerCost;
+        var pause = _snapshotCost * PausePerCost;
         if (pause > PauseMax)
         {
             pause = PauseMax;
         }
 
         var pauseLeft = pause - _time.GetElapsedTime(_lastAnswerAt);
-        var isFirstAnswer = _part <= 1;
+        var isFirstAnswer = _partNumber <= 1;
         if (!isFirstAnswer && pauseLeft > TimeSpan.Zero)
         {
             await Task.Delay(pauseLeft, _time, cancellation);
@@ -79,7 +79,7 @@ internal sealed class ConsoleConnection(EndpointServices services, int number)
         var start = _time.GetTimestamp();
         var view = await services.Loop.TakeViewAsync();
         var pieces = _writer.Write(TakeNextSnapshot(view)).GetEnumerator();
-        _cost = _time.GetElapsedTime(start);
+        _snapshotCost = _time.GetElapsedTime(start);
         return pieces;
     }
 
@@ -98,14 +98,19 @@ internal sealed class ConsoleConnection(EndpointServices services, int number)
 
     private ArraySegment<JournalEntry> ReadJournal()
     {
-        var last = services.Journal.Last;
-        _lastEntry = Math.Max(_lastEntry, last - EntriesBehindMax);
-        var unsentCount = last - _lastEntry;
+        var newestEntry = services.Journal.Last;
+        var isTooFarBehind = newestEntry - _lastSentEntry > EntriesBehindMax;
+        if (isTooFarBehind)
+        {
+            _lastSentEntry = newestEntry - EntriesBehindMax;
+        }
+
+        var unsentCount = newestEntry - _lastSentEntry;
         var entries = new JournalEntry[Math.Clamp(unsentCount, 0, EntriesMax)];
-        var count = services.Journal.Read(_lastEntry, entries);
+        var count = services.Journal.Read(_lastSentEntry, entries);
         if (count > 0)
         {
-            _lastEntry = entries[count - 1].Sequence;
+            _lastSentEntry = entries[count - 1].Sequence;
         }
 
         return new(entries, 0, count);
@@ -115,7 +120,7 @@ internal sealed class ConsoleConnection(EndpointServices services, int number)
     {
         var records = new List<TrafficRecord>();
         var bytes = 0L;
-        foreach (var record in traffic.Read(_lastMessage))
+        foreach (var record in traffic.Read(_lastSentMessage))
         {
             // At least one record is sent, however large it is.
             bytes += record.Size;
@@ -125,7 +130,7 @@ internal sealed class ConsoleConnection(EndpointServices services, int number)
             }
 
             records.Add(record);
-            _lastMessage = record.Sequence;
+            _lastSentMessage = record.Sequence;
         }
 
         return records;

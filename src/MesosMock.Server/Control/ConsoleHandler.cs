@@ -57,17 +57,10 @@ internal sealed class ConsoleHandler(EndpointServices services)
     {
         // The state of a console lasts as long as its connection.
         var items = context.Features.GetRequiredFeature<IConnectionItemsFeature>().Items;
-        if (!items.TryGetValue(Key, out var found))
+        var isAttached = items.TryGetValue(Key, out var found);
+        if (!isAttached && !TryAttach(context))
         {
-            if (Interlocked.Increment(ref _consoleCount) > ConsolesMax)
-            {
-                Interlocked.Decrement(ref _consoleCount);
-                return null;
-            }
-
-            var lifetime = context.Features.GetRequiredFeature<IConnectionLifetimeFeature>();
-            lifetime.ConnectionClosed.Register(() => Interlocked.Decrement(ref _consoleCount));
-            services.Traffic.Watch();
+            return null;
         }
 
         // A proxy may send requests of several consoles over one connection.
@@ -78,8 +71,24 @@ internal sealed class ConsoleHandler(EndpointServices services)
         }
 
         var number = Interlocked.Increment(ref _lastConnectionNumber);
-        connection = new ConsoleConnection(services, number);
-        items[Key] = connection;
-        return connection;
+        var newConnection = new ConsoleConnection(services, number);
+        items[Key] = newConnection;
+        return newConnection;
+    }
+
+    /// <summary>Counts a console until its connection closes, unless there are too many.</summary>
+    private bool TryAttach(HttpContext context)
+    {
+        var consoleCount = Interlocked.Increment(ref _consoleCount);
+        if (consoleCount > ConsolesMax)
+        {
+            Interlocked.Decrement(ref _consoleCount);
+            return false;
+        }
+
+        var lifetime = context.Features.GetRequiredFeature<IConnectionLifetimeFeature>();
+        lifetime.ConnectionClosed.Register(() => Interlocked.Decrement(ref _consoleCount));
+        services.Traffic.Watch();
+        return true;
     }
 }

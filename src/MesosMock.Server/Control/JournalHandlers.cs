@@ -44,7 +44,7 @@ internal sealed class JournalHandlers(EndpointServices services)
     /// <summary>Streams entries as server-sent events until the client disconnects.</summary>
     public async Task<ControlAnswer?> StreamAsync(HttpContext context)
     {
-        if (ReadQuery(context, out var given, out _, out var query) is { } problem)
+        if (ReadQuery(context, out var after, out _, out var query) is { } problem)
         {
             return ControlAnswer.BadRequest(problem);
         }
@@ -53,23 +53,22 @@ internal sealed class JournalHandlers(EndpointServices services)
         context.Response.Headers.CacheControl = "no-store";
         await context.Response.StartAsync();
         await context.Response.BodyWriter.FlushAsync();
-        var after = given ?? services.Journal.Last;
+        var lastExamined = after ?? services.Journal.Last;
         var stop = context.RequestAborted;
         while (!stop.IsCancellationRequested && !services.Stopping.IsCancellationRequested)
         {
-            var last = services.Journal.Last;
-            var entries = services.Journal.Read(after, BatchMax, query);
-
+            var newestBeforeRead = services.Journal.Last;
+            var entries = services.Journal.Read(after: lastExamined, BatchMax, query);
             if (entries.Count > 0)
             {
-                after = entries[^1].Sequence;
+                lastExamined = entries[^1].Sequence;
             }
 
-            // A batch that is not full has covered all entries up to `last`, and maybe newer ones.
             var hasCaughtUp = entries.Count < BatchMax;
             if (hasCaughtUp)
             {
-                after = Math.Max(after, last);
+                // The read has also examined the later entries, which did not match the query.
+                lastExamined = Math.Max(lastExamined, newestBeforeRead);
             }
 
             var isConnected = await WriteAsync(context, entries);
@@ -80,7 +79,7 @@ internal sealed class JournalHandlers(EndpointServices services)
 
             if (hasCaughtUp)
             {
-                var hasNewEntry = await WaitForEntryAsync(after, stop);
+                var hasNewEntry = await WaitForEntryAsync(lastExamined, stop);
                 if (!hasNewEntry)
                 {
                     await context.Response.BodyWriter.WriteAsync(KeepAliveComment);
@@ -119,7 +118,8 @@ internal sealed class JournalHandlers(EndpointServices services)
         }
 
         var flush = await context.Response.BodyWriter.WriteAsync(body.WrittenMemory);
-        return !flush.IsCompleted;
+        var isClientGone = flush.IsCompleted;
+        return !isClientGone;
     }
 
     private static void WriteLine(in JournalEntry entry, ArrayBufferWriter<byte> body)

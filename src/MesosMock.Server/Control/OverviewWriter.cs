@@ -178,9 +178,11 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
 
     private void WriteEvents(JournalStore journal)
     {
-        var after = Math.Max(query.After, journal.Last - EntriesMax);
-        var entries = journal.Read(after, EntriesMax, JournalQuery.All);
-        json.WriteNumber("last_event"u8, entries.Count > 0 ? entries[^1].Sequence : after);
+        var lastTooOld = journal.Last - EntriesMax;
+        var lastSkipped = Math.Max(query.After, lastTooOld);
+        var entries = journal.Read(after: lastSkipped, EntriesMax, JournalQuery.All);
+        var lastExamined = entries.Count > 0 ? entries[^1].Sequence : lastSkipped;
+        json.WriteNumber("last_event"u8, lastExamined);
         json.WriteObjects("events", entries.Where(IsRelevant).TakeLast(EventsMax), entry =>
         {
             json.WriteNumber("seq"u8, entry.Sequence);

@@ -34,17 +34,20 @@ internal sealed class StoryHandlers(EndpointServices services)
     public async Task<ControlAnswer?> ListAsync(HttpContext context)
     {
         var text = RequestQuery.Of(context)["seq"];
-        if (!long.TryParse(
-            text ?? "0", NumberStyles.None, CultureInfo.InvariantCulture, out var seq))
+        if (text is null)
+        {
+            var cluster = await services.Loop.TakeViewAsync();
+            return ControlAnswer.Create(json => WriteAll([.. cluster.Stories], json));
+        }
+
+        if (!long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seq))
         {
             return ControlAnswer.BadRequest("seq must be the number of an action");
         }
 
         var view = await services.Loop.TakeViewAsync();
-        var asksForAll = text is null;
-        ActionStory[] stories =
-            [.. view.Stories.Where(story => asksForAll || story.Sequence == seq)];
-        if (!asksForAll && stories.Length == 0)
+        ActionStory[] stories = [.. view.Stories.Where(story => story.Sequence == seq)];
+        if (stories.Length == 0)
         {
             return ControlAnswer.Refuse(
                 StatusCodes.Status404NotFound,

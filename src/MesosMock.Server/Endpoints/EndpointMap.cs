@@ -65,21 +65,18 @@ internal sealed class EndpointMap
         // It decodes the name of a process, and nothing else.
         var first = FirstSegment(path);
         var process = first.Contains('%') ? Uri.UnescapeDataString(first) : first;
-        var hasProcess = _processLookup.Contains(process);
-        if (hasProcess && path.StartsWith("//", StringComparison.Ordinal))
+        if (!_processLookup.Contains(process))
+        {
+            return FindLongestPrefix($"/{_main}/{path.AsSpan().TrimStart('/')}");
+        }
+
+        if (path.StartsWith("//", StringComparison.Ordinal))
         {
             return _unknown;
         }
 
-        var name = path.AsSpan();
-        if (hasProcess)
-        {
-            name = name[("/".Length + first.Length)..];
-        }
-        else
-        {
-            process = _main;
-        }
+        var processEnd = "/".Length + first.Length;
+        var name = path.AsSpan(processEnd);
 
         return FindLongestPrefix($"/{process}/{name.TrimStart('/')}");
     }

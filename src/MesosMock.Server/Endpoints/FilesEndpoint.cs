@@ -106,12 +106,14 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
             return Refuse(context, NoPath);
         }
 
-        var length = NotGiven;
-        var problem = ReadNumber(query["offset"], "offset", out var offset)
-            ?? ReadNumber(query["length"], "length", out length);
-        if (problem is not null)
+        if (ReadNumber(query["offset"], "offset", out var offset) is { } offsetProblem)
         {
-            return Refuse(context, problem);
+            return Refuse(context, offsetProblem);
+        }
+
+        if (ReadNumber(query["length"], "length", out var length) is { } lengthProblem)
+        {
+            return Refuse(context, lengthProblem);
         }
 
         if (IsForbidden(context, name))
@@ -129,16 +131,24 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
             return Refuse(context, "Cannot read a directory.\n");
         }
 
-        // A request without an offset asks only for the file's size.
-        var asksForSize = offset == NotGiven;
-        long? lengthMax = length == NotGiven ? null : length;
-        var part = asksForSize ? file.Read(offset: 0, length: 0) : file.Read(offset, lengthMax);
-        return JsonResponse.SendObjectAsync(context, (ref json) =>
+        if (offset == NotGiven)
         {
-            Json.Member("data"u8, Encoding.UTF8.GetString(part.Data), ref json);
-            Json.Integer("offset"u8, asksForSize ? part.Size : offset, ref json);
-        });
+            // Such a request asks for the file's size, which is sent as the offset.
+            var size = file.Read(offset: 0, length: 0).Size;
+            return SendPartAsync(context, data: [], offset: size);
+        }
+
+        long? lengthMax = length == NotGiven ? null : length;
+        var part = file.Read(offset, lengthMax);
+        return SendPartAsync(context, part.Data, offset);
     }
+
+    private static Task SendPartAsync(HttpContext context, byte[] data, long offset) =>
+        JsonResponse.SendObjectAsync(context, (ref json) =>
+        {
+            Json.Member("data"u8, Encoding.UTF8.GetString(data), ref json);
+            Json.Integer("offset"u8, offset, ref json);
+        });
 
     private static void WriteMembers(FileEntry entry, ref JsonOutput json)
     {

@@ -129,7 +129,6 @@ internal sealed class OperatorEndpoint(EndpointServices services)
     private Task ReplyAsync(HttpContext context, Call call, CallReply reply, WireFormat format)
     {
         var asked = call.Type ?? CallType.Unknown;
-        var response = (reply.Content as ReplyContent.Operator)?.Response;
         switch (reply.Content)
         {
             case ReplyContent.View { Cluster: var current }:
@@ -139,15 +138,21 @@ internal sealed class OperatorEndpoint(EndpointServices services)
                     return SendAsync(context, asked, large, format);
                 }
 
-                response = OperatorAnswers.Of(asked, view, format);
-                break;
+                var small = OperatorAnswers.Of(asked, view, format);
+                return SendSmallAsync(context, reply, small, format);
             case ReplyContent.Metrics { Groups: var current }:
                 var groups = ReadGuard.MetricsFor(context, current).Concat(HostMetrics.Read());
                 return SendAsync(context, asked, LargeAnswers.Metrics(groups), format);
+            case ReplyContent.Operator content:
+                return SendSmallAsync(context, reply, content.Response, format);
+            default:
+                return PlainResponse.SendReply(context, reply);
         }
+    }
 
-        return response is null
+    private static Task SendSmallAsync(
+        HttpContext context, CallReply reply, Response? response, WireFormat format) =>
+        response is null
             ? PlainResponse.SendReply(context, reply)
             : PlainResponse.SendMessage(context, reply.Status, response, format);
-    }
 }

@@ -60,12 +60,12 @@ internal sealed class ReadGuard(EndpointServices services)
                 return;
             case ReplyContent.Spoilt { After: var delay }:
                 var isConnected = await CorruptedResponse.WaitAsync(context, delay, time);
-                if (!isConnected)
+                if (isConnected)
                 {
-                    return;
+                    await answer(context);
                 }
 
-                break;
+                return;
             case ReplyContent.CutShort cut:
                 await CutResponse.SendAsync(context, cut, answer, time);
                 return;
@@ -73,10 +73,12 @@ internal sealed class ReadGuard(EndpointServices services)
             // A master that does not lead keeps its own view.
             case ReplyContent.Older older when context.Features.Get<MasterStatus>() is null:
                 context.Features.Set(older);
-                break;
+                await answer(context);
+                return;
+            default:
+                await answer(context);
+                return;
         }
-
-        await answer(context);
     }
 }
 

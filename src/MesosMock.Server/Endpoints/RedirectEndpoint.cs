@@ -29,7 +29,8 @@ internal sealed class RedirectEndpoint(EndpointServices services)
     {
         var masters = services.Loop.Masters.All;
         var fault = services.Loop.Masters.Faults.Redirects.LastOrDefault();
-        var nextMaster = (services.Master % masters.Count) + 1;
+        var isLastMaster = services.Master == masters.Count;
+        var nextMaster = isLastMaster ? 1 : services.Master + 1;
         var target = fault?.Location == BadLocation.Loop
             ? nextMaster
             : masters[services.Master - 1].Leader;

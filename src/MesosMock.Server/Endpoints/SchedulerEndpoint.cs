@@ -128,9 +128,9 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
         }
 
         var answer = AnswerAsync(context, reply);
-        if (reply.Content is ReplyContent.Spoilt && await IsLateAsync(answer))
+        if (reply.Content is ReplyContent.Spoilt)
         {
-            await ObserveAsync(new SeenRequest.Unanswered(streamId, call.Type ?? CallType.Unknown));
+            await ReportIfLateAsync(answer, streamId, call.Type ?? CallType.Unknown);
         }
 
         await answer;
@@ -142,14 +142,17 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
             : null;
 
     /// <summary>
-    /// Waits for an answer that a fault holds back. The answer also ends if its client gives up.
+    /// Tells the linter if a client waits too long for an answer that a fault holds back. The
+    /// answer also ends if its client gives up.
     /// </summary>
-    /// <returns>Whether the client still waits after the linter's limit.</returns>
-    private async Task<bool> IsLateAsync(Task answer)
+    private async Task ReportIfLateAsync(Task answer, string? streamId, CallType type)
     {
         await answer.WaitAsync(SeenRequest.Unanswered.Limit, services.Streams.Time)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return !answer.IsCompleted;
+        if (!answer.IsCompleted)
+        {
+            await ObserveAsync(new SeenRequest.Unanswered(streamId, type));
+        }
     }
 
     private async Task ObserveAsync(SeenRequest request)

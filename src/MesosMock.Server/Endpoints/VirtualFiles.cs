@@ -32,6 +32,18 @@ internal sealed class VirtualFiles : IFiles
         return files;
     }
 
+    /// <summary>For <c>/a/b/c</c>: <c>/a/b/c</c>, <c>/a/b</c> and <c>/a</c>.</summary>
+    public static IEnumerable<string> SelfAndParents(string path)
+    {
+        var current = path;
+        while (current.Length > 0)
+        {
+            yield return current;
+            var lastSlash = current.LastIndexOf('/');
+            current = lastSlash < 0 ? "" : current[..lastSlash];
+        }
+    }
+
     public void Attach(string virtualPath, string path) =>
         _attached[virtualPath.TrimEnd('/')] = Path.GetFullPath(path);
 
@@ -39,17 +51,13 @@ internal sealed class VirtualFiles : IFiles
     public bool TryResolve(string virtualPath, [NotNullWhen(true)] out string? path)
     {
         var name = virtualPath.TrimEnd('/');
-        for (var prefix = name; prefix.Length > 0; prefix = prefix[..prefix.LastIndexOf('/')])
+        foreach (var prefix in SelfAndParents(name))
         {
             if (_attached.TryGetValue(prefix, out var root))
             {
-                path = ResolveBelow(root, name[prefix.Length..].TrimStart('/'));
+                var rest = name[prefix.Length..].TrimStart('/');
+                path = ResolveBelow(root, rest);
                 return path is not null;
-            }
-
-            if (!prefix.Contains('/'))
-            {
-                break;
             }
         }
 

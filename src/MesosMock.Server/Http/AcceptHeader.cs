@@ -18,11 +18,7 @@ internal static class AcceptHeader
             return true;
         }
 
-        var entries = Entries(header);
-        return Find(entries, $"{type}/{subtype}")
-            ?? Find(entries, $"{type}/*")
-            ?? Find(entries, "*/*")
-            ?? false;
+        return Allows(header, [$"{type}/{subtype}", $"{type}/*", "*/*"]);
     }
 
     public static bool AllowsEncoding(StringValues header, string coding)
@@ -32,8 +28,7 @@ internal static class AcceptHeader
             return false;
         }
 
-        var entries = Entries(header);
-        return Find(entries, coding) ?? Find(entries, "*") ?? false;
+        return Allows(header, [coding, "*"]);
     }
 
     private static string[] Entries(StringValues header) =>
@@ -42,8 +37,23 @@ internal static class AcceptHeader
             .Replace("\t", "", StringComparison.Ordinal)
             .Split(',');
 
-    /// <returns>Whether the candidate is allowed; null if no entry names it.</returns>
-    private static bool? Find(string[] entries, string candidate)
+    /// <summary>The first candidate that the header names decides.</summary>
+    private static bool Allows(StringValues header, ReadOnlySpan<string> candidates)
+    {
+        var entries = Entries(header);
+        foreach (var candidate in candidates)
+        {
+            if (FindEntry(entries, candidate) is { } parts)
+            {
+                return HasAcceptedQuality(parts);
+            }
+        }
+
+        return false;
+    }
+
+    /// <returns>The entry's name and parameters; null if no entry names the candidate.</returns>
+    private static string[]? FindEntry(string[] entries, string candidate)
     {
         foreach (var entry in entries)
         {
@@ -51,7 +61,7 @@ internal static class AcceptHeader
             if (parts.Length > 0
                 && parts[0].Equals(candidate, StringComparison.OrdinalIgnoreCase))
             {
-                return HasAcceptedQuality(parts);
+                return parts;
             }
         }
 

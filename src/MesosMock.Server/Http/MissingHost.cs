@@ -55,14 +55,17 @@ internal static partial class MissingHost
             {
                 var result = await input.ReadAsync(cancellationToken);
                 var bytes = result.Buffer;
-                var head = FindHead(bytes, out var needsMore);
-                if (!needsMore || result.IsCompleted || result.IsCanceled)
+                var (head, isIncomplete) = FindHead(bytes);
+                var hasEnded = result.IsCompleted || result.IsCanceled;
+                var canReadMore = !hasEnded && bytes.Length < RequestHeader.BytesMax;
+                if (isIncomplete && canReadMore)
                 {
-                    input.AdvanceTo(bytes.Start);
-                    return head;
+                    input.AdvanceTo(consumed: bytes.Start, examined: bytes.End);
+                    continue;
                 }
 
-                input.AdvanceTo(consumed: bytes.Start, examined: bytes.End);
+                input.AdvanceTo(bytes.Start);
+                return head;
             }
         }
         catch (Exception error) when (error is IOException or OperationCanceledException)
@@ -72,19 +75,17 @@ internal static partial class MissingHost
         }
     }
 
-    private static string? FindHead(ReadOnlySequence<byte> bytes, out bool needsMore)
+    private static (string? Head, bool IsIncomplete) FindHead(ReadOnlySequence<byte> bytes)
     {
         var reader = new SequenceReader<byte>(bytes);
-        needsMore = bytes.Length < RequestHeader.BytesMax;
         if (!reader.TryReadTo(out ReadOnlySpan<byte> requestLine, (byte)'\n'))
         {
-            return null;
+            return (Head: null, IsIncomplete: true);
         }
 
         if (!requestLine.EndsWith(" HTTP/1.1\r"u8))
         {
-            needsMore = false;
-            return null;
+            return (Head: null, IsIncomplete: false);
         }
 
         while (reader.TryReadTo(out ReadOnlySpan<byte> line, (byte)'\n'))
@@ -92,12 +93,12 @@ internal static partial class MissingHost
             var isEmptyLine = line.Length <= "\r".Length;
             if (isEmptyLine)
             {
-                needsMore = false;
-                return Encoding.Latin1.GetString(bytes.Slice(0, reader.Consumed));
+                var head = Encoding.Latin1.GetString(bytes.Slice(0, reader.Consumed));
+                return (Head: head, IsIncomplete: false);
             }
         }
 
-        return null;
+        return (Head: null, IsIncomplete: true);
     }
 
     private static bool HasHost(string head) =>

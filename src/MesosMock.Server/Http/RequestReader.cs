@@ -260,27 +260,30 @@ internal static class QueryText
             return null;
         }
 
-        var input = Encoding.UTF8.GetBytes(text);
-        var output = new byte[input.Length];
+        const int EscapeLength = 3; // such as %2F
+        var unread = Encoding.UTF8.GetBytes(text).AsSpan();
+        var output = new byte[unread.Length];
         var length = 0;
-        for (var i = 0; i < input.Length; i++)
+        while (!unread.IsEmpty)
         {
-            if (input[i] != '%')
+            if (unread[0] == '%')
             {
-                output[length] = input[i] == '+' ? (byte)' ' : input[i];
-                length++;
-                continue;
-            }
+                var escape = unread[..Math.Min(EscapeLength, unread.Length)];
+                var isCutOff = escape.Length < EscapeLength;
+                if (isCutOff || !TryDecodeHex(digits: escape[1..], output.AsSpan(length)))
+                {
+                    return $"Malformed % escape in '{text}': '{Encoding.UTF8.GetString(escape)}'";
+                }
 
-            const int EscapeLength = 3; // such as %2F
-            var escape = input.AsSpan(i, Math.Min(EscapeLength, input.Length - i));
-            if (escape.Length < EscapeLength || !TryDecodeHex(escape[1..], output.AsSpan(length)))
+                unread = unread[EscapeLength..];
+            }
+            else
             {
-                return $"Malformed % escape in '{text}': '{Encoding.UTF8.GetString(escape)}'";
+                output[length] = unread[0] == '+' ? (byte)' ' : unread[0];
+                unread = unread[1..];
             }
 
             length++;
-            i += EscapeLength - 1;
         }
 
         text = Encoding.UTF8.GetString(output, 0, length);

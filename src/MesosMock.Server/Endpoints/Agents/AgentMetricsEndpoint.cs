@@ -120,12 +120,15 @@ internal static class AgentMetrics
 
     private static int CountEndedFolders(AgentExecutorView executor)
     {
-        var executorFolders = executor.IsCompleted ? 1 : 0;
+        if (!executor.IsCommand)
+        {
+            const int ExecutorAndItsOnlyRun = 2;
+            return executor.IsCompleted ? ExecutorAndItsOnlyRun : 0;
+        }
 
-        // A command executor has one run for each task. Other executors have just one run.
-        var runFolders = executor.IsCommand
-            ? executor.Tasks.Count(task => !task.IsKept)
-            : executorFolders;
+        // A command executor has one run for each task.
+        var runFolders = executor.Tasks.Count(task => !task.IsKept);
+        var executorFolders = executor.IsCompleted ? 1 : 0;
         return executorFolders + runFolders;
     }
 

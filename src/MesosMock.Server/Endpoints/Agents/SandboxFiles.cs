@@ -90,11 +90,11 @@ internal sealed class SandboxFiles : IFiles
     /// <summary>Finds the sandbox at the longest prefix of a path.</summary>
     private bool TryResolve(string path, [NotNullWhen(true)] out Sandbox? sandbox, out string rest)
     {
-        for (var end = path.Length; end > 0; end = path.LastIndexOf('/', end - 1))
+        foreach (var prefix in VirtualFiles.SelfAndParents(path))
         {
-            if (_sandboxes.TryGetValue(path[..end], out sandbox))
+            if (_sandboxes.TryGetValue(prefix, out sandbox))
             {
-                rest = path[end..].TrimStart('/');
+                rest = path[prefix.Length..].TrimStart('/');
                 return true;
             }
         }
