@@ -24,15 +24,13 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
 
     private readonly Lock _lock = new();
     private readonly Queue<string> _lines = new();
-
-    // The unfinished line of standard output, and that of standard error.
-    private readonly StringBuilder[] _unfinishedLines = [new(), new()];
-    private readonly char[] _lastCharacters = new char[2];
+    private readonly UnfinishedLine _outputLine = new();
+    private readonly UnfinishedLine _errorLine = new();
     private readonly CancellationTokenSource _stop = new();
     private readonly ChildProcess? _process;
     private readonly Task<int>? _run;
     private Task? _disposal;
-    private string? _lastStatus;
+    private string? _finalStatus;
 
     /// <summary>Starts a program.</summary>
     internal RunningFramework(ProcessStartInfo start, FrameworkSettings settings)
@@ -102,8 +100,8 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
                 }
 
                 // The last line of a program may have no line end.
-                var unfinished = _unfinishedLines.Where(line => line.Length > 0);
-                return [.. _lines, .. unfinished.Select(line => line.ToString())];
+                string[] unfinished = [_outputLine.Text.ToString(), _errorLine.Text.ToString()];
+                return [.. _lines, .. unfinished.Where(line => line.Length > 0)];
             }
         }
     }
@@ -118,9 +116,9 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
         {
             lock (_lock)
             {
-                if (_lastStatus is not null)
+                if (_finalStatus is not null)
                 {
-                    return _lastStatus;
+                    return _finalStatus;
                 }
 
                 if (ExitCode is not { } code)
@@ -172,7 +170,7 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
     {
         lock (_lock)
         {
-            _lastStatus ??= ExitCode is { } code
+            _finalStatus ??= ExitCode is { } code
                 ? $"ended with exit code {code}"
                 : "was stopped by the test";
             _disposal ??= Task.Run(StopAsync);
@@ -231,13 +229,13 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
     {
         lock (_lock)
         {
-            var stream = isError ? 1 : 0;
-            var line = _unfinishedLines[stream];
+            var unfinished = isError ? _errorLine : _outputLine;
+            var line = unfinished.Text;
             foreach (var character in text)
             {
                 // A carriage return ends a line, too, and the next piece may have its line feed.
-                var completesCrLf = character == '\n' && _lastCharacters[stream] == '\r';
-                _lastCharacters[stream] = character;
+                var completesCrLf = character == '\n' && unfinished.PreviousCharacter == '\r';
+                unfinished.PreviousCharacter = character;
                 if (completesCrLf)
                 {
                     continue;
@@ -268,5 +266,12 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
                 _lines.Dequeue();
             }
         }
+    }
+
+    private sealed class UnfinishedLine
+    {
+        public StringBuilder Text { get; } = new();
+
+        public char PreviousCharacter { get; set; }
     }
 }

@@ -146,8 +146,7 @@ internal sealed class AccessHandler : DelegatingHandler
         _authorities = ReadAgain(() => AccessFiles.ReadAuthorities(_access), _authorities);
         if (_authorities is { } authorities)
         {
-            isPinned = authorities.Any(
-                known => known.RawDataMemory.Span.SequenceEqual(certificate.RawDataMemory.Span));
+            isPinned = authorities.Any(authority => AreIdentical(authority, certificate));
             chain.ChainPolicy.CustomTrustStore.AddRange(authorities);
             if (chain.Build(certificate))
             {
@@ -167,6 +166,9 @@ internal sealed class AccessHandler : DelegatingHandler
 
         return true;
     }
+
+    private static bool AreIdentical(X509Certificate2 left, X509Certificate2 right) =>
+        left.RawDataMemory.Span.SequenceEqual(right.RawDataMemory.Span);
 
     private string? FindProblem(
         X509Certificate2 certificate, X509Chain chain, SslPolicyErrors errors, bool isPinned)

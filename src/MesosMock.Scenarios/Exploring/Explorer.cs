@@ -162,24 +162,9 @@ internal sealed class Explorer(
         var finding = FindingOf(number, sequence, first);
         _findings[first.Symptom] = finding;
         var tries = 0;
-        while (true)
+        while (await FindSmallerAsync(finding, NextId, player) is { } smaller)
         {
-            FaultSequence[] smaller = [.. sequence.Smaller()];
-            var results = await Task.WhenAll(
-                smaller.Select(other => player.PlayAsync(other.ToCheck(NextId()), _facts)));
-            foreach (var (candidate, result) in smaller.Zip(results))
-            {
-                NoteReached(candidate, result);
-            }
-
-            var stillFailing = Array.FindIndex(results, other => other.Symptom == first.Symptom);
-            if (stillFailing < 0)
-            {
-                break;
-            }
-
-            sequence = smaller[stillFailing];
-            finding = FindingOf(number, sequence, results[stillFailing]);
+            finding = smaller;
             _findings[first.Symptom] = finding;
         }
 
@@ -210,6 +195,29 @@ internal sealed class Explorer(
             await bed.StartAsync(_facts.Kind);
             return await bed.PlayFileAsync(finding.File);
         }
+    }
+
+    /// <returns>A finding with one fault less and the same symptom; null for none.</returns>
+    private async Task<ExploreFinding?> FindSmallerAsync(
+        ExploreFinding finding, Func<string> nextId, FreshPlayer player)
+    {
+        FaultSequence[] candidates = [.. finding.Sequence.Smaller()];
+        var results = await Task.WhenAll(
+            candidates.Select(sequence => player.PlayAsync(sequence.ToCheck(nextId()), _facts)));
+        foreach (var (candidate, result) in candidates.Zip(results))
+        {
+            NoteReached(candidate, result);
+        }
+
+        foreach (var (candidate, result) in candidates.Zip(results))
+        {
+            if (result.Symptom == finding.Result.Symptom)
+            {
+                return FindingOf(finding.Number, candidate, result);
+            }
+        }
+
+        return null;
     }
 
     private ExploreFinding FindingOf(int number, FaultSequence sequence, CheckResult result) =>

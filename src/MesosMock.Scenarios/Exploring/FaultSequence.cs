@@ -25,7 +25,8 @@ internal sealed record FaultSequence(IReadOnlyList<(TimeSpan After, ExploreFault
             }
 
             steps.Add(new CheckStep(text));
-            remaining = Durations.Max(remaining - after, fault.Lasts);
+            var restOfEarlierFaults = remaining - after;
+            remaining = Durations.Max(restOfEarlierFaults, fault.Lasts);
         }
 
         var failsOften = Faults.Any(fault => fault.CausesBackoff)
@@ -47,13 +48,14 @@ internal sealed record FaultSequence(IReadOnlyList<(TimeSpan After, ExploreFault
     {
         var parts = Parts.ToList();
         var removed = parts[index];
-        parts.RemoveAt(index);
-        if (index < parts.Count)
+        var nextIndex = index + 1;
+        if (nextIndex < parts.Count)
         {
-            var next = parts[index];
-            parts[index] = next with { After = removed.After + next.After };
+            var next = parts[nextIndex];
+            parts[nextIndex] = next with { After = removed.After + next.After };
         }
 
+        parts.RemoveAt(index);
         return new FaultSequence(parts);
     }
 }

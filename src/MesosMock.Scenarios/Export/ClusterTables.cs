@@ -46,8 +46,10 @@ internal static class ClusterTables
     private static List<string> TablesOf(IEnumerable<KeyValuePair<string, string>> keys)
     {
         var lines = new List<string>();
-        var tables = keys.GroupBy(key => PrefixOf(key.Key)).OrderBy(table => table.Key.Length > 0);
-        foreach (var table in tables)
+        var tables = keys.ToLookup(key => PrefixOf(key.Key));
+        var root = tables.Where(table => table.Key is "");
+        var nested = tables.Where(table => table.Key is not "");
+        foreach (var table in root.Concat(nested))
         {
             var prefix = table.Key;
             var name = $"{Root}.{prefix}".TrimEnd('.');
@@ -97,7 +99,8 @@ internal static class ClusterTables
             return false;
         }
 
-        return only == usual with { Count = only.Count };
+        var usualWithSameCount = usual with { Count = only.Count };
+        return only == usualWithSameCount;
     }
 
     private static KeyValuePair<string, string>[] KeysOfAgentCount(int count)

@@ -23,7 +23,7 @@ internal sealed partial class LastingNames
     private readonly ILookup<string, TaskView> _byStem;
     private readonly ILookup<string?, Instant> _losses;
     private readonly HashSet<string?> _ranLater;
-    private readonly long? _subscribed;
+    private readonly long? _subscriptionSequence;
     private readonly Dictionary<(string Key, object Tasks), bool> _sequentialByKey = [];
 
     /// <param name="run">What has happened.</param>
@@ -35,11 +35,12 @@ internal sealed partial class LastingNames
         _frameworks = [.. view.Frameworks.Concat(view.CompletedFrameworks)];
 
         // The oldest framework is under test, unless it had left before the first action.
-        _tested = _frameworks
-            .Where(known => !known.IsPhantom)
-            .OrderBy(known => HadLeftBefore(known, first.Time))
-            .ThenBy(known => known.RegisteredAt)
-            .FirstOrDefault();
+        var oldestFirst = _frameworks
+            .Where(framework => !framework.IsPhantom)
+            .OrderBy(framework => framework.RegisteredAt)
+            .ToList();
+        var oldestPresent = oldestFirst.Find(framework => !HadLeftBefore(framework, first.Time));
+        _tested = oldestPresent ?? oldestFirst.FirstOrDefault();
         var tasks = _frameworks
             .SelectMany(PastRun.AllTasksOf)
             .Concat(view.AwaitedAgents.SelectMany(agent => agent.Tasks))
@@ -55,7 +56,7 @@ internal sealed partial class LastingNames
             .Where(change => change.Kind is ChangeKind.Ran or ChangeKind.RanAgain)
             .Where(change => change.Entry.Sequence > first.Sequence);
         _ranLater = [.. laterStarts.Select(change => change.Entry.Task)];
-        _subscribed = run.HasGaps ? null : run.FirstSubscription?.Sequence;
+        _subscriptionSequence = run.HasGaps ? null : run.FirstSubscription?.Sequence;
     }
 
     /// <summary>The framework under test; null without one.</summary>
@@ -101,7 +102,7 @@ internal sealed partial class LastingNames
             }
         }
 
-        if (_subscribed is { } subscribed && step.Action.Entry.Sequence < subscribed)
+        if (_subscriptionSequence is { } subscribed && step.Action.Entry.Sequence < subscribed)
         {
             step.Notes.Add("this was done before the framework subscribed");
         }
@@ -148,7 +149,8 @@ internal sealed partial class LastingNames
     {
         Func<string, string> rename = field.Field switch
         {
-            TargetField.Id when kind == TargetKind.Task => id => RenameTask(id, found, isId: true),
+            TargetField.Id when kind == TargetKind.Task =>
+                id => RenameTask(id, found, isIdField: true),
             TargetField.Id when kind is TargetKind.Agent or TargetKind.Framework => ShortId.Shorten,
             TargetField.Id => id => RenameTarget(kind, id, found),
             TargetField.Agent => AgentOf,
@@ -169,7 +171,7 @@ internal sealed partial class LastingNames
             case TargetKind.Agent:
                 return AgentOf(name);
             case TargetKind.Task:
-                return RenameTask(name, found, isId: false);
+                return RenameTask(name, found, isIdField: false);
             case TargetKind.Offer:
                 found.Count++;
                 found.Awaited = "offer(*)";
@@ -202,14 +204,15 @@ internal sealed partial class LastingNames
         if (frameworkName != Framework)
         {
             step.Notes.Add($"{ShortId.Shorten(frameworkName)} is not the framework under test");
+            return frameworkName;
         }
 
         // {framework} stands for the first id. A framework with a later id is selected by name.
         var hasFirstId = framework is null || framework == _tested;
-        return frameworkName == Framework && hasFirstId ? _frameworkMarker : frameworkName;
+        return hasFirstId ? _frameworkMarker : frameworkName;
     }
 
-    private string RenameTask(string id, Targets found, bool isId)
+    private string RenameTask(string id, Targets found, bool isIdField)
     {
         found.Count++;
         var stem = StemOf(id);
@@ -222,8 +225,8 @@ internal sealed partial class LastingNames
         // A new master has forgotten the tasks that ended, but their successors tell the name.
         var task = _byId[id].LastOrDefault() ?? _byStem[stem].LastOrDefault();
         var name = task?.Info.Name ?? "";
-        var work = ChooseTaskName(id, name, isId);
-        var selectsByStem = work != id && work != name;
+        var lastingName = ChooseTaskName(id, name, isIdField);
+        var selectsByStem = lastingName != id && lastingName != name;
         if (selectsByStem && !RanSequentially(stem, _byStem))
         {
             found.MarkVague($"task {id} has another id next time, so any like it is taken");
@@ -232,7 +235,7 @@ internal sealed partial class LastingNames
         {
             found.MarkVague($"task {id} is forgotten, so any like it is taken");
         }
-        else if (work == id && RandomPart().IsMatch(id))
+        else if (lastingName == id && RandomPart().IsMatch(id))
         {
             found.Step.Notes.Add($"task {id} may have another id next time");
         }
@@ -243,22 +246,22 @@ internal sealed partial class LastingNames
             var isSuccessor = task.Id.Value != id;
             if (isSuccessor || RanAt(task, found.Step.Action.Entry.Time))
             {
-                found.Awaited = $"task({SelectorWriter.Quote(work)},state=RUNNING)";
+                found.Awaited = $"task({SelectorWriter.Quote(lastingName)},state=RUNNING)";
             }
         }
 
-        return work;
+        return lastingName;
     }
 
     /// <summary>What selects a task next time: its id, its name, or the stem of its id.</summary>
-    private string ChooseTaskName(string id, string name, bool isId)
+    private string ChooseTaskName(string id, string name, bool isIdField)
     {
         if (name == id && !RandomPart().IsMatch(id))
         {
             return id;
         }
 
-        if (!isId && RanSequentially(name, _byName) && IsLasting(name, id))
+        if (!isIdField && RanSequentially(name, _byName) && IsLasting(name, id))
         {
             return name;
         }

@@ -23,16 +23,16 @@ internal sealed class PastRun
     private readonly List<Change> _changes = [];
     private readonly Dictionary<(string? Framework, string Task), string?> _states = [];
     private JournalEntry? _pendingAction;
-    private int _losses;
+    private int _unreplacedTasks;
 
     public PastRun(IClusterJournal journal, ClusterView view)
     {
         var page = new JournalEntry[PageSize];
-        var after = 0L;
-        var last = journal.Last;
-        while (after < last)
+        var lastReadSequence = 0L;
+        var newestSequence = journal.Last;
+        while (lastReadSequence < newestSequence)
         {
-            var count = journal.Read(after, page);
+            var count = journal.Read(lastReadSequence, page);
             if (count == 0)
             {
                 break;
@@ -40,12 +40,12 @@ internal sealed class PastRun
 
             foreach (var entry in page.AsSpan(0, count))
             {
-                if (entry.Sequence != after + 1)
+                if (entry.Sequence != lastReadSequence + 1)
                 {
                     HasGaps = true;
                 }
 
-                after = entry.Sequence;
+                lastReadSequence = entry.Sequence;
                 Observe(entry);
             }
         }
@@ -126,13 +126,20 @@ internal sealed class PastRun
 
         if (state == Running && before != Running)
         {
-            Add(_losses > 0 ? ChangeKind.RanAgain : ChangeKind.Ran, entry);
-            _losses = Math.Max(0, _losses - 1);
+            if (_unreplacedTasks > 0)
+            {
+                Add(ChangeKind.RanAgain, entry);
+                _unreplacedTasks--;
+            }
+            else
+            {
+                Add(ChangeKind.Ran, entry);
+            }
         }
         else if (LostStates.Contains(state) && !LostStates.Contains(before))
         {
             Add(ChangeKind.Lost, entry);
-            _losses++;
+            _unreplacedTasks++;
         }
     }
 

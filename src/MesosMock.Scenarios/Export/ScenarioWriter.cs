@@ -212,17 +212,29 @@ internal static class ScenarioWriter
 
         if (steps.Steps.Any(step => step.Line is not null))
         {
-            var pause = PauseOf(bugs.LastPause - waited);
-            if (bugs.Obstacle is { } obstacle)
+            foreach (var line in ClosingOf(bugs, view, healthy, waited))
             {
-                yield return Comment($"unclear without the next step: {obstacle.Text}");
-                var cures = string.Join(", ", CuresOf(obstacle, view).Select(Quote));
-                yield return $"{{ after = {Quote(pause ?? "0s")}, do = [{cures}] }},";
-                pause = null;
+                yield return line;
             }
-
-            yield return Table(("after", pause), ("expect", healthy), ("within", Within));
         }
+    }
+
+    private static string[] ClosingOf(
+        SeenBugs bugs, ClusterView view, string healthy, TimeSpan waited)
+    {
+        var pause = PauseOf(bugs.LastPause - waited);
+        if (bugs.Obstacle is not { } obstacle)
+        {
+            return [Table(("after", pause), ("expect", healthy), ("within", Within))];
+        }
+
+        var cures = string.Join(", ", CuresOf(obstacle, view).Select(Quote));
+        return
+        [
+            Comment($"unclear without the next step: {obstacle.Text}"),
+            $"{{ after = {Quote(pause ?? "0s")}, do = [{cures}] }},",
+            Table(("expect", healthy), ("within", Within)),
+        ];
     }
 
     /// <summary>The actions that let a framework recover. They heal all faults, since a fault may

@@ -38,14 +38,19 @@ internal sealed class SeenBugs
         _written = [.. steps.Steps.Where(step => step.Line is not null)];
         var framework = steps.Framework;
         var firstActionAt = _written is [var first, ..] ? first.Action.Entry.Time : view.Now;
-        _findings =
-        [
-            .. view.Lint.From(Severity.Warning)
-                .Where(finding => framework is null || finding.Framework == framework.Info.Name)
-                .Where(finding => !isMarked || finding.Last >= firstActionAt)
-                .OrderBy(finding => finding.First)
-                .DistinctBy(finding => finding.Rule),
-        ];
+        IEnumerable<Finding> findings = view.Lint.From(Severity.Warning);
+        if (framework is not null)
+        {
+            findings = findings.Where(finding => finding.Framework == framework.Info.Name);
+        }
+
+        if (isMarked)
+        {
+            findings = findings.Where(finding => finding.Last >= firstActionAt);
+        }
+
+        var oldestFirst = findings.OrderBy(finding => finding.First);
+        _findings = [.. oldestFirst.DistinctBy(finding => finding.Rule)];
         if (_written.Length == 0)
         {
             _frameworkLeftAt = framework?.UnregisteredAt ?? framework?.DisconnectedAt;
@@ -55,12 +60,20 @@ internal sealed class SeenBugs
         var lastEarlyFinding =
             isMarked ? null : _findings.LastOrDefault(finding => finding.First <= firstActionAt);
         Instant?[] earlyBugs = [lastEarlyFinding?.First, _frameworkLeftAt];
-        var lastEarlyBugAt = earlyBugs.Max();
-        IsFoundAtStart = lastEarlyBugAt is not null;
-        FirstPause = lastEarlyBugAt is { } time ? Pad(time - subscribed) : TimeSpan.Zero;
-        LastPause = steps.End is { } end ? FindLastPause(end, run, isMarked) : TimeSpan.Zero;
+        if (earlyBugs.Max() is { } lastEarlyBugAt)
+        {
+            IsFoundAtStart = true;
+            FirstPause = Pad(lastEarlyBugAt - subscribed);
+        }
+
         Obstacle = _written.Select(step => step.Story?.Judgement?.Doubt).LastOrDefault(IsObstacle);
-        if (Obstacle is not null && steps.End is { } lastStepAt)
+        if (steps.End is not { } lastStepAt)
+        {
+            return;
+        }
+
+        LastPause = FindLastPause(lastStepAt, run, isMarked);
+        if (Obstacle is not null)
         {
             // The obstacle lasts about as long as the user has watched it.
             var length = Durations.Min(view.Now - lastStepAt, RecoveryTime);
@@ -134,7 +147,8 @@ internal sealed class SeenBugs
         var start = step.Action.Entry.Time + from;
         var laterChanges =
             _written.SelectMany(StepList.FindPlannedChanges).Where(time => time > start).ToList();
-        if (laterChanges.Count == 0 && step == _written[^1])
+        var isSeenByLastLook = laterChanges.Count == 0 && step == _written[^1];
+        if (isSeenByLastLook)
         {
             return null;
         }

@@ -9,15 +9,15 @@ internal sealed class StepList
     private readonly List<WrittenStep> _steps = [];
     private readonly List<DoneAction> _undoable = [];
     private readonly Dictionary<long, WrittenStep> _written = [];
-    private readonly Dictionary<string, int> _ids = [];
+    private readonly Dictionary<string, int> _idCounts = [];
 
     // Maps the number of a fault's rule in the past run to its number in the scenario.
-    private readonly Dictionary<int, int> _rules = [];
+    private readonly Dictionary<int, int> _newRuleNumbers = [];
     private int _lastRule;
-    private double _speed;
+    private double _lowestSpeed;
 
     // The time of the cluster at which the newest step is over.
-    private Instant? _now;
+    private Instant? _lastStepEnd;
 
     public StepList(PastRun run, ClusterView view, IReadOnlySet<long> marked)
     {
@@ -27,13 +27,13 @@ internal sealed class StepList
             return isChosen && !action.Parsed.Action.Info.IsQuestion;
         }
 
-        _speed = view.Options.Speed;
+        _lowestSpeed = view.Options.Speed;
         _lastRule = view.Options.Faults.Count;
         var first = run.Actions.FirstOrDefault(IsExported);
         _names = new LastingNames(run, view, first?.Entry ?? default);
         foreach (var number in Enumerable.Range(1, _lastRule))
         {
-            _rules[number] = number;
+            _newRuleNumbers[number] = number;
         }
 
         foreach (var action in run.Actions)
@@ -55,10 +55,10 @@ internal sealed class StepList
 
     /// <summary>The time of the cluster at which the newest step is over; null without steps.
     /// </summary>
-    public Instant? End => _now;
+    public Instant? End => _lastStepEnd;
 
     /// <summary>The lowest speed of simulated time in the steps.</summary>
-    public double Speed => _speed;
+    public double Speed => _lowestSpeed;
 
     /// <summary>How long the pauses take.</summary>
     public TimeSpan RealTime { get; private set; }
@@ -79,10 +79,13 @@ internal sealed class StepList
     private void Add(DoneAction action, bool isExported)
     {
         var undone = FindUndone(action);
-        _undoable.RemoveAll(done => ReferenceEquals(done, undone));
         if (undone is null)
         {
             _undoable.Add(action);
+        }
+        else
+        {
+            _undoable.RemoveAll(done => ReferenceEquals(done, undone));
         }
 
         var rule = TrackAddedRule(action);
@@ -103,7 +106,7 @@ internal sealed class StepList
         _written[action.Entry.Sequence] = step;
         if (rule is { } number)
         {
-            _rules[number] = _rules.Count + 1;
+            _newRuleNumbers[number] = _newRuleNumbers.Count + 1;
         }
 
         AdvanceTime(step);
@@ -137,7 +140,8 @@ internal sealed class StepList
                 step.Line = $"undo {{{target.Id}}}";
                 return null;
             case "fault arm" or "fault fire" or "fault disarm" or "fault heal":
-                if (!_rules.TryGetValue(action.Parsed.Arguments.Integer("n"), out var newNumber))
+                var pastNumber = action.Parsed.Arguments.Integer("n");
+                if (!_newRuleNumbers.TryGetValue(pastNumber, out var newNumber))
                 {
                     return "no exported step adds that fault";
                 }
@@ -190,30 +194,30 @@ internal sealed class StepList
         // The verb names the step, unless it says as little as "add" or "set".
         var words = action.Name.Split(' ');
         var word = words is [var noun, "add" or "set"] ? noun : words[^1];
-        var count = _ids.GetValueOrDefault(word) + 1;
-        _ids[word] = count;
+        var count = _idCounts.GetValueOrDefault(word) + 1;
+        _idCounts[word] = count;
         return count == 1 ? word : $"{word}-{count}";
     }
 
     private void AdvanceTime(WrittenStep step)
     {
         var action = step.Action;
-        if (_now is { } previousEnd && action.Entry.Time > previousEnd)
+        if (_lastStepEnd is { } previousEnd && action.Entry.Time > previousEnd)
         {
             step.After = action.Entry.Time - previousEnd;
         }
 
-        _now = action.Entry.Time + action.Facts.TimeJump;
-        RealTime += step.After / _speed;
+        _lastStepEnd = action.Entry.Time + action.Facts.TimeJump;
+        RealTime += step.After / _lowestSpeed;
 
         // Only the lowest speed counts, since an undo may bring it back.
         if (action.Name == "time speed")
         {
-            _speed = Math.Min(_speed, action.Parsed.Arguments.Number("x"));
+            _lowestSpeed = Math.Min(_lowestSpeed, action.Parsed.Arguments.Number("x"));
         }
         else if (action.Name == "panic")
         {
-            _speed = Math.Min(_speed, 1);
+            _lowestSpeed = Math.Min(_lowestSpeed, 1);
         }
     }
 

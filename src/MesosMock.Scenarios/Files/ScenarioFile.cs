@@ -128,7 +128,8 @@ internal sealed class ScenarioTable(ScenarioFile file, TomlTable table, string p
             return null;
         }
 
-        var mayBeNumber = !takes(text) && filled != text.Value;
+        var hadVariables = filled != text.Value;
+        var mayBeNumber = !takes(text) && hadVariables;
         if (mayBeNumber && long.TryParse(filled, CultureInfo.InvariantCulture, out var number))
         {
             return new TomlInteger(number, text.Span);

@@ -66,16 +66,17 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
     private List<Step> ReadSteps(ScenarioTable parent, string prefix)
     {
         var value = parent.Find(StepKey);
+        if (value is TomlUnreadable)
+        {
+            return [];
+        }
+
         var items = (value as TomlArray)?.Items ?? [];
         var areAllTables = items.TrueForAll(item => item is TomlTable or TomlUnreadable);
         if (items.Count == 0 || !areAllTables)
         {
-            if (value is not TomlUnreadable)
-            {
-                parent.Report(
-                    StepKey, "steps are missing; allowed: step = [{…}, {…}] or tables [[step]]");
-            }
-
+            parent.Report(
+                StepKey, "steps are missing; allowed: step = [{…}, {…}] or tables [[step]]");
             return [];
         }
 
@@ -117,15 +118,17 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
         var verb = verbIndex < 0 ? Verb.Do : (Verb)verbIndex;
         var step = ReadTimes(table, new Step(number, table.Line, verb));
         step = ReadLinks(table, step);
-        if (verbs.Length == 1)
+        if (verbs.Length != 1)
         {
-            CheckKeys(table, step);
-            step = ReadVerb(table, step, verbs[0]);
-            step = step with { AwaitedEvent = ReadLeadingEvent(step.Expression ?? "") };
+            // The step is invalid, but others may refer to its id.
+            RegisterId(table, step);
+            return null;
         }
 
-        step = ReadId(table, step);
-        return verbs.Length == 1 ? step : null;
+        CheckKeys(table, step);
+        step = ReadVerb(table, step, verbs[0]);
+        var id = RegisterId(table, step);
+        return step with { Id = id, AwaitedEvent = ReadLeadingEvent(step.Expression ?? "") };
     }
 
     private static Step ReadTimes(ScenarioTable table, Step step) => step with
@@ -184,7 +187,8 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
         };
     }
 
-    private Step ReadId(ScenarioTable table, Step step)
+    /// <returns>The id of the step; null without one.</returns>
+    private string? RegisterId(ScenarioTable table, Step step)
     {
         if (table.TryRead("id", Word, out var id))
         {
@@ -198,7 +202,7 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
             _openUntils.Add((table, until));
         }
 
-        return step with { Id = id };
+        return id;
     }
 
     private static void CheckKeys(ScenarioTable table, Step step)
@@ -394,13 +398,14 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
     private string? ReadText(
         ScenarioTable table, string key, TomlValue? value, Func<string, string?> check)
     {
+        if (value is null or TomlUnreadable)
+        {
+            return null;
+        }
+
         if (value is not TomlString text)
         {
-            if (value is not (null or TomlUnreadable))
-            {
-                table.Report(value.Span, $"{key} is {value.TypeName}; allowed: a text");
-            }
-
+            table.Report(value.Span, $"{key} is {value.TypeName}; allowed: a text");
             return null;
         }
 

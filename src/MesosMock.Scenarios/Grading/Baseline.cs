@@ -63,10 +63,14 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
             return null;
         }
 
-        var isCovered = result.Verdict == Verdict.Unclear
-            ? known.Verdict == word
-            : Array.IndexOf(Scale, known.Verdict) >= Array.IndexOf(Scale, word);
-        return isCovered ? known : null;
+        if (result.Verdict == Verdict.Unclear)
+        {
+            return known.Verdict == word ? known : null;
+        }
+
+        var actualRank = Array.IndexOf(Scale, word);
+        var worstExcusedRank = Array.IndexOf(Scale, known.Verdict);
+        return actualRank <= worstExcusedRank ? known : null;
     }
 
     /// <summary>This baseline after a grade. Reasons stay, and so do checks that were not judged.

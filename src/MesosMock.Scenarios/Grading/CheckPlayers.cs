@@ -129,7 +129,7 @@ internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : IChec
 {
     private readonly Lock _lock = new();
     private Task _playing = Task.CompletedTask;
-    private CheckResult? _last;
+    private CheckResult? _lastResult;
 
     // Why no more checks can be done; null while they can.
     private string? _abortReason;
@@ -174,18 +174,18 @@ internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : IChec
 
     private async Task<CheckResult> PlayUnlessAbortedAsync(Check check, FrameworkFacts facts)
     {
-        if (_abortReason is null && _last is not null)
+        if (_abortReason is null && _lastResult is not null)
         {
-            _abortReason = await HealOrExplainAsync(_last, facts);
+            _abortReason = await HealOrExplainAsync(_lastResult, facts);
         }
 
         if (_abortReason is null)
         {
-            _last = await bed.PlayAsync(check, facts, isSteady: false);
-            return _last;
+            _lastResult = await bed.PlayAsync(check, facts, isSteady: false);
+            return _lastResult;
         }
 
-        var wasAllowedToLeave = _last?.Check.Ending == Ending.Open;
+        var wasAllowedToLeave = _lastResult?.Check.Ending == Ending.Open;
         return wasAllowedToLeave
             ? new(check, Verdict.NotApplicable, "the framework left, which the last check allows")
             : new(check, Verdict.Unclear, _abortReason);
@@ -211,8 +211,8 @@ internal sealed class KeepingPlayer(TestBed bed, IGradeListener listener)
 {
     // A check may require several others, which are asked for at once.
     private readonly SemaphoreSlim _turn = new(1);
-    private CheckResult? _last;
-    private ScenarioResult? _newStart;
+    private CheckResult? _lastResult;
+    private ScenarioResult? _lastStart;
 
     public async Task<CheckResult> PlayAsync(Check check, FrameworkFacts facts)
     {
@@ -240,48 +240,50 @@ internal sealed class KeepingPlayer(TestBed bed, IGradeListener listener)
     {
         if (!await TryHealAsync(facts))
         {
-            _last = await PlayOnNewMockAsync(check, facts);
-            return _last;
+            _lastResult = await PlayOnNewMockAsync(check, facts);
+            return _lastResult;
         }
 
         var result = await bed.PlayAsync(check, facts, isSteady: true);
-        _last = result;
+        _lastResult = result;
 
         // Earlier checks may have lengthened the framework's backoff, so a bad result is tried
         // again on a new mock. That is not possible for a database, whose volumes are on this one.
         var isBad = result.Verdict == Verdict.Fail || result.WeakReason == WeakReason.Slow;
-        if (!isBad || facts.Seen.HasVolumes)
+        var needsRetry = isBad && !facts.Seen.HasVolumes;
+        if (!needsRetry)
         {
             return result;
         }
 
-        _last = await PlayOnNewMockAsync(check, facts);
-        var isRetryInconclusive = _last.Verdict is Verdict.Unclear or Verdict.NotApplicable;
-        return isRetryInconclusive ? result : _last;
+        _lastResult = await PlayOnNewMockAsync(check, facts);
+        var isRetryInconclusive = _lastResult.Verdict is Verdict.Unclear or Verdict.NotApplicable;
+        return isRetryInconclusive ? result : _lastResult;
     }
 
     /// <returns>Whether the next check can use the same mock.</returns>
     private async Task<bool> TryHealAsync(FrameworkFacts facts)
     {
-        if (_last is { Verdict: Verdict.Fail } or { HasFailedToStart: true })
+        if (_lastResult is { Verdict: Verdict.Fail } or { HasFailedToStart: true })
         {
             return false;
         }
 
-        var healed = await SharedPlayer.HealAsync(bed, _last, facts);
+        var healed = await SharedPlayer.HealAsync(bed, _lastResult, facts);
         return healed.Verdict == Verdict.Pass;
     }
 
     private async Task<CheckResult> PlayOnNewMockAsync(Check check, FrameworkFacts facts)
     {
         // After a failed start no other is tried, since the old state would make it fail, too.
-        if (_newStart is null or { Verdict: Verdict.Pass })
+        if (_lastStart is { Verdict: not Verdict.Pass } failedStart)
         {
-            _newStart = await Probe.StartAsync(bed, facts);
+            return CheckVerdict.JudgeFailedStart(check, failedStart);
         }
 
-        return _newStart.Verdict == Verdict.Pass
+        _lastStart = await Probe.StartAsync(bed, facts);
+        return _lastStart.Verdict == Verdict.Pass
             ? await bed.PlayAsync(check, facts, isSteady: true)
-            : CheckVerdict.JudgeFailedStart(check, _newStart);
+            : CheckVerdict.JudgeFailedStart(check, _lastStart);
     }
 }

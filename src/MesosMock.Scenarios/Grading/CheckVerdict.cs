@@ -34,7 +34,7 @@ internal sealed class CheckVerdict(
     /// <summary>Why a scenario did not get to its end.</summary>
     public static string WhyStopped(ScenarioResult result)
     {
-        var step = result.Steps.FirstOrDefault(step => step.Verdict >= Verdict.Unclear);
+        var step = result.Steps.FirstOrDefault(HasEndedScenario);
         if (step is null)
         {
             return result.AbortReason ?? "";
@@ -128,14 +128,21 @@ internal sealed class CheckVerdict(
         return worst ?? plain with { Sentence = DescribeRecovery() + DescribeMethod() };
     }
 
+    private static bool HasEndedScenario(StepResult step) =>
+        step.Verdict is Verdict.Unclear or Verdict.NotApplicable;
+
     /// <summary>A failure outranks even a verdict that has ended the scenario.</summary>
     private static (bool IsFailure, Verdict Verdict, Damage? Damage) RankOf(CheckResult judged) =>
         (judged.Verdict == Verdict.Fail, judged.Verdict, judged.Damage);
 
     private bool IsWorseThanBaseline(ProvenFinding proven)
     {
-        var isInBaseline = facts.BaselineRules.TryGetValue(proven.Finding.Rule, out var usual);
-        return !isInBaseline || proven.Finding.Severity > usual;
+        if (facts.BaselineRules.TryGetValue(proven.Finding.Rule, out var baselineSeverity))
+        {
+            return proven.Finding.Severity > baselineSeverity;
+        }
+
+        return true;
     }
 
     /// <summary>A finding must not hide that the framework has recovered.</summary>
@@ -210,23 +217,28 @@ internal sealed class CheckVerdict(
             sentence += $", and {Counts.Of(found.Length - 1, "more finding")}";
         }
 
-        // The finding's own entries do not show the failure that led to it, so those of the
-        // scenario are added. An entry after the finding's last one cannot be decisive.
-        var lastEntry = evidence.Count > 0 ? evidence[^1].Sequence : long.MaxValue;
-        var context = plain.Evidence.Select(
-            entry => entry with { IsDecisive = entry.IsDecisive && entry.Sequence <= lastEntry });
         plain = plain with
         {
-            Evidence =
-            [
-                .. evidence.UnionBy(context, entry => entry.Sequence)
-                    .OrderBy(entry => entry.Sequence),
-            ],
+            Evidence = AddContext(evidence, plain.Evidence),
             Rule = finding.Rule,
         };
         return severity == Severity.Error
             ? Failed(plain, DamageOf(finding.Rule), sentence)
             : Weak(plain, WeakReason.Noisy, sentence);
+    }
+
+    /// <summary>A finding's own entries do not show the failure that led to it, so those of the
+    /// scenario are added.</summary>
+    private static Evidence[] AddContext(
+        IReadOnlyList<Evidence> ofFinding, IReadOnlyList<Evidence> ofScenario)
+    {
+        var context = ofScenario.Select(
+            entry => IsAfterFinding(entry) ? entry with { IsDecisive = false } : entry);
+        var merged = ofFinding.UnionBy(context, entry => entry.Sequence);
+        return [.. merged.OrderBy(entry => entry.Sequence)];
+
+        bool IsAfterFinding(Evidence entry) =>
+            ofFinding.Count > 0 && entry.Sequence > ofFinding[^1].Sequence;
     }
 
     private static Damage DamageOf(string rule) => rule switch
@@ -272,7 +284,7 @@ internal sealed class CheckVerdict(
     /// <returns>Null if the step has nothing to tell.</returns>
     private CheckResult? JudgeStep(CheckResult plain, StepResult step, CheckStep source)
     {
-        if (step.Verdict <= Verdict.Pass)
+        if (step.Verdict is Verdict.Skipped or Verdict.Open or Verdict.Pass)
         {
             return null;
         }
@@ -289,7 +301,7 @@ internal sealed class CheckVerdict(
 
         // A framework that the first failure has ended cannot meet the second.
         var isHung = !check.MayExit && !Framework.HasExited && Framework.DeadFor >= file.Prompt;
-        if (step.Verdict >= Verdict.Unclear && isHung && Framework.Problem is { } death)
+        if (HasEndedScenario(step) && isHung && Framework.Problem is { } death)
         {
             plain = plain with { Problem = death, DecidingProblem = death.Kind };
             return Failed(plain, Damage.Dead, death.Text);

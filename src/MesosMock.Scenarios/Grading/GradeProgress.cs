@@ -23,7 +23,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     private readonly bool _isTerminal;
     private readonly ITimer _timer;
     private readonly List<(Check Check, long Start)> _running = [];
-    private HashSet<Check> _open;
+    private HashSet<Check> _pending;
     private int _jobs;
     private int _statusLength;
     private long _printedAt;
@@ -34,7 +34,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
         _output = output;
         _isTerminal = isTerminal;
         _time = time;
-        _open = [.. plan.Checks];
+        _pending = [.. plan.Checks];
         _jobs = plan.Jobs;
         _printedAt = time.GetTimestamp();
         _timer = time.CreateTimer(
@@ -64,17 +64,18 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     public void OnProbed(FrameworkFacts facts)
     {
         OnNote(GradeText.DescribeFramework(facts));
-        _open.RemoveWhere(check => facts.FindUnmetNeed(check.Needs) is not null);
-        if (facts.AbortReason is not null || _open.Count <= 1)
+        _pending.RemoveWhere(check => facts.FindUnmetNeed(check.Needs) is not null);
+        if (facts.AbortReason is not null || _pending.Count <= 1)
         {
             return;
         }
 
-        var note = $"{Counts.Of(_open.Count, "check")} will take about {Text(Estimate(_jobs))}";
+        var note =
+            $"{Counts.Of(_pending.Count, "check")} will take about {Text(Estimate(_jobs))}";
         if (_jobs <= 1 && !_plan.IsByHand)
         {
-            note += $", or {Text(Estimate(_open.Count))} with --jobs {_open.Count} if the "
-                + "framework has no fixed port and keeps its state in {state_dir}";
+            note += $", or {Text(Estimate(_pending.Count))} with --jobs {_pending.Count} if "
+                + "the framework has no fixed port and keeps its state in {state_dir}";
         }
 
         OnNote(note);
@@ -92,13 +93,13 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     public void OnEnd(Check check) => Redraw(() => _running.RemoveAt(IndexOfRunning(check)));
 
     public void OnResult(CheckResult result) =>
-        Show(GradeText.Progress(result), () => _open.Remove(result.Check));
+        Show(GradeText.Progress(result), () => _pending.Remove(result.Check));
 
     public void OnConflict(string why) => Show(
         Wrap("", $"starting again with --jobs 1, since {why}"),
         () =>
         {
-            _open = [.. _plan.Checks];
+            _pending = [.. _plan.Checks];
             _jobs = 1;
         });
 
@@ -112,7 +113,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
 
     private TimeSpan Estimate(int jobs)
     {
-        double[] secondsLeft = [.. _open.Select(check => EstimateSecondsLeft(check, jobs))];
+        double[] secondsLeft = [.. _pending.Select(check => EstimateSecondsLeft(check, jobs))];
         var longest = secondsLeft.DefaultIfEmpty().Max();
         return TimeSpan.FromSeconds(Math.Max(secondsLeft.Sum() / jobs, longest));
     }
@@ -142,7 +143,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     /// <summary>In a parallel run, a check waits for the checks that it requires.</summary>
     private TimeSpan EstimateWait(Check check)
     {
-        var awaited = check.Requires.Select(CheckCatalogue.Find).Where(_open.Contains);
+        var awaited = check.Requires.Select(CheckCatalogue.Find).Where(_pending.Contains);
         return awaited.Select(other => other.Estimate).DefaultIfEmpty().Max();
     }
 
@@ -150,7 +151,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     {
         var total = _plan.Checks.Count;
         var progress = Status?.Invoke()
-            ?? $"{total - _open.Count} of {total} done, about {Text(Estimate(_jobs))} left";
+            ?? $"{total - _pending.Count} of {total} done, about {Text(Estimate(_jobs))} left";
         var ids = string.Join(", ", _running.Select(other => other.Check.Id));
         var line = $"{progress}; running: {ids}";
         var rest = $"… ({_running.Count})";

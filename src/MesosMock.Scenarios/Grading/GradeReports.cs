@@ -72,7 +72,8 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         foreach (var kind in kinds)
         {
             // If there are too many, the last annotation counts the rest.
-            var shown = kind.Count() > AnnotationsMax ? AnnotationsMax - 1 : AnnotationsMax;
+            var areTooMany = kind.Count() > AnnotationsMax;
+            var shown = areTooMany ? AnnotationsMax - 1 : kind.Count();
             foreach (var check in kind.Take(shown))
             {
                 var again = TerminalLines.Join(grade.Again(check.Check));
@@ -80,7 +81,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
                     + $"{Escape(check.Sentence)}%0Aagain: {Escape(again)}";
             }
 
-            if (kind.Count() > shown)
+            if (areTooMany)
             {
                 yield return $"::{kind.Key} title={Title}::{kind.Count() - shown} more in the log";
             }
@@ -140,10 +141,14 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         var outcome = result.Verdict switch
         {
             Verdict.NotApplicable or Verdict.Skipped => JUnitOutcome.Skipped,
-            Verdict.Unclear => known is null ? JUnitOutcome.Error : JUnitOutcome.Skipped,
-            _ when !grade.Fails(result) => JUnitOutcome.Passed,
-            _ => known is null ? JUnitOutcome.Failure : JUnitOutcome.Skipped,
+            Verdict.Unclear => JUnitOutcome.Error,
+            _ => grade.Fails(result) ? JUnitOutcome.Failure : JUnitOutcome.Passed,
         };
+        if (known is not null && outcome != JUnitOutcome.Passed)
+        {
+            outcome = JUnitOutcome.Skipped;
+        }
+
         var id = result.Check.Id;
         var family = id.Split('-')[0];
         return new JUnitCase($"grade.{family}", id, result.Duration, outcome)

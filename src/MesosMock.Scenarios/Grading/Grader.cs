@@ -212,15 +212,18 @@ internal sealed class Grader(
     }
 
     private async Task<CheckResult> JudgeAsync(
-        Check check, ICheckPlayer player, Task<CheckResult>[] earlier, Task<FrameworkFacts> known)
+        Check check,
+        ICheckPlayer player,
+        Task<CheckResult>[] requiredRuns,
+        Task<FrameworkFacts> learnedFacts)
     {
-        var required = await Task.WhenAll(earlier);
+        var required = await Task.WhenAll(requiredRuns);
         if (FindUnmetRequirement(check, required) is { } lack)
         {
             return Report(new CheckResult(check, Verdict.NotApplicable, lack));
         }
 
-        var facts = await known;
+        var facts = await learnedFacts;
         var result = await player.PlayAsync(check, facts);
         if (result.HasReplacedHealthyTask && await KillsWithoutFaultAsync(result, player))
         {
@@ -234,9 +237,7 @@ internal sealed class Grader(
     /// should fail one check, and not all that build on it.</summary>
     private string? FindUnmetRequirement(Check check, CheckResult[] earlier)
     {
-        var unrecovered = earlier
-            .Where(result => result.Verdict != Verdict.Unclear)
-            .FirstOrDefault(result => !result.HasRecovered || result.Damage is > Damage.Wrong);
+        var unrecovered = Array.Find(earlier, BlocksLaterChecks);
         if (unrecovered is not null)
         {
             return unrecovered.Verdict == Verdict.NotApplicable
@@ -252,6 +253,17 @@ internal sealed class Grader(
         var messages = earlier.SelectMany(result => result.Timeline.Messages);
         var calls = messages.Select(message => message.Text).Concat(_facts.Calls);
         return calls.Contains(neededCall) ? null : $"it sends no {neededCall}";
+    }
+
+    private static bool BlocksLaterChecks(CheckResult result)
+    {
+        if (result.Verdict == Verdict.Unclear)
+        {
+            return false;
+        }
+
+        var hasSevereDamage = result.Damage is > Damage.Wrong;
+        return hasSevereDamage || !result.HasRecovered;
     }
 
     /// <summary>Runs the framework for the same time without a fault. If it kills a task then, too,

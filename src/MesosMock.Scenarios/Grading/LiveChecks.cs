@@ -16,8 +16,7 @@ internal sealed record LiveChecks(
         .. CheckCatalogue.All
             .OrderBy(MayEndFramework)
             .ThenBy(check => check.Profile)
-            .ThenByDescending(check => check == CheckCatalogue.TaskFailed) // first of its profile
-            .ThenBy(check => check == CheckCatalogue.Baseline), // last of its profile
+            .ThenBy(PlaceInProfile),
     ];
 
     public static bool MayEndFramework(Check check) =>
@@ -59,6 +58,19 @@ internal sealed record LiveChecks(
     {
         var plan = new RunPlan(Command: null, Work: null) { OnAction = onAction };
         return new LiveRunner(new ScenarioRunner(Server, Setup, plan, Time), framework);
+    }
+
+    private static int PlaceInProfile(Check check)
+    {
+        const int First = 0;
+        const int Middle = 1;
+        const int Last = 2;
+        if (check == CheckCatalogue.TaskFailed)
+        {
+            return First;
+        }
+
+        return check == CheckCatalogue.Baseline ? Last : Middle;
     }
 
     private static bool NeedsProcess(Check check) =>

@@ -29,8 +29,8 @@ internal sealed class LivePlay(
     private readonly ConcurrentDictionary<long, ActionInfo?> _ownActions = [];
     private long? _firstEntry;
 
-    // The last speed other than 1 that the clock had during the check; 1 if it had none.
-    private double _speed = 1;
+    // The last speed other than 1 that the clock had during the check; null if it had none.
+    private double? _changedSpeed;
     private bool _wasPaused;
 
     private MasterServer Server => live.Server;
@@ -78,7 +78,7 @@ internal sealed class LivePlay(
             });
             if (clock.Speed is not 1)
             {
-                _speed = clock.Speed;
+                _changedSpeed = clock.Speed;
             }
 
             _wasPaused = clock.IsPaused;
@@ -211,9 +211,9 @@ internal sealed class LivePlay(
     /// <returns>Null if nothing else can have caused a bad verdict.</returns>
     private Doubt? FindDoubt(CheckResult result, ClusterView before, ClusterView after)
     {
-        if (_speed is not 1)
+        if (_changedSpeed is { } factor)
         {
-            var speed = string.Create(CultureInfo.InvariantCulture, $"at {_speed:0.###}x");
+            var speed = string.Create(CultureInfo.InvariantCulture, $"at {factor:0.###}x");
             return new(DoubtKind.ClockChanged, speed);
         }
 
@@ -229,17 +229,24 @@ internal sealed class LivePlay(
             return new(DoubtKind.SameName, name ?? "");
         }
 
-        // An agent that stays away was away when the steady state was learned.
-        var fault = before.ActiveChanges
-            .Where(item => item.Kind != ActiveChangeKind.Clock)
-            .FirstOrDefault(item => item is not { Kind: ActiveChangeKind.Agent, Until: null });
         var isDecidedByJudge = result.Problem is not null;
-        if (fault is null || isDecidedByJudge)
+        if (isDecidedByJudge)
         {
             return null;
         }
 
-        return new Doubt(DoubtKind.FaultActive, fault.Text);
+        foreach (var change in before.ActiveChanges)
+        {
+            // An agent that stays away was away when the steady state was learned.
+            var isAgentAwayForGood = change is { Kind: ActiveChangeKind.Agent, Until: null };
+            var isHarmless = isAgentAwayForGood || change.Kind == ActiveChangeKind.Clock;
+            if (!isHarmless)
+            {
+                return new Doubt(DoubtKind.FaultActive, change.Text);
+            }
+        }
+
+        return null;
     }
 
     /// <summary>Ends what the check has left active. If the user has acted meanwhile, some of

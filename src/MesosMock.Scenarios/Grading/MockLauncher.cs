@@ -18,10 +18,10 @@ internal sealed class MockLauncher(
     private static readonly EnumerationOptions AllEntries =
         new() { AttributesToSkip = FileAttributes.None };
 
-    private int _count;
+    private int _zooKeeperNodes;
     private int _port;
     private IReadOnlyList<int>? _followerPorts;
-    private ScenarioRunner? _newest;
+    private ScenarioRunner? _newestRunner;
 
     /// <inheritdoc cref="GradePlan.HasStatePerMock"/>
     public bool HasStatePerMock()
@@ -31,7 +31,7 @@ internal sealed class MockLauncher(
             return true;
         }
 
-        var folder = _newest?.FindStateFolder();
+        var folder = _newestRunner?.FindStateFolder();
         return Directory.Exists(folder)
             && Directory.EnumerateFileSystemEntries(folder, "*", AllEntries).Any();
     }
@@ -53,7 +53,7 @@ internal sealed class MockLauncher(
         }
         finally
         {
-            _newest = runner;
+            _newestRunner = runner;
             _ = AllowNextStartAsync(runner?.Subscribed ?? Task.CompletedTask); // it cannot fail
         }
     }
@@ -72,7 +72,7 @@ internal sealed class MockLauncher(
             return options;
         }
 
-        var number = Interlocked.Increment(ref _count);
+        var number = Interlocked.Increment(ref _zooKeeperNodes);
         return options with { ZooKeeper = $"{url.TrimEnd('/')}/{number}" };
     }
 

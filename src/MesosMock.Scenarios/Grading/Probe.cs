@@ -13,7 +13,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
 
     private static readonly CheckStep Steady = new("wait = 'steady', within = '{patience}'");
 
-    private readonly List<ScenarioResult> _seen = [];
+    private readonly List<ScenarioResult> _results = [];
     private bool _needsWork;
 
     /// <summary>Waits two minutes for the work of a job, plus the quiet time that shows the end of
@@ -21,16 +21,16 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     public static CheckStep EndOfJob { get; } = new("need = 'steady', within = '155s'");
 
     /// <summary>The last scenario, with the findings and the time of all.</summary>
-    public ScenarioResult Result => _seen[^1] with
+    public ScenarioResult Result => _results[^1] with
     {
-        Duration = _seen.Aggregate(TimeSpan.Zero, (sum, result) => sum + result.Duration),
+        Duration = _results.Aggregate(TimeSpan.Zero, (sum, result) => sum + result.Duration),
         Findings = [.. NewestFindings().Select(proven => proven with { IsLate = false })],
     };
 
-    private ScenarioResult Last => _seen[^1];
+    private ScenarioResult LastRun => _results[^1];
 
     /// <summary>Whether the last scenario ended because a <c>need</c> timed out.</summary>
-    private bool IsNeedUnmet => Last.Verdict == Verdict.NotApplicable;
+    private bool IsNeedUnmet => LastRun.Verdict == Verdict.NotApplicable;
 
     /// <summary>Starts a framework that is known as a service or as idle, and lets it get steady.
     /// </summary>
@@ -52,7 +52,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     {
         _needsWork = plan is { Kind: FrameworkKind.Batch, HasWork: true };
         var facts = await ObserveAsync();
-        if (StaleState.IsShownBy(_seen[0].Framework) && !plan.IsByHand)
+        if (StaleState.IsShownBy(_results[0].Framework) && !plan.IsByHand)
         {
             // With old state it may do less than it is meant to, or nothing.
             listener.OnNote($"warning: {StaleState.Advice}");
@@ -62,11 +62,11 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             }
         }
 
-        var messages = _seen.SelectMany(result => result.Timeline.Messages);
+        var messages = _results.SelectMany(result => result.Timeline.Messages);
         var findings = CheckVerdict.FindingsOf(Result).Select(proven => proven.Finding);
         facts = facts with
         {
-            Seen = Last.Framework,
+            Seen = LastRun.Framework,
             Calls = [.. messages.Select(call => call.Text).Distinct()],
             NeedsWork = _needsWork,
             BaselineRules = FrameworkFacts.WorstSeverityByRule(findings),
@@ -83,7 +83,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     /// <summary>The last occurrence of each finding in all scenarios, the oldest first.</summary>
     private IEnumerable<ProvenFinding> NewestFindings()
     {
-        var newestFirst = _seen.SelectMany(result => result.Findings).Reverse();
+        var newestFirst = _results.SelectMany(result => result.Findings).Reverse();
         var distinct = newestFirst.DistinctBy(
             proven => (proven.Finding.Rule, proven.Finding.Framework, proven.Finding.Subject));
         return distinct.Reverse();
@@ -115,13 +115,13 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         if (!hasTasks)
         {
             var mayBeIdle = plan.Kind is null && plan.Replicas is null;
-            if (mayBeIdle && IsNeedUnmet && !Last.Framework.HasExited)
+            if (mayBeIdle && IsNeedUnmet && !LastRun.Framework.HasExited)
             {
                 var idle = new FrameworkFacts(FrameworkKind.Idle, "no task ran in 60 s");
                 return await LearnReplicasAsync(idle);
             }
 
-            return await TryAsJobAsync(Aborted());
+            return await ReconsiderAsJobAsync(Aborted());
         }
 
         var service = await LearnReplicasAsync(new FrameworkFacts(FrameworkKind.Service, Given));
@@ -131,14 +131,14 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             return await FindKindByFinishingTaskAsync();
         }
 
-        return await TryAsJobAsync(service);
+        return await ReconsiderAsJobAsync(service);
     }
 
     /// <summary>Runs the framework as a batch job if a task has finished by itself, as real tasks
     /// do. Otherwise the given facts stay.</summary>
-    private async Task<FrameworkFacts> TryAsJobAsync(FrameworkFacts facts)
+    private async Task<FrameworkFacts> ReconsiderAsJobAsync(FrameworkFacts facts)
     {
-        var hasFinishedTask = _seen
+        var hasFinishedTask = _results
             .SelectMany(result => result.Timeline.Lanes)
             .SelectMany(lane => lane.Stretches)
             .Any(stretch => stretch.State == "TASK_FINISHED");
@@ -164,7 +164,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
                 return facts;
             }
 
-            if (!IsNeedUnmet || Last.Framework.HasExited)
+            if (!IsNeedUnmet || LastRun.Framework.HasExited)
             {
                 break;
             }
@@ -180,10 +180,10 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             new Assumptions(),
             new CheckStep("do = 'tasks force task({task}) FINISHED'"),
             new CheckStep("need = 'steady', within = '35s'"));
-        var finished = Last.Timeline.Lanes.FirstOrDefault(
+        var finished = LastRun.Timeline.Lanes.FirstOrDefault(
             lane => lane.Kind == LaneKind.Task && lane.HasEnded)?.Work;
-        var hasRunAgain = Last.Framework.Naming != WorkCensus.NumbersOnly
-            && Last.Timeline.Launches.Any(lane => lane.Work == finished);
+        var hasRunAgain = LastRun.Framework.Naming != WorkCensus.NumbersOnly
+            && LastRun.Timeline.Launches.Any(lane => lane.Work == finished);
         if (isAsBefore && hasRunAgain)
         {
             return new(FrameworkKind.Service, $"{finished} ran again after it had finished");
@@ -214,8 +214,8 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         {
             NeedsWork = _needsWork,
         };
-        _seen.Add(await StartAsync(bed, queue));
-        return Last.Verdict == Verdict.Pass ? await LearnReplicasAsync(queue) : Aborted();
+        _results.Add(await StartAsync(bed, queue));
+        return LastRun.Verdict == Verdict.Pass ? await LearnReplicasAsync(queue) : Aborted();
     }
 
     private bool MayHaveCheckpoint(FrameworkFacts? facts) =>
@@ -237,8 +237,8 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         var isOver = await TryStepsAsync(
             new Assumptions { Kind = FrameworkKind.Batch },
             [.. CheckFile.OpeningOfJob(_needsWork), EndOfJob]);
-        var job = Last.Framework.Job;
-        if (Last is { Verdict: Verdict.Unclear, Framework: { HasExited: true, ExitCode: 0 } })
+        var job = LastRun.Framework.Job;
+        if (LastRun is { Verdict: Verdict.Unclear, Framework: { HasExited: true, ExitCode: 0 } })
         {
             return Aborted("it exited before a task ran; if the job saves its progress, let it "
                 + "use {state_dir}, or delete that state with --reset CMD");
@@ -261,8 +261,8 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         }
 
         // The last step has also waited for the quiet time, unless the process has exited.
-        var quiet = Last.Framework.HasExited ? TimeSpan.Zero : Steadiness.JobEndTime;
-        var time = Last.Steps[^1].Duration;
+        var quiet = LastRun.Framework.HasExited ? TimeSpan.Zero : Steadiness.JobEndTime;
+        var time = LastRun.Steps[^1].Duration;
         if (time > quiet)
         {
             time -= quiet;
@@ -278,10 +278,10 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     private async Task<bool> TryStepsAsync(
         Assumptions assumptions, params IReadOnlyList<CheckStep> steps)
     {
-        _seen.Add(await bed.PlayAsync(assumptions, steps));
-        return Last.Verdict == Verdict.Pass;
+        _results.Add(await bed.PlayAsync(assumptions, steps));
+        return LastRun.Verdict == Verdict.Pass;
     }
 
     private FrameworkFacts Aborted(string? why = null) =>
-        new(FrameworkKind.Service, "") { AbortReason = why ?? CheckVerdict.WhyStopped(Last) };
+        new(FrameworkKind.Service, "") { AbortReason = why ?? CheckVerdict.WhyStopped(LastRun) };
 }

@@ -101,11 +101,13 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         _time = time;
         _onOutput = options.OnOutput;
 
+        var program = start.FileName;
+
         // Arguments in one text cannot be combined with a list, and then it gets no group.
         if (options.MayHaveGroup && NewSession is not null && start.Arguments.Length == 0)
         {
             start.ArgumentList.Insert(0, "--");
-            start.ArgumentList.Insert(1, start.FileName);
+            start.ArgumentList.Insert(1, program);
             start.FileName = NewSession;
             _hasGroup = true;
         }
@@ -141,9 +143,9 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         {
             // This takes setsid out again. The caller may reuse the start info, and a second
             // setsid would fork and exit.
-            start.FileName = start.ArgumentList[1];
-            start.ArgumentList.RemoveAt(0);
-            start.ArgumentList.RemoveAt(0);
+            start.FileName = program;
+            start.ArgumentList.Remove("--");
+            start.ArgumentList.Remove(program);
         }
     }
 
@@ -310,6 +312,14 @@ internal sealed partial class ChildProcess : IFrameworkProcess
             return false;
         }
 
+        var hasReachedDescendant = TrySignalDescendants(signal);
+        var hasReachedProcess = TrySignalGroupOrProcess(process, signal);
+        return hasReachedDescendant || hasReachedProcess;
+    }
+
+    /// <summary>Also forgets the descendants that have ended.</summary>
+    private bool TrySignalDescendants(int signal)
+    {
         var survivors = new List<int>();
         foreach (var id in _descendants)
         {
@@ -320,13 +330,17 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         }
 
         _descendants = [.. survivors];
+        return survivors.Count > 0;
+    }
 
+    private static bool TrySignalGroupOrProcess(Process process, int signal)
+    {
         // The number of an ended process is only given out again when its group is empty.
         var hasExited = process.HasExited;
         var isIdReused = hasExited && TrySignal(process.Id, SignalNone);
         if (isIdReused)
         {
-            return _descendants.Length > 0;
+            return false;
         }
 
         // A negative id stands for the process group.
@@ -335,12 +349,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
             return true;
         }
 
-        if (!hasExited && TrySignal(process.Id, signal))
-        {
-            return true;
-        }
-
-        return _descendants.Length > 0;
+        return !hasExited && TrySignal(process.Id, signal);
     }
 
     /// <summary>The terminal's signals do not reach another session. This passes on SIGQUIT, which

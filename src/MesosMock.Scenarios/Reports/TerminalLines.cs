@@ -103,19 +103,21 @@ internal static partial class TerminalLines
     /// of Windows have no such sign in common, so there it is one line.</summary>
     public static List<string> Again(string indent, IEnumerable<string> words)
     {
-        List<string> lines = [$"{indent}again:"];
+        var lines = new List<string>();
+        var line = $"{indent}again:";
         foreach (var word in words.Select(word => SafeText.Of(Quote(word))))
         {
-            var extended = $"{lines[^1]} {word}{Continuation}";
-            if (extended.Length > Columns && !OperatingSystem.IsWindows())
+            var isTooLong = $"{line} {word}{Continuation}".Length > Columns;
+            if (isTooLong && !OperatingSystem.IsWindows())
             {
-                lines[^1] += Continuation;
-                lines.Add($"{indent}  ");
+                lines.Add(line + Continuation);
+                line = $"{indent}  ";
             }
 
-            lines[^1] += $" {word}";
+            line += $" {word}";
         }
 
+        lines.Add(line);
         return lines;
     }
 

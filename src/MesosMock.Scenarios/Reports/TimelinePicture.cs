@@ -165,11 +165,24 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
     private double X(double seconds) =>
         Left + ((Right - Left) * Math.Min(1, seconds / timeline.Seconds));
 
+    /// <summary>The smallest round step that fits. A run too long for all is divided.</summary>
+    private int ChooseSecondsPerTick()
+    {
+        foreach (var step in Ticks)
+        {
+            if (timeline.Seconds / step <= TicksMax)
+            {
+                return step;
+            }
+        }
+
+        const int TicksOfLongRun = TicksMax / 2;
+        return (int)Math.Min(timeline.Seconds / TicksOfLongRun, TickSecondsMax);
+    }
+
     private void DrawAxis(int bottom)
     {
-        // The axis takes the smallest round step that fits. A run too long for all is divided.
-        var stepOfLongRun = (int)Math.Min(timeline.Seconds / (TicksMax / 2), TickSecondsMax);
-        var step = Ticks.FirstOrDefault(tick => timeline.Seconds / tick <= TicksMax, stepOfLongRun);
+        var step = ChooseSecondsPerTick();
         for (long second = 0; second <= timeline.Seconds; second += step)
         {
             html.Add($"""
@@ -259,12 +272,12 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
             }
 
             // Letters move up to two slots to the right, so that they do not cover earlier ones.
-            var shift = firstFreeX - x;
-            if (letters.Length > 0 && shift <= 2 * SlotWidth)
+            var lettersX = Math.Max(x, firstFreeX);
+            var isNearItsSlot = lettersX - x <= 2 * SlotWidth;
+            if (letters.Length > 0 && isNearItsSlot)
             {
-                x = Math.Max(x, firstFreeX);
-                firstFreeX = x + (letters.Length * SlotWidth);
-                html.Add($"""<text class="call" x="{x}" y="{y + 12}">{letters}</text>""");
+                firstFreeX = lettersX + (letters.Length * SlotWidth);
+                html.Add($"""<text class="call" x="{lettersX}" y="{y + 12}">{letters}</text>""");
             }
         }
     }

@@ -21,7 +21,12 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             yield return turn;
         }
 
-        if (run.IsOver || _firstLineEntry is not { } sequence)
+        if (run.IsOver)
+        {
+            yield break;
+        }
+
+        if (_firstLineEntry is not { } sequence)
         {
             yield break;
         }
@@ -88,12 +93,13 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
     {
         foreach (var background in run.BackgroundSteps.ToArray())
         {
-            var hasRoundsLeft = false;
-            if (!run.IsOver)
+            if (run.IsOver)
             {
-                hasRoundsLeft = background.Rounds.MoveNext();
+                run.BackgroundSteps.Clear();
+                return;
             }
 
+            var hasRoundsLeft = background.Rounds.MoveNext();
             if (!hasRoundsLeft)
             {
                 run.BackgroundSteps.Remove(background);
@@ -138,13 +144,14 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
     private IEnumerable<bool> PlayLaterRounds(Step step, DurationDistribution every, Instant due)
     {
         var random = new DeterministicRandom(run.Scenario.Server.Cluster.Seed);
-        var subject = _periodicStepCount;
+        var stepNumber = _periodicStepCount;
         _periodicStepCount++;
         var refused = 0;
         var reason = "";
-        for (var round = 2; round <= (step.Times ?? int.MaxValue); round++)
+        var lastRound = step.Times ?? int.MaxValue;
+        for (var round = 2; round <= lastRound; round++)
         {
-            due += every.Sample(random.Uniform("every", subject, round));
+            due += every.Sample(random.Uniform("every", stepNumber, round));
             do
             {
                 yield return true;

@@ -30,9 +30,15 @@ internal sealed class CrashWatch(Step step, Func<string, Watch?> start, Action<s
     /// <returns>Whether the process is to be killed in this turn.</returns>
     public bool AdvanceToCrash(in WaitFacts facts, Instant now)
     {
-        if (_watch is null || !_watch.Holds(facts))
+        var hasHappened = _watch is not null && _watch.Holds(facts);
+        if (AwaitsReaction)
         {
-            return AwaitsReaction && now > _reactionEnd;
+            return hasHappened || now > _reactionEnd;
+        }
+
+        if (!hasHappened)
+        {
+            return false;
         }
 
         if (_awaitsPrecondition)
@@ -42,8 +48,8 @@ internal sealed class CrashWatch(Step step, Func<string, Watch?> start, Action<s
             return false;
         }
 
-        var hasSeenCall = AwaitsReaction || step.AwaitedEvent is null;
-        if (hasSeenCall)
+        var crashesAtCall = step.AwaitedEvent is null;
+        if (crashesAtCall)
         {
             return true;
         }

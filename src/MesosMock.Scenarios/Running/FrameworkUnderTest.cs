@@ -82,9 +82,19 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     public bool IsDetached { get; private set; }
 
     /// <summary>Whether the framework has gone with its process.</summary>
-    public bool HasExited => Name is not null && _exitedAt is not null && !IsDetached && !CanAnswer;
+    public bool HasExited
+    {
+        get
+        {
+            var hasSubscribed = Name is not null;
+            var hasProcessEnded = _exitedAt is not null;
+            return hasSubscribed && hasProcessEnded && !OutlivesProcess;
+        }
+    }
 
     public Timeline Timeline => _recorder.Close();
+
+    private bool OutlivesProcess => IsDetached || CanAnswer;
 
     private bool CanAnswer => Record is { CanAnswer: true };
 

@@ -15,7 +15,7 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
     private const int DecisiveStreamEntriesMax = 2;
 
     private readonly JournalEntry[] _buffer = new JournalEntry[64];
-    private long _seen = after;
+    private long _lastReadSequence = after;
 
     /// <summary>Passes each new entry to a callback.</summary>
     /// <returns>False if the journal has dropped some of them.</returns>
@@ -24,18 +24,18 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
         var isComplete = true;
         while (true)
         {
-            var count = journal.Read(_seen, _buffer);
+            var count = journal.Read(_lastReadSequence, _buffer);
             if (count == 0)
             {
                 return isComplete;
             }
 
-            if (_buffer[0].Sequence != _seen + 1)
+            if (_buffer[0].Sequence != _lastReadSequence + 1)
             {
                 isComplete = false;
             }
 
-            _seen = _buffer[count - 1].Sequence;
+            _lastReadSequence = _buffer[count - 1].Sequence;
             foreach (var entry in _buffer.AsSpan(0, count))
             {
                 onEntry(entry);
@@ -84,12 +84,13 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
     {
         var counts =
             before.Findings.ToDictionary(finding => finding.Number, finding => finding.Count);
-        return [.. findings.Where(finding => finding.LastEntry > _seen).Select(ProveOne)];
+        var recent = findings.Where(finding => finding.LastEntry > _lastReadSequence);
+        return [.. recent.Select(ProveOne)];
 
         ProvenFinding ProveOne(Finding finding)
         {
             // A repetition keeps the evidence of the first time.
-            var hasOldEvidence = finding.Evidence is [.., var last] && last <= _seen;
+            var hasOldEvidence = finding.Evidence is [.., var last] && last <= _lastReadSequence;
             var countBefore = counts.GetValueOrDefault(finding.Number, defaultValue: 1);
             var isRepeated = finding.Count > countBefore;
             if (hasOldEvidence && isRepeated)

@@ -41,13 +41,12 @@ internal sealed class ProcessControl(IScenarioHost host)
         }
 
         // A process that is down already only stays down longer.
-        var backAt = _now + down;
-        if (_backAt is null || _backAt < backAt)
-        {
-            _backAt = backAt;
-        }
-
-        if (_backAt == _now)
+        var requestedEnd = _now + down;
+        _backAt = _backAt is { } plannedEnd
+            ? Durations.Max(plannedEnd, requestedEnd)
+            : requestedEnd;
+        var isBackAtOnce = _backAt == _now;
+        if (isBackAtOnce)
         {
             return OutcomeOfAsync(ContinueAsync());
         }

@@ -83,7 +83,17 @@ internal sealed class ScenarioInterpreter
 
     private IEnumerable<bool> PlayAll()
     {
-        foreach (var turn in Play(_run.Scenario.Steps).Concat(AwaitFramework()))
+        foreach (var turn in Play(_run.Scenario.Steps))
+        {
+            yield return turn;
+        }
+
+        if (_run.IsOver)
+        {
+            yield break;
+        }
+
+        foreach (var turn in AwaitFramework())
         {
             yield return turn;
         }
@@ -110,10 +120,9 @@ internal sealed class ScenarioInterpreter
                     yield return turn;
                 }
 
-                // This stops all enclosing steps, too: a run that is over is never resumed.
-                while (_run.IsOver)
+                if (_run.IsOver)
                 {
-                    yield return true;
+                    yield break;
                 }
             }
 
@@ -154,12 +163,15 @@ internal sealed class ScenarioInterpreter
             {
                 _run.AbortWithoutFramework(
                     $"no framework subscribed: the process exited with code {code}");
+                yield break;
             }
-            else if (_run.Host.SubscribeTimeout is { } timeout && _run.Now - waitBegan > timeout)
+
+            if (_run.Host.SubscribeTimeout is { } timeout && _run.Now - waitBegan > timeout)
             {
                 var limit = DurationText.Format(timeout);
                 _run.AbortWithoutFramework(
                     $"no framework subscribed in {limit}{_run.Subject.DescribeOthers()}");
+                yield break;
             }
 
             yield return true;
@@ -185,7 +197,7 @@ internal sealed class ScenarioInterpreter
                     $"at = {DurationText.Format(at)} had passed {Watch.Text(lateness)} before");
             }
 
-            if (lateness < TimeSpan.Zero)
+            if (scheduled > due)
             {
                 due = scheduled;
             }
@@ -236,6 +248,11 @@ internal sealed class ScenarioInterpreter
             foreach (var turn in Play(step.Steps))
             {
                 yield return turn;
+            }
+
+            if (_run.IsOver)
+            {
+                yield break;
             }
 
             // A round without a wait must not hold up the cluster.

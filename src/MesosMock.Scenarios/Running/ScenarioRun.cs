@@ -127,16 +127,12 @@ internal sealed class ScenarioRun(
         long since = 0,
         Watch? watch = null)
     {
-        // An optional step gets a note for each attempt that failed: a line, or else its wait.
-        var attempts = Math.Max(1, step.Lines.Count);
-        var haveAllAttemptsFailed = Notes.Count >= attempts;
-        var hasDoneNothing = details.Count > 0 || haveAllAttemptsFailed;
         Results.Record(ResultOf(step, verdict, StepBegan) with
         {
             Problem = watch?.Problem,
             Doubt = watch?.Doubt,
             EntryCount = watch?.EntryCount,
-            IsLeftOut = step.IsOptional && hasDoneNothing,
+            IsLeftOut = step.IsOptional && HasDoneNothing(step, details),
             Details = [.. details, .. Notes],
             Evidence = verdict == Verdict.Pass ? [] : Results.EvidenceSince(since),
         });
@@ -191,5 +187,22 @@ internal sealed class ScenarioRun(
             Duration = Now,
             Findings = new JournalCursor(Journal, _firstEntry).Prove(findings, _findingsBefore),
         };
+    }
+
+    /// <summary>An optional step gets a note for each line or wait that has failed.</summary>
+    private bool HasDoneNothing(Step step, IReadOnlyList<string> problems)
+    {
+        if (problems.Count > 0)
+        {
+            return true;
+        }
+
+        var failedAttempts = Notes.Count;
+        if (step.Lines.Count == 0)
+        {
+            return failedAttempts > 0;
+        }
+
+        return failedAttempts >= step.Lines.Count;
     }
 }

@@ -29,7 +29,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     private readonly TimeProvider _time;
     private readonly FrameworkUnderTest _subject;
     private readonly long _start;
-    private readonly PrivateFolder _state = new();
+    private readonly PrivateFolder _stateFolder = new();
     private readonly StarvationMeter _starvation = new();
 
     private readonly TaskCompletionSource _subscribed =
@@ -42,10 +42,10 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     private volatile IFrameworkProcess? _framework;
     private volatile ScenarioInterpreter? _interpreter;
     private volatile ScenarioResult? _result;
-    private Task _changes = Task.CompletedTask;
+    private Task _lastProcessChange = Task.CompletedTask;
 
     // Kills after which the process has not been started again. They hide its exit code.
-    private int _kills;
+    private int _killsAwaitingRestart;
     private bool _isPaused;
     private volatile bool _isInterrupted;
     private TimeSpan _nextLookAt;
@@ -64,7 +64,8 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 
     public bool IsStarted { get; private set; }
 
-    public int? ExitCode => Volatile.Read(ref _kills) > 0 ? null : _framework?.ExitCode;
+    public int? ExitCode =>
+        Volatile.Read(ref _killsAwaitingRestart) > 0 ? null : _framework?.ExitCode;
 
     /// <summary>Completes when the framework has subscribed, or this runner has ended.</summary>
     public Task Subscribed => _subscribed.Task;
@@ -151,7 +152,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         }
 
         RunDeferred();
-        await _changes;
+        await _lastProcessChange;
         var result = _result ?? new ScenarioResult(scenario, Steps: [])
         {
             AbortReason = $"stopped by an internal error: {await _server.Fault}",
@@ -188,7 +189,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         }
 
         await Task.WhenAll(children.Select(child => child.DisposeAsync().AsTask()));
-        _state.Dispose();
+        _stateFolder.Dispose();
         _subscribed.TrySetResult();
         if (OwnsServer)
         {
@@ -262,7 +263,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         }
         else
         {
-            Interlocked.Increment(ref _kills);
+            Interlocked.Increment(ref _killsAwaitingRestart);
             _ = ChangeAsync(KillAsync);
         }
 
@@ -278,7 +279,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     {
         try
         {
-            return _state.PathOf("");
+            return _stateFolder.PathOf("");
         }
         catch (IOException) when (!_plan.Mentions("{state_dir}"))
         {
@@ -363,8 +364,8 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         var started = new TaskCompletionSource<Task>();
         _deferred.Enqueue(() =>
         {
-            _changes = RunAsync(_changes);
-            started.SetResult(_changes);
+            _lastProcessChange = RunAsync(_lastProcessChange);
+            started.SetResult(_lastProcessChange);
         });
         return started.Task.Unwrap();
 
@@ -391,17 +392,17 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     private Task RestartAsync()
     {
         StartProcess();
-        Interlocked.Decrement(ref _kills);
+        Interlocked.Decrement(ref _killsAwaitingRestart);
         return Task.CompletedTask;
     }
 
     private async Task KillAsync()
     {
-        var old = _framework;
+        var killed = _framework;
         _framework = null;
-        if (old is not null)
+        if (killed is not null)
         {
-            await old.KillAsync();
+            await killed.KillAsync();
         }
 
         _server.PauseLinter(_isPaused);

@@ -30,18 +30,18 @@ internal sealed partial class ScenarioVariables(
     }
 
     /// <summary>Gives the built-in variables of a step their values, in order.</summary>
-    /// <returns>The first that has no value yet; null if all have one.</returns>
-    public string? ResolveAll(Step step, bool withLines)
+    /// <returns>False as soon as one has no value yet.</returns>
+    public bool TryResolveAll(Step step, bool withLines)
     {
         foreach (var name in FindUnresolved(step, withLines))
         {
             if (!TryResolve(name))
             {
-                return name;
+                return false;
             }
         }
 
-        return null;
+        return true;
     }
 
     /// <summary>Gives a built-in variable its value for the rest of the run.</summary>

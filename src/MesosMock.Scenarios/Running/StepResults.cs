@@ -5,28 +5,29 @@ internal sealed class StepResults(
     IScenarioHost host, IClusterJournal journal, FrameworkUnderTest subject)
 {
     private readonly Dictionary<string, StepResult> _results = [];
-    private long _start;
+    private long _startSequence;
 
     // The last expect, if all that the scenario expects is steady; null otherwise.
-    private Step? _closing;
+    private Step? _closingExpect;
 
     public void Begin(Scenario scenario)
     {
-        _start = journal.Last;
+        _startSequence = journal.Last;
         var expectsOnlySteady = scenario.AllSteps
             .Where(step => step.Verb == Verb.Expect)
             .All(step => step.Expression == SteadyCondition.Word);
         var last = scenario.Steps.LastOrDefault(
             step => step.Verb is Verb.Expect or Verb.Do or Verb.Crash or Verb.Repeat);
-        _closing = expectsOnlySteady && last is { Verb: Verb.Expect } ? last : null;
+        _closingExpect = expectsOnlySteady && last is { Verb: Verb.Expect } ? last : null;
     }
 
     /// <summary>Reports a result, and keeps it if it is the step's worst so far.</summary>
     public void Record(StepResult result)
     {
         result = subject.Weigh(result);
-        var isFinalPass = result.Verdict == Verdict.Pass && ReferenceEquals(result.Step, _closing);
-        if (isFinalPass && subject.IsUntested(_start))
+        var isFinalPass =
+            result.Verdict == Verdict.Pass && ReferenceEquals(result.Step, _closingExpect);
+        if (isFinalPass && subject.IsUntested(_startSequence))
         {
             result = result.AsUnclear(new Doubt(DoubtKind.NotInjected));
         }

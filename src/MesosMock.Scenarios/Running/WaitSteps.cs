@@ -44,12 +44,14 @@ internal sealed class WaitSteps(ScenarioRun run)
     public IEnumerable<bool> AwaitVariables(Step step, bool withLines)
     {
         var began = run.Now;
-        while (run.Variables.ResolveAll(step, withLines) is { } unresolved)
+        while (!run.Variables.TryResolveAll(step, withLines))
         {
             if (run.Now - began > step.Within)
             {
+                var unresolved = run.Variables.FindUnresolved(step, withLines).First();
                 var detail = $"{{{unresolved}}} has no value: {ExplainMissingValue(unresolved)}";
                 run.Conclude(step, Verdict.Unclear, [detail], run.NewestDo);
+                yield break;
             }
 
             yield return true;

@@ -96,9 +96,14 @@ internal sealed class Watch(
 
     private Verdict DecideUnmet(Deadline deadline, FrameworkUnderTest subject, bool mayRevive)
     {
+        Problem? problem = null;
+        Doubt? doubt = null;
         var asksJudge = expression.Words.Contains(SteadyCondition.Word) && !IsForgotten;
-        var problem = asksJudge && IsOnlySteady ? subject.Problem : null;
-        var doubt = asksJudge ? subject.Doubt : null;
+        if (asksJudge)
+        {
+            problem = IsOnlySteady ? subject.Problem : null;
+            doubt = subject.Doubt;
+        }
 
         // No problem ends the wait early while a step in the background may still mend it.
         var decidingProblem = mayRevive ? null : problem;
@@ -123,13 +128,22 @@ internal sealed class Watch(
             Doubt = null;
         }
 
-        var verdict = step.Verb switch
+        return End(ChooseUnmetVerdict(), [ExplainUnmet(deadline), .. Unmet]);
+    }
+
+    private Verdict ChooseUnmetVerdict()
+    {
+        if (IsForgotten)
         {
-            Verb.Expect when !IsForgotten && Doubt is null => step.Otherwise,
-            Verb.Need when !IsForgotten => Verdict.NotApplicable,
+            return Verdict.Unclear;
+        }
+
+        return step.Verb switch
+        {
+            Verb.Expect when Doubt is null => step.Otherwise,
+            Verb.Need => Verdict.NotApplicable,
             _ => Verdict.Unclear,
         };
-        return End(verdict, [ExplainUnmet(deadline), .. Unmet]);
     }
 
     private bool EndsAtExit(FrameworkUnderTest subject) =>
