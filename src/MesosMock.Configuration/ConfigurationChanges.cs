@@ -44,15 +44,16 @@ internal sealed record ConfigurationChanges(
         List<string> restart = [];
         foreach (var path in oldValues.Keys.Union(newValues.Keys))
         {
-            var old = oldValues.GetValueOrDefault(path);
-            var current = newValues.GetValueOrDefault(path);
-            if (old == current)
+            var oldSetting = oldValues.GetValueOrDefault(path);
+            var newSetting = newValues.GetValueOrDefault(path);
+            if (oldSetting == newSetting)
             {
                 continue;
             }
 
-            var change = $"{path}: {old.Value ?? "(not set)"} -> {current.Value ?? "(not set)"}";
-            var isBackAtStartValue = runningValues.GetValueOrDefault(path) == current;
+            var change = $"{path}: {oldSetting.Value ?? "(not set)"} -> "
+                + $"{newSetting.Value ?? "(not set)"}";
+            var isBackAtStartValue = runningValues.GetValueOrDefault(path) == newSetting;
             if (IsLive(path) || isBackAtStartValue)
             {
                 live.Add(change);

@@ -3,6 +3,8 @@ namespace MesosMock.Configuration.Import;
 /// <summary>Puts equal agents into groups: only their host names may differ.</summary>
 internal static class AgentGroups
 {
+    private const string AnyKnownHostname = "known";
+
     /// <summary>Groups agents, in the order of the first of each group.</summary>
     /// <param name="agents">The agents.</param>
     /// <param name="withIds">Whether they keep their ids.</param>
@@ -39,7 +41,7 @@ internal static class AgentGroups
     private static SavedAgent GroupKeyOf(SavedAgent agent) => agent with
     {
         Id = "",
-        Hostname = agent.Hostname.Length > 0 ? "known" : "",
+        Hostname = agent.Hostname.Length > 0 ? AnyKnownHostname : "",
         Ip = null,
         Port = agent.Port == AgentGroupOptions.PortDefault ? null : agent.Port,
     };

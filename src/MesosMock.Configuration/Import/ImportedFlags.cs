@@ -77,11 +77,8 @@ internal sealed class ImportedFlags
         AddTls([.. flags.Where(flag => flag.IsOfTls)]);
         NoteUnusable([.. saved.Where(flag => flag.Obstacle is not null)]);
 
-        // A master omits the flags from /state for a user who may not see them. The fields of such
-        // a state, among them an id and a host name, have then been read as flags.
-        var isStateWithoutFlags = flags.Any(flag => flag.Name == "id");
         var recognizedCount = _keys.Count + _leftOut.Count + _atDefaultCount;
-        if (recognizedCount == 0 || isStateWithoutFlags)
+        if (recognizedCount == 0 || AreFieldsOfState(flags))
         {
             var notes = string.Concat(_notes.Select(note => $"{note}; "));
             throw new FormatException(
@@ -109,6 +106,12 @@ internal sealed class ImportedFlags
         var lastToFirst = usable.Reverse().DistinctBy(flag => (flag.Name, flag.IsOfTls));
         return [.. lastToFirst.Reverse()];
     }
+
+    /// <summary>
+    /// A master omits the flags from /state for a user who may not see them. The fields of such a
+    /// state, among them an id and a host name, have then been read as flags.
+    /// </summary>
+    private static bool AreFieldsOfState(SavedFlag[] flags) => flags.Any(flag => flag.Name == "id");
 
     // Old flags use Mesos's former word for an agent, as metrics still do.
     private static string CurrentNameOf(string name) => OldNames.GetValueOrDefault(name)
@@ -185,10 +188,7 @@ internal sealed class ImportedFlags
         var name = flag.Name;
         var key = $"master.{name}";
         var defaultValue = _flagDefaults.GetValueOrDefault(name);
-        var isMesosFlag = defaultValue is not null || FlagsWithoutDefault.Contains(name);
-
-        // The flag "version" only prints it; the key of that name is something else.
-        var isKey = isMesosFlag && _keyDefaults.ContainsKey(key) && name != "version";
+        var isKey = HasKeyOfSameMeaning(name);
         if (RealClusterFlags.Contains(name))
         {
             _leftOut.Add(name);
@@ -217,13 +217,28 @@ internal sealed class ImportedFlags
         {
             _atDefaultCount++;
         }
+        else if (defaultValue is not null)
+        {
+            _withoutEffect.Add(name);
+        }
         else
         {
-            var nearest = defaultValue is null
-                ? NearestName.Find(name, _flagDefaults.Keys.Concat(FlagsWithoutDefault))
-                : null;
+            var nearest = NearestName.Find(name, _flagDefaults.Keys.Concat(FlagsWithoutDefault));
             _withoutEffect.Add(nearest is null ? name : $"{name} (did you mean {nearest}?)");
         }
+    }
+
+    private bool HasKeyOfSameMeaning(string flagName)
+    {
+        if (flagName == "version")
+        {
+            // The flag only prints the version; the key of that name sets it.
+            return false;
+        }
+
+        var isMesosFlag =
+            _flagDefaults.ContainsKey(flagName) || FlagsWithoutDefault.Contains(flagName);
+        return isMesosFlag && _keyDefaults.ContainsKey($"master.{flagName}");
     }
 
     private void AddFile(SavedFlag flag, string key)
@@ -239,7 +254,7 @@ internal sealed class ImportedFlags
 
         // Only what looks like a path is quoted: anything else may be the secret itself.
         var path = NamedFile.PathOf(value);
-        var hasScheme = path != value;
+        var hasScheme = value.StartsWith(NamedFile.Scheme, StringComparison.Ordinal);
         var isPath = hasScheme || path.StartsWith('/');
         var problem = isPath && !File.Exists(path) ? DescribeMissing(path, flag.Name) : null;
         Set(flag, key, value, problem);

@@ -13,9 +13,9 @@ internal sealed class JsonPuller(Stream file)
     public const int ValueBytesMax = 64 * 1024 * 1024;
 
     private byte[] _buffer = new byte[64 * 1024];
-    private int _start;
-    private int _end;
-    private bool _isAtEnd;
+    private int _unreadStart;
+    private int _unreadEnd;
+    private bool _hasFileEnded;
     private JsonReaderState _state;
 
     /// <summary>Bytes that were read and accepted.</summary>
@@ -155,11 +155,11 @@ internal sealed class JsonPuller(Stream file)
     }
 
     private Utf8JsonReader NewReader() =>
-        new(_buffer.AsSpan(_start, _end - _start), isFinalBlock: false, _state);
+        new(_buffer.AsSpan(_unreadStart, _unreadEnd - _unreadStart), isFinalBlock: false, _state);
 
     private void Consume(in Utf8JsonReader reader)
     {
-        _start += (int)reader.BytesConsumed;
+        _unreadStart += (int)reader.BytesConsumed;
         BytesConsumed += reader.BytesConsumed;
         _state = reader.CurrentState;
     }
@@ -167,22 +167,22 @@ internal sealed class JsonPuller(Stream file)
     /// <exception cref="FormatException">The file ends here, or one value is too long.</exception>
     private void Fill()
     {
-        if (_isAtEnd)
+        if (_hasFileEnded)
         {
-            var fileLength = BytesConsumed + (_end - _start);
+            var fileLength = BytesConsumed + (_unreadEnd - _unreadStart);
             throw new FormatException($"is cut off after {fileLength:N0} bytes; save it again");
         }
 
-        if (_start > 0)
+        if (_unreadStart > 0)
         {
-            _buffer.AsSpan(_start, _end - _start).CopyTo(_buffer);
-            _end -= _start;
-            _start = 0;
+            _buffer.AsSpan(_unreadStart, _unreadEnd - _unreadStart).CopyTo(_buffer);
+            _unreadEnd -= _unreadStart;
+            _unreadStart = 0;
         }
 
-        if (_end == _buffer.Length)
+        if (_unreadEnd == _buffer.Length)
         {
-            if (_end > ValueBytesMax)
+            if (_unreadEnd > ValueBytesMax)
             {
                 throw new FormatException(
                     $"has a value of more than {ValueBytesMax:N0} bytes "
@@ -192,8 +192,8 @@ internal sealed class JsonPuller(Stream file)
             Array.Resize(ref _buffer, _buffer.Length * 2);
         }
 
-        var count = file.Read(_buffer.AsSpan(_end));
-        _end += count;
-        _isAtEnd = count == 0;
+        var count = file.Read(_buffer.AsSpan(_unreadEnd));
+        _unreadEnd += count;
+        _hasFileEnded = count == 0;
     }
 }

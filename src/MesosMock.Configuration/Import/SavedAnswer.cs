@@ -84,8 +84,7 @@ internal static partial class SavedAnswer
     private static int EndOfHeaders(ReadOnlySpan<byte> head)
     {
         var end = Math.Min(IndexAfter(head, "\n\n"u8), IndexAfter(head, "\r\n\r\n"u8));
-        var statusLength = Math.Max(0, head.IndexOf((byte)'\n'));
-        var status = Encoding.UTF8.GetString(head[..statusLength]).Trim();
+        var status = FirstCompleteLine(head);
         var isOk = status.Split(' ') is [_, "200", ..];
         var isFollowed = head[end..].StartsWith("HTTP/"u8);
         if (isOk || isFollowed)
@@ -102,6 +101,12 @@ internal static partial class SavedAnswer
         }
 
         throw new FormatException($"is the answer \"{Shorten(status)}\", not a state");
+    }
+
+    private static string FirstCompleteLine(ReadOnlySpan<byte> bytes)
+    {
+        var newline = bytes.IndexOf((byte)'\n');
+        return newline < 0 ? "" : Encoding.UTF8.GetString(bytes[..newline]).Trim();
     }
 
     /// <returns>The index after the first separator; the length if there is none.</returns>

@@ -131,9 +131,8 @@ internal sealed class SavedStateReader
                 + "[master] region and zone");
         }
 
-        // The text of a reserved resource has its role in parentheses, or in JSON.
-        var hasReserved = _agents.Checkpointed.Count > 0 || _state.Agents.Exists(
-            agent => agent.Resources.Contains('(') || agent.Resources.Contains("\"role\""));
+        var hasReserved =
+            _agents.Checkpointed.Count > 0 || _state.Agents.Exists(HasStaticReservation);
         var isOfGetState = _fieldNames.Contains("get_tasks");
         if (hasTasks && hasReserved && !isOfGetState)
         {
@@ -141,6 +140,10 @@ internal sealed class SavedStateReader
                 + "reservations they hold; GET_STATE does");
         }
     }
+
+    // The text of a reserved resource has its role in parentheses, or in JSON.
+    private static bool HasStaticReservation(SavedAgent agent) =>
+        agent.Resources.Contains('(') || agent.Resources.Contains("\"role\"");
 
     private string ExplainMissingAgents()
     {

@@ -39,15 +39,17 @@ internal sealed class SavedTasks(ImportNotes notes)
     /// </summary>
     public IReadOnlyList<GetStateResponse> FinishInParts()
     {
-        var ids = _tasks.Select(task => task.FrameworkId).ToHashSet();
-        var kept = _frameworks.Where(framework => ids.Contains(framework.Id ?? default)).ToArray();
+        var idsWithTasks = _tasks.Select(task => task.FrameworkId).ToHashSet();
+        var kept = _frameworks
+            .Where(framework => idsWithTasks.Contains(framework.Id ?? default))
+            .ToArray();
         notes.Add(
             "framework",
             "left out without tasks, as a new master does not know it",
             _frameworks.Count - kept.Length);
-        var known = kept.Select(framework => framework.Id ?? default).ToHashSet();
-        var lost = _tasks.RemoveAll(task => !known.Contains(task.FrameworkId));
-        notes.Add(Noun, "left out, as its framework is not in the file", lost);
+        var keptIds = kept.Select(framework => framework.Id ?? default).ToHashSet();
+        var orphanCount = _tasks.RemoveAll(task => !keptIds.Contains(task.FrameworkId));
+        notes.Add(Noun, "left out, as its framework is not in the file", orphanCount);
         if (kept.Length == 0)
         {
             return [];
@@ -285,9 +287,9 @@ internal sealed class SavedTasks(ImportNotes notes)
     private T? ParseShared<T>(string json, string name)
         where T : class, IWireMessage<T>
     {
-        if (_shared.TryGetValue(json, out var known) && known is T same)
+        if (_shared.GetValueOrDefault(json) is T parsedBefore)
         {
-            return same;
+            return parsedBefore;
         }
 
         if (WireText.Read<T>(json) is not { } read)

@@ -249,8 +249,9 @@ internal static class AgentGroupReader
         }
 
         // Both ranges, that of port and that of advertise_port, must fit. The higher one decides.
-        var first = Math.Max(
-            group.Port ?? AgentGroupOptions.PortDefault, group.AdvertisePort ?? 1);
+        var firstListening = group.Port ?? AgentGroupOptions.PortDefault;
+        var firstAdvertised = group.AdvertisePort ?? firstListening;
+        var first = Math.Max(firstListening, firstAdvertised);
         var last = first + group.Count - 1;
         var sharesAddress = group.Ip is not null || group.AdvertiseIp is not null;
         if (sharesAddress && last > PortMax)

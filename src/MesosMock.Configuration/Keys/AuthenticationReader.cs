@@ -99,21 +99,31 @@ internal static class AuthenticationReader
     private static AuthenticationOptions ReadCredentials(
         SectionReader section, string value, AuthenticationOptions options)
     {
-        NamedFile? file = null;
-        if (!NamedFile.IsJson(value))
+        if (NamedFile.IsJson(value))
         {
-            file = NamedFile.Read(section, CredentialsKey, value, isOfSecret: true);
-            if (file is null)
-            {
-                return options;
-            }
+            return options with { Credentials = ParseCredentials(section, value, place: "") };
         }
 
-        var parsed = new CredentialsFile(file?.Text ?? value);
-        var place = file is null ? "" : $"{file.Path}: ";
+        var file = NamedFile.Read(section, CredentialsKey, value, isOfSecret: true);
+        if (file is null)
+        {
+            return options;
+        }
+
+        return options with
+        {
+            Credentials = ParseCredentials(section, file.Text, place: $"{file.Path}: "),
+            CredentialsFile = file.Path,
+        };
+    }
+
+    private static List<KeyValuePair<string, string>> ParseCredentials(
+        SectionReader section, string text, string place)
+    {
+        var parsed = new CredentialsFile(text);
         parsed.Problems.ForEach(problem => section.Problem(CredentialsKey, place + problem));
         parsed.Warnings.ForEach(warning => section.Warning(CredentialsKey, place + warning));
-        return options with { Credentials = parsed.Credentials, CredentialsFile = file?.Path };
+        return parsed.Credentials;
     }
 
     /// <summary>

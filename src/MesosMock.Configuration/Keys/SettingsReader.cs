@@ -282,9 +282,14 @@ internal static class SettingsReader
 
         var hasConsecutivePorts =
             first > 0 && cluster.Agents.All(group => group is { Ip: null, Port: null });
+        if (!hasConsecutivePorts)
+        {
+            return;
+        }
+
         var last = first + count - 1;
         var clashes = cluster.FollowerPorts.Where(port => port >= first && port <= last).ToList();
-        if (hasConsecutivePorts && clashes is [var taken, ..])
+        if (clashes is [var taken, ..])
         {
             root.Problem(
                 AgentPortKey,

@@ -89,7 +89,9 @@ internal static class TlsReader
         }
 
         var known = TlsCiphers.All.Select(cipher => cipher.Name).ToArray();
-        if (NamesIn(text).Except(known).FirstOrDefault(HasEffect) is { } unknown)
+        var effectiveNames = NamesIn(text).Where(HasEffect);
+        var unknown = effectiveNames.FirstOrDefault(name => !known.Contains(name));
+        if (unknown is not null)
         {
             return $"unknown cipher \"{unknown}\""
                 + NearestName.Suggest(unknown, [Modern, Mesos, .. known]);
@@ -248,7 +250,9 @@ internal static class TlsReader
     {
         var isRsa = certificate.GetKeyAlgorithm() == RsaKey;
         var restrictsCiphers = tls.IsTls12Enabled && tls.Ciphers.Count > 0;
-        var hasFittingCipher = tls.Ciphers.Any(suite => TlsCiphers.IsForRsa(suite) == isRsa);
+        var hasFittingCipher = isRsa
+            ? tls.Ciphers.Any(TlsCiphers.IsForRsa)
+            : tls.Ciphers.Any(suite => !TlsCiphers.IsForRsa(suite));
         if (restrictsCiphers && !hasFittingCipher)
         {
             var keyKind = isRsa ? "RSA" : "elliptic";

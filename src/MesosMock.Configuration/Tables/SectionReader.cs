@@ -10,13 +10,13 @@ namespace MesosMock.Configuration.Tables;
 internal sealed class SectionReader(ConfigurationReport report, string section, TomlTable? table)
     : TableReader(report, table, section.Length == 0 ? "" : $"{section}.")
 {
-    private readonly List<string> _known = [];
+    private readonly List<string> _knownKeys = [];
     private readonly List<SectionReader> _sections = [];
 
     /// <summary>Reads a key. Returns the default if the value is invalid.</summary>
     public T Read<T>(string key, T fallback, OptionType<T> type)
     {
-        _known.Add(key);
+        _knownKeys.Add(key);
         var entry = EntryOf(key);
         var value = fallback;
         var source = ConfigurationRow.DefaultSource;
@@ -72,13 +72,13 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
     /// <summary>Opens a subtable, which has no keys if it is not in the file.</summary>
     public SectionReader Section(string key)
     {
-        _known.Add(key);
+        _knownKeys.Add(key);
         return Open(PathOf(key), Table(key, $"a table [{PathOf(key)}]"));
     }
 
     public IReadOnlyList<SectionReader> Sections(string key)
     {
-        _known.Add(key);
+        _knownKeys.Add(key);
         var value = Find(key);
         if (value is TomlArray array && array.Items.All(item => item is TomlTable))
         {
@@ -165,9 +165,9 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
         _sections.ForEach(reader => reader.Finish());
         foreach (var entry in Entries)
         {
-            if (!_known.Contains(entry.Key))
+            if (!_knownKeys.Contains(entry.Key))
             {
-                report.Unknown(entry.KeySpan, section, entry.Key, _known);
+                report.Unknown(entry.KeySpan, section, entry.Key, _knownKeys);
             }
         }
     }

@@ -49,7 +49,7 @@ internal static class TextFile
     public static byte[] Encode(string text, byte[] before)
     {
         var encoding = EncodingOf(before);
-        var hasOldMacLineEnds = !encoding.GetString(before).Contains('\n') && text.Contains('\n');
+        var hasOldMacLineEnds = !encoding.GetString(before).Contains('\n');
         return encoding.GetBytes(hasOldMacLineEnds ? text.Replace('\n', '\r') : text);
     }
 

@@ -93,8 +93,9 @@ internal sealed class TomlDocument
     private static (int Line, int Column) PositionAfter(string text)
     {
         var line = text.AsSpan().Count('\n') + 1;
-        var column = text.Length - text.LastIndexOf('\n');
-        return (line, column);
+        var lastLineStart = text.LastIndexOf('\n') + 1;
+        var lastLineLength = text.Length - lastLineStart;
+        return (line, lastLineLength + 1);
     }
 }
 

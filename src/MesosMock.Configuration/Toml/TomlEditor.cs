@@ -77,21 +77,34 @@ internal static class TomlEditor
             return Replace(document.Text, present, valueText);
         }
 
-        // Descend to the deepest table of the path that the document has.
-        var depth = 0;
-        var table = document.Root;
-        while (depth < path.Count - 1 && Child(table, path[depth]) is TomlTable next)
+        var (table, keysBelow) = FindDeepestTable(document, path);
+        if (table.Origin == TomlTableOrigin.Inline)
         {
-            table = next;
-            depth++;
+            return Insert(document.Text, table.Insertion, keysBelow, valueText);
         }
 
-        var isParent = depth == path.Count - 1;
-        var isParentInText = isParent && table.Insertion.Form != TomlInsertionForm.NewHeader;
-        var goesIntoTable = isParentInText || table.Origin == TomlTableOrigin.Inline;
-        return goesIntoTable
-            ? Insert(document.Text, table.Insertion, path.Skip(depth), valueText)
-            : AppendTable(document.Text, path, valueText);
+        var isParentMissing = keysBelow.Length > 1;
+        if (isParentMissing || table.Insertion.Form == TomlInsertionForm.NewHeader)
+        {
+            return AppendTable(document.Text, path, valueText);
+        }
+
+        return Insert(document.Text, table.Insertion, keysBelow, valueText);
+    }
+
+    /// <summary>Follows the path of a key as far as the document has tables for it.</summary>
+    private static (TomlTable Table, string[] KeysBelow) FindDeepestTable(
+        TomlDocument document, IReadOnlyList<string> path)
+    {
+        var table = document.Root;
+        var keysBelow = path.ToArray();
+        while (keysBelow.Length > 1 && Child(table, keysBelow[0]) is TomlTable child)
+        {
+            table = child;
+            keysBelow = keysBelow[1..];
+        }
+
+        return (table, keysBelow);
     }
 
     /// <summary>Inserts a key below its comment, in files that list all keys as comments.</summary>
@@ -100,8 +113,13 @@ internal static class TomlEditor
         TomlDocument document, IReadOnlyList<string> path, string valueText)
     {
         var keyExists = document.Find(path) is not null;
+        if (keyExists)
+        {
+            return null;
+        }
+
         var parent = document.Find([.. path.SkipLast(1)]);
-        if (keyExists || parent is not TomlTable table)
+        if (parent is not TomlTable table)
         {
             return null;
         }
@@ -215,10 +233,14 @@ internal static class TomlEditor
     /// <summary>End of a line or of the text.</summary>
     private static int EndOfLine(string text, int offset)
     {
-        var length = text.AsSpan(offset).IndexOf('\n');
-        var end = length < 0 ? text.Length : offset + length;
-        var endsWithCarriageReturn = length > 0 && text[end - 1] == '\r';
-        return endsWithCarriageReturn ? end - 1 : end;
+        var newline = text.IndexOf('\n', offset);
+        if (newline < 0)
+        {
+            return text.Length;
+        }
+
+        var restOfLine = text[offset..newline];
+        return restOfLine.EndsWith('\r') ? newline - 1 : newline;
     }
 
     private static string NewlineOf(string text)

@@ -155,20 +155,20 @@ internal static class TomlMistakes
         }
 
         var (start, line) = LineAt(text, offset);
-        var (place, value) = ValueIn(line);
-        var quote = value.AsSpan().IndexOfAny(TypographicQuotes);
-        if (quote >= 0)
+        var (column, value) = ValueIn(line);
+        var valueStart = value.Length == 0 ? offset : start + column;
+        var quoteInValue = value.AsSpan().IndexOfAny(TypographicQuotes);
+        if (quoteInValue >= 0)
         {
-            return Typographic(text, start + place + quote);
+            return Typographic(text, valueStart + quoteInValue);
         }
 
-        var valueStart = value.Length == 0 ? offset : start + place;
         return new(valueStart, "the text has no end: a quote is missing");
     }
 
     private static (int Start, string Line) LineAt(string text, int offset)
     {
-        var start = offset == 0 ? 0 : text.LastIndexOf('\n', offset - 1) + 1;
+        var start = text.AsSpan(0, offset).LastIndexOf('\n') + 1;
         var length = text.AsSpan(start).IndexOfAny('\r', '\n');
         return (start, length < 0 ? text[start..] : text.Substring(start, length));
     }
@@ -254,19 +254,16 @@ internal static class TomlMistakes
     {
         var (start, line) = LineAt(text, offset);
         var equals = line.IndexOf('=');
-        var isAfterEquals = equals >= 0 && start + equals < offset;
-        if (isAfterEquals)
+        if (equals < 0)
         {
-            return new(offset, "a value is missing after =");
+            var isHeader = line.TrimStart().StartsWith('[');
+            return isHeader
+                ? null
+                : new TomlMistake(offset, "a line is KEY = VALUE, [TABLE] or # COMMENT");
         }
 
-        var isHeader = line.TrimStart().StartsWith('[');
-        if (equals < 0 && !isHeader)
-        {
-            return new(offset, "a line is KEY = VALUE, [TABLE] or # COMMENT");
-        }
-
-        return null;
+        var isAfterEquals = offset > start + equals;
+        return isAfterEquals ? new TomlMistake(offset, "a value is missing after =") : null;
     }
 
     private static TomlMistake? FindValueMistake(string message, string text, int offset)
@@ -298,7 +295,13 @@ internal static class TomlMistakes
             return new(valueStart, quoteProblem);
         }
 
-        if (valueStart <= offset && IsUnquotedText(value))
+        var isErrorBeforeValue = offset < valueStart;
+        if (isErrorBeforeValue)
+        {
+            return null;
+        }
+
+        if (IsUnquotedText(value))
         {
             return new(valueStart, $"{value} is not a value; text needs quotes: \"{value}\"");
         }

@@ -211,7 +211,8 @@ internal sealed class TomlReader(string text)
         }
 
         var start = StartOf(key);
-        if (!HasErrorBetween(StartOfLine(start), start - 1))
+        var followsErrorInLine = HasErrorBetween(StartOfLine(start), start - 1);
+        if (!followsErrorInLine)
         {
             ReadPair(table, pair, TomlInsertionForm.LineAfter, IndentationOf(start));
         }
@@ -234,22 +235,24 @@ internal sealed class TomlReader(string text)
             return;
         }
 
-        List<TomlTable> path = [table];
+        var parent = table;
+        List<(TomlTable Table, int KeyEnd)> dottedTables = [];
         foreach (var part in parts[..^1])
         {
-            if (OpenDotted(path[^1], part) is not { } next)
+            if (OpenDotted(parent, part) is not { } opened)
             {
                 return;
             }
 
-            path.Add(next);
+            dottedTables.Add((opened, part.Span.End));
+            parent = opened;
         }
 
         var (key, span) = parts[^1];
         _depth += parts.Length;
         var value = pair.Value is null ? new TomlUnreadable(span) : Convert(pair.Value);
         _depth -= parts.Length;
-        if (!path[^1].TryAdd(new TomlEntry(key, span, value)))
+        if (!parent.TryAdd(new TomlEntry(key, span, value)))
         {
             Report(span.Start, $"the key \"{key}\" is set twice");
             return;
@@ -259,9 +262,9 @@ internal sealed class TomlReader(string text)
         // the table a.b is written with the prefix "a.b.".
         table.Insertion = new TomlInsertion(form, value.Span.End, prefix);
         var keyStart = parts[0].Span.Start;
-        foreach (var (child, part) in path.Skip(1).Zip(parts))
+        foreach (var (child, keyEnd) in dottedTables)
         {
-            var dottedKeys = text[keyStart..part.Span.End];
+            var dottedKeys = text[keyStart..keyEnd];
             child.Insertion = new TomlInsertion(form, value.Span.End, $"{prefix}{dottedKeys}.");
         }
     }
