@@ -194,6 +194,8 @@ internal sealed class PrintVersionAction : SynchronousCommandLineAction
 /// </summary>
 internal sealed class ShutdownSignals : IDisposable
 {
+    private const long NoSignalYet = 0;
+
     // timeout(1) signals the process and then its group; both count as one signal.
     private static readonly TimeSpan SameSignalTime = TimeSpan.FromMilliseconds(500);
 
@@ -229,9 +231,10 @@ internal sealed class ShutdownSignals : IDisposable
     public void Handle(PosixSignalContext context)
     {
         var now = _time.GetTimestamp();
-        var first = Interlocked.CompareExchange(ref _firstSignalTimestamp, now, 0);
-        var isFirst = first == 0;
-        context.Cancel = isFirst || _time.GetElapsedTime(first, now) < SameSignalTime;
+        Interlocked.CompareExchange(ref _firstSignalTimestamp, now, comparand: NoSignalYet);
+        var sinceFirstSignal = _time.GetElapsedTime(_firstSignalTimestamp, now);
+        var countsAsFirstSignal = sinceFirstSignal < SameSignalTime;
+        context.Cancel = countsAsFirstSignal;
         _source.Cancel();
     }
 }

@@ -70,7 +70,7 @@ internal sealed class ConsoleCommand
             loaded = loaded.WithProblems($"{CommandLineProgram.Name}: {problem}");
         }
 
-        if (loaded.Settings is not { } settings || address is null)
+        if (loaded.Settings is not { } settings)
         {
             ConfigCommands.WriteLines(context.Error, loaded.Problems);
             return ExitCodes.Usage;
@@ -78,7 +78,7 @@ internal sealed class ConsoleCommand
 
         return await RemoteConsole.RunAsync(
             settings.Console,
-            address,
+            address!, // an invalid address was reported as a problem
             access,
             context.Error,
             cancellationToken);
@@ -98,10 +98,11 @@ internal sealed class ConsoleCommand
     /// <summary>The last option wins, as for <c>ctl</c>.</summary>
     private (string Url, string? Problem) ReadUrl(ParseResult result)
     {
-        var last = result.Tokens
+        var lastAddressOption = result.Tokens
             .Where(token => token.Type == TokenType.Option)
-            .LastOrDefault(token => token.Value == _url.Name || token.Value == _port.Name);
-        if (last?.Value == _port.Name && result.GetValue(_port) is { } number)
+            .Select(token => token.Value)
+            .LastOrDefault(name => name == _url.Name || name == _port.Name);
+        if (lastAddressOption == _port.Name && result.GetValue(_port) is { } number)
         {
             return (MockAddress.OfPort(number), MockAddress.FindProblem(number));
         }

@@ -83,8 +83,7 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
         plan = plan with { HasStatePerMock = launcher.HasStatePerMock };
         var explorer = new Explorer(plan, launcher.StartAsync, progress, cancellationToken);
 
-        // The time counts from the first fault sequence, when the explorer first asks for it.
-        var start = new Lazy<long>(time.GetTimestamp);
+        var searchStart = new Lazy<long>(time.GetTimestamp);
         progress.Status = DescribeStatus;
         var note = GradeText.Observing;
         if (plan.Jobs <= 1)
@@ -96,11 +95,13 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
         progress.OnNote(note);
         return await explorer.RunAsync(IsTimeUp);
 
-        bool IsTimeUp() => time.GetElapsedTime(start.Value) > limit;
+        // The explorer first calls this before its first fault sequence, which starts the clock.
+        bool IsTimeUp() => time.GetElapsedTime(searchStart.Value) > limit;
 
         string DescribeStatus()
         {
-            var elapsed = start.IsValueCreated ? time.GetElapsedTime(start.Value) : TimeSpan.Zero;
+            var hasSearchBegun = searchStart.IsValueCreated;
+            var elapsed = hasSearchBegun ? time.GetElapsedTime(searchStart.Value) : TimeSpan.Zero;
             var left = limit - elapsed;
             var timeText = left > TimeSpan.Zero ? $"{GradeProgress.Text(left)} left" : "finishing";
             return $"{Counts.Of(explorer.Judged, "burst")}, "

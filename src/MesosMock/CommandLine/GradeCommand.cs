@@ -145,8 +145,12 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
 
         var areReportsWritten = _reports.Write(line, reports, context.Error);
         var isBaselineWritten = WriteBaseline(line, grade);
-        var areWritten = areReportsWritten && isBaselineWritten;
-        return grade.ExitCode == ExitCodes.Good && !areWritten ? ExitCodes.Usage : grade.ExitCode;
+        if (grade.ExitCode != ExitCodes.Good)
+        {
+            return grade.ExitCode;
+        }
+
+        return areReportsWritten && isBaselineWritten ? ExitCodes.Good : ExitCodes.Usage;
     }
 
     private async Task<GradeResult> GradeAsync(

@@ -148,10 +148,15 @@ internal sealed class GradeOptions(string name)
             problems.Add($"{_framework.Name}: is empty");
         }
 
-        var mayBeService = kind is null or FrameworkKind.Service;
-        if (replicas is not null && !mayBeService)
+        if (replicas is not null)
         {
-            problems.Add($"{_replicas.Name}: only a service has a level");
+            var isOtherKindGiven = kind is not null && kind != FrameworkKind.Service;
+            if (isOtherKindGiven)
+            {
+                problems.Add($"{_replicas.Name}: only a service has a level");
+            }
+
+            kind = FrameworkKind.Service;
         }
 
         return new GradePlan(server, SelectChecks(line, profile, problems))
@@ -159,7 +164,7 @@ internal sealed class GradeOptions(string name)
             Profile = profile,
             IsSelection = line.GetValue(_only) is { Length: > 0 },
             Timeout = ReadTimeout(line, problems),
-            Kind = replicas is null ? kind : FrameworkKind.Service,
+            Kind = kind,
             Replicas = replicas,
             Framework = line.GetValue(_framework),
             HasWork = Framework.HasWork(line),

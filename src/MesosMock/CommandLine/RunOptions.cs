@@ -274,11 +274,11 @@ internal sealed class RunOptions
             .GroupBy(file => Path.GetFullPath(file.Path!)); // the line above excludes null
         foreach (var uses in usesByPath)
         {
-            // The list above has the written files last, so the last use tells if any one writes.
-            var last = uses.Last();
-            if (!UserFile.IsDevice(uses.Key) && uses.Count() > 1 && last.IsWritten)
+            var isSharedFile = !UserFile.IsDevice(uses.Key) && uses.Count() > 1;
+            if (isSharedFile && uses.Any(use => use.IsWritten))
             {
-                yield return $"{last.Name}: {uses.Key} is also the file of {uses.First().Name}";
+                var writer = uses.Last(use => use.IsWritten);
+                yield return $"{writer.Name}: {uses.Key} is also the file of {uses.First().Name}";
             }
         }
     }

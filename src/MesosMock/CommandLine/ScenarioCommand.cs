@@ -109,7 +109,12 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             return ExitCodes.Interrupted;
         }
 
-        return code == ExitCodes.Good && !areWritten ? ExitCodes.Usage : code;
+        if (code != ExitCodes.Good)
+        {
+            return code;
+        }
+
+        return areWritten ? ExitCodes.Good : ExitCodes.Usage;
     }
 
     private void OnListening(string url)

@@ -60,7 +60,8 @@ internal static class StartChecks
         if (settings.Log.File is { } log)
         {
             // A run creates the missing folders of its log, so the test is whether it can begin to.
-            var firstToCreate = OutermostMissingPartOf($"{Path.GetFullPath(log)}.new");
+            var unusedFileBesideLog = $"{Path.GetFullPath(log)}.new";
+            var firstToCreate = OutermostMissingPartOf(unusedFileBesideLog);
             if (FindCreationProblem(firstToCreate) is { } problem)
             {
                 yield return $"[log] file {log}: {problem}";

@@ -18,9 +18,9 @@ internal sealed class ConfigurationReload(
     // More lines of one change are not useful.
     private const int LinesMax = 100;
 
-    private IReadOnlyList<ConfigurationRow> _rows = settings.Rows;
-    private IReadOnlyList<string> _problems = [];
-    private LogLevel _level = settings.Log.Level;
+    private IReadOnlyList<ConfigurationRow> _appliedRows = settings.Rows;
+    private IReadOnlyList<string> _loggedProblems = [];
+    private LogLevel _appliedLevel = settings.Log.Level;
 
     /// <summary>Reads file and flags like at the start.</summary>
     public required Func<LoadedConfiguration> Read { get; init; }
@@ -38,11 +38,11 @@ internal sealed class ConfigurationReload(
             return;
         }
 
-        _problems = [];
-        var changes = ConfigurationChanges.Between(_rows, loaded.Rows, settings.Rows);
+        _loggedProblems = [];
+        var changes = ConfigurationChanges.Between(_appliedRows, loaded.Rows, settings.Rows);
 
         // What this run has saved to the file is applied too, but only edits by others are logged.
-        var rowsAsSaved = ratios.ConsumeSavedValues(_rows);
+        var rowsAsSaved = ratios.ConsumeSavedValues(_appliedRows);
         var externalChanges = ConfigurationChanges.Between(rowsAsSaved, loaded.Rows, settings.Rows);
         if (changes.Live.Count > 0)
         {
@@ -50,17 +50,17 @@ internal sealed class ConfigurationReload(
         }
 
         // The rows are stored only now, so that the next call tries again if Reconfigure throws.
-        _rows = loaded.Rows;
+        _appliedRows = loaded.Rows;
         if (externalChanges.Live.Count + externalChanges.Restart.Count > 0)
         {
             // The changes are logged at the more verbose of the old and the new level.
-            var moreVerbose = changed.Log.Level < _level ? changed.Log.Level : _level;
+            var moreVerbose = changed.Log.Level < _appliedLevel ? changed.Log.Level : _appliedLevel;
             level.MinimumLevel = LevelConvert.ToSerilogLevel(moreVerbose);
             LogChanges(externalChanges, loaded.Warnings);
         }
 
-        _level = changed.Log.Level;
-        level.MinimumLevel = LevelConvert.ToSerilogLevel(_level);
+        _appliedLevel = changed.Log.Level;
+        level.MinimumLevel = LevelConvert.ToSerilogLevel(_appliedLevel);
     }
 
     private void LogChanges(ConfigurationChanges changes, IReadOnlyList<string> warnings)
@@ -89,12 +89,12 @@ internal sealed class ConfigurationReload(
     // Editors may save a file in several steps. Log the same problems only once.
     private void LogProblems(IReadOnlyList<string> problems)
     {
-        if (problems.SequenceEqual(_problems))
+        if (problems.SequenceEqual(_loggedProblems))
         {
             return;
         }
 
-        _problems = problems;
+        _loggedProblems = problems;
         foreach (var problem in problems)
         {
             logger.ConfigurationProblem(problem);

@@ -25,7 +25,7 @@ internal sealed class ConfigurationWatcher : IDisposable
     private readonly Func<Task> _reload;
     private readonly PosixSignalRegistration? _signal;
     private (DateTime Time, long Length)? _loadedStamp;
-    private (DateTime Time, long Length)? _lastStamp;
+    private (DateTime Time, long Length)? _polledStamp;
     private int _unchangedPolls;
 
     /// <summary>Starts to watch.</summary>
@@ -42,8 +42,8 @@ internal sealed class ConfigurationWatcher : IDisposable
         // Pipes and devices can only be read once.
         if (!UserFile.IsDevice(_path))
         {
-            _lastStamp = FindStamp();
-            _loadedStamp = _lastStamp;
+            _polledStamp = FindStamp();
+            _loadedStamp = _polledStamp;
             _timer = time.CreateTimer(_ => Poll(), state: null, Interval, Interval);
         }
 
@@ -80,9 +80,9 @@ internal sealed class ConfigurationWatcher : IDisposable
         lock (_pollLock)
         {
             var stamp = FindStamp();
-            if (stamp != _lastStamp)
+            if (stamp != _polledStamp)
             {
-                _lastStamp = stamp;
+                _polledStamp = stamp;
                 _unchangedPolls = 0;
                 return;
             }

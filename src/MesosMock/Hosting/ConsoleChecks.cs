@@ -58,7 +58,8 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
         lock (_lock)
         {
             var last = _runs.LastOrDefault();
-            if (_isDisposed || last is { IsOver: false })
+            var isAnotherPlaying = last is { IsOver: false };
+            if (_isDisposed || isAnotherPlaying)
             {
                 return null;
             }

@@ -67,18 +67,7 @@ internal sealed class ThemeFiles
             var document = TomlDocument.Parse(TextFile.Decode(Bytes(name)));
             List<ThemeEntry> entries = [];
             Flatten(document, document.Root, prefix: "", name, entries);
-            var baseEntry = entries.Find(entry => entry is { Key: "base", Values.Length: > 0 });
-            var parent = baseEntry?.Values[0];
-            if (parent is not null && !ThemeNames.All.Contains(parent) && !File.Exists(parent))
-            {
-                return (null, $"{baseEntry?.Place}: base: {DescribeUnknown(parent)}");
-            }
-
-            (Theme? Theme, string Problem) inherited = (Theme.Plain, "");
-            if (parent is not null && parent != name && basesLeft > 0)
-            {
-                inherited = Read(parent, basesLeft - 1);
-            }
+            var inherited = ReadBase(name, entries, basesLeft);
 
             if (inherited.Theme is null)
             {
@@ -100,6 +89,31 @@ internal sealed class ThemeFiles
         {
             return (null, $"theme {name}: {error.Message}");
         }
+    }
+
+    /// <summary>Reads the theme that a theme builds on; the plain one by default.</summary>
+    private static (Theme? Theme, string Problem) ReadBase(
+        string name, List<ThemeEntry> entries, int basesLeft)
+    {
+        var entry = entries.Find(candidate => candidate is { Key: "base", Values.Length: > 0 });
+        if (entry is null)
+        {
+            return (Theme.Plain, "");
+        }
+
+        var baseName = entry.Values[0];
+        var exists = ThemeNames.All.Contains(baseName) || File.Exists(baseName);
+        if (!exists)
+        {
+            return (null, $"{entry.Place}: base: {DescribeUnknown(baseName)}");
+        }
+
+        if (baseName == name || basesLeft == 0)
+        {
+            return (Theme.Plain, "");
+        }
+
+        return Read(baseName, basesLeft - 1);
     }
 
     private static byte[] Bytes(string name) => ThemeNames.All.Contains(name)

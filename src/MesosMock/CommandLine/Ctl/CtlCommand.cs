@@ -56,9 +56,7 @@ internal static class CtlCommand
             return CtlHelp.Print([.. line.Split(' ').SkipLast(1)], context);
         }
 
-        // An invalid address gets here only with --help. Otherwise it was the problem above.
-        var asksForHelp = parsed.Words is [.., "--help" or "-h"];
-        if (asksForHelp || parsed.Address is not { } address)
+        if (parsed.Words is [.., "--help" or "-h"])
         {
             return CtlHelp.Print([.. parsed.Words.SkipLast(1)], context);
         }
@@ -68,6 +66,7 @@ internal static class CtlCommand
             return Usage(NoLine, context);
         }
 
+        var address = parsed.Address!; // an invalid address was reported as parsed.Problem
         return await SendAsync(parsed, address, context, cancellationToken);
     }
 

@@ -99,18 +99,18 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
         if (answer.IsGood && !IsJson && IsJournal(answer.Text))
         {
             var lines = answer.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
-            var last = 0L;
+            var lastSequence = 0L;
             foreach (var line in lines)
             {
                 using var entry = JsonDocument.Parse(line);
                 PrintEntry(entry.RootElement);
-                last = entry.RootElement.GetProperty("seq").GetInt64();
+                lastSequence = entry.RootElement.GetProperty("seq").GetInt64();
             }
 
             if (lines.Length == EntriesShown)
             {
                 Context.Error.WriteLine(
-                    $"these are the oldest {EntriesShown}; later ones: --after {last}");
+                    $"these are the oldest {EntriesShown}; later ones: --after {lastSequence}");
             }
 
             return ExitCodes.Good;

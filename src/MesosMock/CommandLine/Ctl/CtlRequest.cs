@@ -71,8 +71,9 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
             return Refused(problem);
         }
 
-        // The action is passed as a single word, so that it is sent as it was written.
-        return FromWords([line]);
+        // A single word is sent as it was written.
+        string[] wholeLineAsOneWord = [line];
+        return FromWords(wholeLineAsOneWord);
     }
 
     private static CtlRequest FromQuery(CtlQuery query, CtlOptions options)

@@ -196,9 +196,9 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
         }
 
         // What an action causes may be over before the next line begins to wait for it.
-        if (request is { IsWait: true, Body: { } body } && _lastActionSequence is not null)
+        if (request.IsWait && _lastActionSequence is not null)
         {
-            body.TryAdd("after", _lastActionSequence.DeepClone());
+            request.Body?.TryAdd("after", _lastActionSequence.DeepClone());
         }
 
         var answer = await sender.SendAsync(request, cancellationToken);

@@ -21,9 +21,13 @@ internal sealed class CtlSender(ControlClient client, TimeProvider time)
         var isFirst = !_hasSent;
         _hasSent = true;
         var waitsForStart = isFirst && request.IsWait;
-        if (waitsForStart && request.Body is { } body && TryReadTimeout(body, out var timeout))
+        if (waitsForStart)
         {
-            return RetryUntilListeningAsync(body, timeout, cancellationToken);
+            var body = request.Body!; // every wait has a body
+            if (TryReadTimeout(body, out var timeout))
+            {
+                return RetryUntilListeningAsync(body, timeout, cancellationToken);
+            }
         }
 
         return client.SendAsync(request.Path, request.Body, cancellationToken);

@@ -20,14 +20,20 @@ internal static partial class ComposeFlags
             .Select(document => document.RootNode)
             .OfType<YamlMappingNode>();
 
-        // Agents and frameworks come last, and a service that is called "master" comes first.
         var master = roots.SelectMany(ServicesOf)
             .Where(service => service.Words.Count > 0)
-            .OrderBy(service => service.IsOtherProgram)
-            .ThenByDescending(service => service.IsCalledMaster)
-            .FirstOrDefault();
+            .MinBy(RankAsMaster);
         return master?.Words ?? [];
     }
+
+    /// <summary>The service of the lowest rank is most likely the master.</summary>
+    private static int RankAsMaster(Service service) => service switch
+    {
+        { IsOtherProgram: false, IsCalledMaster: true } => 1,
+        { IsOtherProgram: false } => 2,
+        { IsCalledMaster: true } => 3,
+        _ => 4,
+    };
 
     private static IEnumerable<Service> ServicesOf(YamlMappingNode root)
     {

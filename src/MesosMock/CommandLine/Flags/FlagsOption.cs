@@ -34,29 +34,35 @@ internal sealed class FlagsOption
             return load([]);
         }
 
-        string? problem = null;
         if (_flags is null)
         {
-            problem = ImportFlags(path);
+            var problem = ImportFlags(path);
+            if (problem is not null)
+            {
+                return LoadWithKeys([], load).WithProblems($"{Name}: {problem}");
+            }
         }
 
-        var keys = _flags?.Keys ?? [];
+        var flags = _flags!; // an import without a problem has set them
+        var loaded = LoadWithKeys(flags.Keys, load);
+
+        var notes = flags.Notes.Select(note => $"{Name}: {note}");
+        return loaded with { Warnings = [.. loaded.Warnings, .. notes] };
+    }
+
+    private static LoadedConfiguration LoadWithKeys(
+        IReadOnlyList<FlagValue> keys, Func<IReadOnlyList<FlagValue>, LoadedConfiguration> load)
+    {
         var loaded = load(keys);
+        var hasPorts = loaded.Rows.Any(row => row is { Path: "master.ports", Value: not "[]" });
+        if (!hasPorts)
+        {
+            return loaded;
+        }
 
         // A list of ports says how many masters there are, and the file ranks above the quorum.
-        var hasPorts = loaded.Rows.Any(row => row is { Path: "master.ports", Value: not "[]" });
-        if (hasPorts)
-        {
-            loaded = load([.. keys.Where(key => key.Key != ImportedFlags.CountKey)]);
-        }
-
-        if (problem is not null)
-        {
-            return loaded.WithProblems($"{Name}: {problem}");
-        }
-
-        var notes = _flags?.Notes.Select(note => $"{Name}: {note}") ?? [];
-        return loaded with { Warnings = [.. loaded.Warnings, .. notes] };
+        var keysWithoutQuorum = keys.Where(key => key.Key != ImportedFlags.CountKey).ToArray();
+        return load(keysWithoutQuorum);
     }
 
     private static List<SavedFlag> ReadFlags(string path)

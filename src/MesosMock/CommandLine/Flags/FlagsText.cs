@@ -90,14 +90,18 @@ internal static partial class FlagsText
         // SSL_CERT_FILE is a variable of OpenSSL, too, and means something else there.
         var hasOldTls = words.Exists(word => word.Text.StartsWith(
             $"{OldTlsPrefix}ENABLED=", StringComparison.Ordinal));
+        if (!hasOldTls)
+        {
+            words = words.FindAll(
+                word => !word.Text.StartsWith(OldTlsPrefix, StringComparison.Ordinal));
+        }
+
         return
         [
             .. from word in words
                let match = Assignment().Match(word.Text)
-               let prefix = match.Groups["prefix"].Value
                where match.Success
-               where hasOldTls || prefix != OldTlsPrefix
-               orderby PrecedenceOf(prefix)
+               orderby PrecedenceOf(match.Groups["prefix"].Value)
                select FlagOf(match, word),
         ];
     }
@@ -134,9 +138,14 @@ internal static partial class FlagsText
         foreach (var mentions in FindMentions(text).GroupBy(flag => flag.Name))
         {
             var foundLines = linesByName[mentions.Key];
-            var missed = mentions.ExceptBy(foundLines, mention => mention.Line).FirstOrDefault();
-            var hasUnreadMention = mentions.Count() > foundLines.Count();
-            if (hasUnreadMention && missed is not null)
+            var areAllFound = foundLines.Count() >= mentions.Count();
+            if (areAllFound)
+            {
+                continue;
+            }
+
+            var missed = mentions.FirstOrDefault(mention => !foundLines.Contains(mention.Line));
+            if (missed is not null)
             {
                 yield return missed;
             }

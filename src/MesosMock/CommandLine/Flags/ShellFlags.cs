@@ -137,8 +137,14 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
             _containerStart ??= _words.Count;
         }
 
-        var opensQuote = IsQuote(word[0]) && word.AsSpan().Count(word[0]) == 1;
-        if (_outerQuote is { } outerQuote && word.Contains(outerQuote))
+        UpdateOuterQuote(word);
+    }
+
+    private void UpdateOuterQuote(string word)
+    {
+        var closesQuote = _outerQuote is { } quote && word.Contains(quote);
+        var opensQuote = IsQuote(word[0]) && !word[1..].Contains(word[0]);
+        if (closesQuote)
         {
             _outerQuote = null;
         }
@@ -151,10 +157,16 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
     /// <summary>Sets the words of a container aside if it runs an agent or a framework.</summary>
     private void EndCommand()
     {
-        if (_containerStart is { } first && _words.Skip(first).Any(word => word.IsOfOtherProgram))
+        if (_containerStart is not { } start)
         {
-            _otherProgramWords.AddRange(_words.Skip(first));
-            _words.RemoveRange(first, _words.Count - first);
+            return;
+        }
+
+        var containerWords = _words[start..];
+        if (containerWords.Exists(word => word.IsOfOtherProgram))
+        {
+            _otherProgramWords.AddRange(containerWords);
+            _words.RemoveRange(start, containerWords.Count);
         }
 
         _containerStart = null;
