@@ -9,7 +9,7 @@ internal sealed class CheckSession(ConsoleContext context)
     // Surveys are spaced out, because each one reads all tasks of the framework.
     private static readonly TimeSpan SurveyInterval = TimeSpan.FromSeconds(1);
 
-    private FrameworkId? _chosen;
+    private FrameworkId? _chosenId;
     private (FrameworkId Id, int Tasks, long At)? _lastSurvey;
 
     /// <summary>The plays of all consoles, the oldest first.</summary>
@@ -55,7 +55,7 @@ internal sealed class CheckSession(ConsoleContext context)
     {
         get
         {
-            var chosen = _chosen is { } id ? context.View?.FindFramework(id) : null;
+            var chosen = _chosenId is { } id ? context.View?.FindFramework(id) : null;
             if (chosen is not null && (chosen.IsConnected || Playing is not null))
             {
                 return chosen;
@@ -90,7 +90,7 @@ internal sealed class CheckSession(ConsoleContext context)
     /// <summary>The mock was restarted, and may give the same ids again.</summary>
     public void BeginRun()
     {
-        _chosen = null;
+        _chosenId = null;
         _lastSurvey = null;
     }
 
@@ -108,9 +108,9 @@ internal sealed class CheckSession(ConsoleContext context)
     {
         if (Playing is null && Candidates is { Count: > 0 } all)
         {
-            var current = all.TakeWhile(candidate => candidate.Id != Framework?.Id).Count();
+            var current = all.IndexOrEnd(candidate => candidate.Id == Framework?.Id);
             var next = (current + 1) % all.Count;
-            _chosen = all[next].Id;
+            _chosenId = all[next].Id;
             Survey();
         }
     }
@@ -174,7 +174,7 @@ internal sealed class CheckSession(ConsoleContext context)
             return ToneText.Of(Tone.Dim, "the next check needs a connected framework");
         }
 
-        if (context.IsReadOnly || (Playing is null && Entries.Count == 0))
+        if (context.IsReadOnly)
         {
             return null;
         }
@@ -182,6 +182,11 @@ internal sealed class CheckSession(ConsoleContext context)
         if (Playing is not null)
         {
             return Hint($"{Key} Enter", "cancels the check");
+        }
+
+        if (Entries.Count == 0)
+        {
+            return null;
         }
 
         return Next is { } next
@@ -210,7 +215,7 @@ internal sealed class CheckSession(ConsoleContext context)
         Runs = Runner?.Runs ?? [];
 
         // Another console may have begun the check.
-        _chosen = Playing?.FrameworkId ?? _chosen;
+        _chosenId = Playing?.FrameworkId ?? _chosenId;
         var awaited = Runs.LastOrDefault(run => run.Number == playingBefore);
         if (awaited is { IsOver: true })
         {
@@ -252,7 +257,7 @@ internal sealed class CheckSession(ConsoleContext context)
             return;
         }
 
-        _chosen = framework.Id;
+        _chosenId = framework.Id;
         runner.Play(check, framework);
         context.DropNote();
         ReadRuns();

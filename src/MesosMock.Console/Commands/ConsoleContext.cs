@@ -8,8 +8,8 @@ internal sealed class ConsoleContext(TimeProvider time)
     private readonly List<Intent> _intents = [];
     private readonly List<IDialog> _dialogs = [];
     private readonly List<LogLine> _log = [];
-    private LastAction? _done;
-    private LastAction? _refused;
+    private LastAction? _lastDoneAction;
+    private LastAction? _refusedAction;
 
     // The last submitted dialog, until the next key. It reopens if the cluster refuses its line.
     private TypedDialog? _submitted;
@@ -58,11 +58,11 @@ internal sealed class ConsoleContext(TimeProvider time)
     public ClusterView? View { get; set; }
 
     /// <summary>The last action, or for some time a refused one; null if there is none.</summary>
-    public LastAction? LastAction => _refused ?? _done;
+    public LastAction? LastAction => _refusedAction ?? _lastDoneAction;
 
-    public bool HasUndo => _done is { Undo.Length: > 0 };
+    public bool HasUndo => _lastDoneAction is { Undo.Length: > 0 };
 
-    public string UndoLine => _done?.UndoLine ?? "undo";
+    public string UndoLine => _lastDoneAction?.UndoLine ?? "undo";
 
     public ChaosRequest? LastRequest { get; set; }
 
@@ -112,7 +112,7 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     public void Notify(string text, Tone tone = Tone.Running)
     {
-        _refused = null;
+        _refusedAction = null;
         Note = new Toast(text, tone, time.GetTimestamp());
     }
 
@@ -122,12 +122,12 @@ internal sealed class ConsoleContext(TimeProvider time)
     {
         if (echo.IsRefused)
         {
-            _refused = echo;
+            _refusedAction = echo;
         }
         else
         {
-            _refused = null;
-            _done = echo;
+            _refusedAction = null;
+            _lastDoneAction = echo;
         }
 
         var text = echo.Undo.Length > 0 ? $"{echo.Effect} · {echo.Undo}" : echo.Effect;
@@ -152,12 +152,12 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     public void DropRefusal()
     {
-        if (_refused is not null)
+        if (_refusedAction is not null)
         {
             Note = null;
         }
 
-        _refused = null;
+        _refusedAction = null;
         _submitted = null;
         Remark = "";
     }
@@ -180,21 +180,29 @@ internal sealed class ConsoleContext(TimeProvider time)
     /// </summary>
     public void RunSuggestion()
     {
-        var line = Suggestion?.Line;
-        var wasShown = false;
-        if (Suggestion is null
-            && View?.Stories is [.., var newest]
-            && newest.Sequence != _lastFollowedStory)
+        if (Suggestion is { } ownSuggestion)
         {
-            line = newest.Suggestion?.Line;
-            wasShown = newest.Sequence == SuggestingStory;
-            _lastFollowedStory = newest.Sequence;
+            Suggestion = null;
+            RunSuggestedLine(ownSuggestion.Line, wasShown: false);
         }
+        else if (View?.Stories is [.., var newest] && newest.Sequence != _lastFollowedStory)
+        {
+            _lastFollowedStory = newest.Sequence;
+            RunSuggestedLine(newest.Suggestion?.Line, wasShown: newest.Sequence == SuggestingStory);
+        }
+        else
+        {
+            NotifyNoSuggestion();
+        }
+    }
 
-        Suggestion = null;
+    private void NotifyNoSuggestion() => Notify("no action is suggested", Tone.Lost);
+
+    private void RunSuggestedLine(string? line, bool wasShown)
+    {
         if (line is null)
         {
-            Notify("no action is suggested", Tone.Lost);
+            NotifyNoSuggestion();
         }
         else if (wasShown && !IsFinal(line))
         {
@@ -210,7 +218,7 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     public void BeginRun(ulong seed)
     {
-        _done = null;
+        _lastDoneAction = null;
         _lastFollowedStory = 0;
         LastRequest = null;
         Facts = Facts with { Seed = seed };
@@ -228,7 +236,7 @@ internal sealed class ConsoleContext(TimeProvider time)
     {
         if (Note is { } note && time.GetElapsedTime(note.Since) >= ToastTime)
         {
-            _refused = null;
+            _refusedAction = null;
             Note = null;
         }
     }

@@ -66,7 +66,7 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
 
     public void Step(int count)
     {
-        var place = panes.TakeWhile(pane => pane != Focused).Count();
+        var place = panes.IndexOrEnd(pane => pane == Focused);
         Show(panes[(place + count + panes.Count) % panes.Count]);
     }
 

@@ -15,9 +15,9 @@ internal sealed class RatioValues(TimeProvider time)
     private readonly HashSet<RatioRow> _locked = [];
 
     // The values before the changes since the row was selected.
-    private readonly Dictionary<string, RatioValue> _before = [];
+    private readonly Dictionary<string, RatioValue> _valuesBeforeEdit = [];
     private ClusterView? _view;
-    private long? _asked;
+    private long? _changeSentAt;
 
     /// <summary>The six ratios that share 100%, as integers.</summary>
     public int[] Shares => [.. RatioRow.Shares.Select(WholeOf)];
@@ -55,7 +55,7 @@ internal sealed class RatioValues(TimeProvider time)
     public void Update(ClusterView view)
     {
         _view = view;
-        var awaitsAnswer = _asked is { } asked && time.GetElapsedTime(asked) <= AnswerTime;
+        var awaitsAnswer = _changeSentAt is { } sent && time.GetElapsedTime(sent) <= AnswerTime;
         if (!awaitsAnswer)
         {
             foreach (var (key, value) in view.RatioValues)
@@ -66,7 +66,7 @@ internal sealed class RatioValues(TimeProvider time)
     }
 
     /// <summary>Forgets the earlier values, because another row is selected.</summary>
-    public void Leave() => _before.Clear();
+    public void Leave() => _valuesBeforeEdit.Clear();
 
     public bool IsLocked(RatioRow row) => _locked.Contains(row);
 
@@ -79,8 +79,23 @@ internal sealed class RatioValues(TimeProvider time)
     }
 
     /// <summary>The temporary value of a row and its successor; null if there is none.</summary>
-    public TemporaryRatio? TemporaryOf(RatioRow row) => _view?.TemporaryRatios
-        .Where(ratio => ratio.Name == row.Key).Cast<TemporaryRatio?>().FirstOrDefault();
+    public TemporaryRatio? TemporaryOf(RatioRow row)
+    {
+        if (_view is null)
+        {
+            return null;
+        }
+
+        foreach (var ratio in _view.TemporaryRatios)
+        {
+            if (ratio.Name == row.Key)
+            {
+                return ratio;
+            }
+        }
+
+        return null;
+    }
 
     /// <summary>The permanent value that follows a temporary one.</summary>
     public string LastingOf(RatioRow row) => TextOf(TemporaryOf(row)?.Lasting ?? BeforeOf(row));
@@ -92,7 +107,8 @@ internal sealed class RatioValues(TimeProvider time)
         switch (_values[row.Key])
         {
             case RatioValue.Share:
-                Set(row, WholeOf(row) + (tenths * RatioShares.Percent / 10), context);
+                var change = tenths * RatioShares.Percent / 10;
+                Set(row, WholeOf(row) + change, context);
                 break;
             case RatioValue.Switch:
                 SetValue(row, new RatioValue.Switch(tenths > 0), context);
@@ -124,7 +140,8 @@ internal sealed class RatioValues(TimeProvider time)
         var takenByOthers = row.IsShare ? Shares.Sum() - WholeOf(row) : 0;
         var room = Whole - takenByOthers;
         var fitting = Math.Clamp(value, 0, room);
-        if (value > room && fitting == WholeOf(row))
+        var isAtLimit = WholeOf(row) == room;
+        if (value > room && isAtLimit)
         {
             context.Notify("the ratios add up to 100%; + takes from the others", Tone.Lost);
             return;
@@ -151,13 +168,21 @@ internal sealed class RatioValues(TimeProvider time)
     public void Type(RatioRow row, string text, string span, ConsoleContext context)
     {
         var space = span.LastIndexOf(' ');
-        if (space > 0)
+        var spanHasOwnValue = space > 0;
+        if (spanHasOwnValue)
         {
-            // The field of the time holds a value too, which replaces the given one.
-            text = span[..space].Replace(" for", "", StringComparison.Ordinal);
-            span = span[(space + 1)..];
+            var ownValue = span[..space].Replace(" for", "", StringComparison.Ordinal);
+            var duration = span[(space + 1)..];
+            SetFromText(row, ownValue, duration, context);
         }
+        else
+        {
+            SetFromText(row, text, span, context);
+        }
+    }
 
+    private void SetFromText(RatioRow row, string text, string span, ConsoleContext context)
+    {
         if (_values[row.Key] is RatioValue.Share)
         {
             if (!RatioText.TryParse(text.TrimEnd('%') + "%", out var share))
@@ -189,7 +214,7 @@ internal sealed class RatioValues(TimeProvider time)
             }
         }
 
-        _before.TryAdd(row.Key, _values[row.Key]);
+        _valuesBeforeEdit.TryAdd(row.Key, _values[row.Key]);
         context.Act(line);
     }
 
@@ -199,7 +224,7 @@ internal sealed class RatioValues(TimeProvider time)
         new(DurationDistribution.Constant(TimeSpan.FromTicks(ticks)));
 
     private RatioValue BeforeOf(RatioRow row) =>
-        _before.GetValueOrDefault(row.Key, _values[row.Key]);
+        _valuesBeforeEdit.GetValueOrDefault(row.Key, _values[row.Key]);
 
     private void SetValue(RatioRow row, RatioValue value, ConsoleContext context)
     {
@@ -215,9 +240,9 @@ internal sealed class RatioValues(TimeProvider time)
         {
             foreach (var (row, value) in changes)
             {
-                _before.TryAdd(row.Key, _values[row.Key]);
+                _valuesBeforeEdit.TryAdd(row.Key, _values[row.Key]);
                 _values[row.Key] = value;
-                _asked = time.GetTimestamp();
+                _changeSentAt = time.GetTimestamp();
             }
         }
 

@@ -35,39 +35,16 @@ internal sealed class SidePanels(
         }
 
         // While a story goes on, its steps matter more than the next check.
-        var next = Context.Checks.Suggest();
+        var nextCheck = Context.Checks.Suggest();
         var isOver = hasStories
             && view.Stories[^1].Outcome is StoryOutcome.Recovered or StoryOutcome.Unharmed;
-        var reservesLastLine = next is not null && isOver && size.Height > 3;
+        var reservesLastLine = nextCheck is not null && isOver && size.Height > 3;
         var height = reservesLastLine ? size.Height - 1 : size.Height;
 
-        // The actions of one check share a line.
-        var entries = view.Stories.Reverse().DistinctBy(NumberOf);
-        foreach (var story in entries)
+        AddStories(lines, view, size with { Height = height });
+        if (nextCheck is not null && lines.Count < size.Height)
         {
-            if (lines.Count >= height)
-            {
-                break;
-            }
-
-            var isNewest = ReferenceEquals(story, view.Stories[^1]);
-            var room = size with { Height = height - lines.Count };
-            var isOfCheck = Context.Checks.FindByStory(story.Sequence) is not null;
-            const int HeadAndEndLines = 2;
-            var isShownWhole = room.Height > story.Steps.Count + HeadAndEndLines && !isOfCheck;
-            if (isNewest || isShownWhole)
-            {
-                lines.AddRange(WriteStory(story, view.Now, room, isNewest));
-            }
-            else
-            {
-                lines.Add(Summarize(story));
-            }
-        }
-
-        if (next is not null && lines.Count < size.Height)
-        {
-            lines.Add(next);
+            lines.Add(nextCheck);
         }
 
         return lines;
@@ -90,20 +67,47 @@ internal sealed class SidePanels(
         return [.. lines, ToneText.Of(Tone.Dim, more)];
     }
 
+    private void AddStories(List<ToneText> lines, ClusterView view, Size size)
+    {
+        // The actions of one check share a line.
+        var entries = view.Stories.Reverse().DistinctBy(NumberOf);
+        foreach (var story in entries)
+        {
+            if (lines.Count >= size.Height)
+            {
+                break;
+            }
+
+            var isNewest = ReferenceEquals(story, view.Stories[^1]);
+            var room = size with { Height = size.Height - lines.Count };
+            var isOfCheck = Context.Checks.FindByStory(story.Sequence) is not null;
+            const int HeadAndEndLines = 2;
+            var isShownWhole = room.Height > story.Steps.Count + HeadAndEndLines && !isOfCheck;
+            if (isNewest || isShownWhole)
+            {
+                lines.AddRange(WriteStory(story, view.Now, room, isNewest));
+            }
+            else
+            {
+                lines.Add(Summarize(story));
+            }
+        }
+    }
+
     /// <summary>The story of a check, its verdict, and the next check.</summary>
     private List<ToneText> WriteCheck(CheckRun run, ClusterView view, Size size)
     {
-        var next = size.Height > 1 ? Context.Checks.Suggest() : null;
-        var height = next is null ? size.Height : size.Height - 1;
+        var nextCheck = size.Height > 1 ? Context.Checks.Suggest() : null;
+        var height = nextCheck is null ? size.Height : size.Height - 1;
         ToneText[] state = [.. CheckText.LineOf(run).Wrap(size.Width, wrap).Take(height)];
         var room = height - state.Length;
         var story = CheckStory.Of(run, view.Stories);
         ToneText[] lines = story is null ? [] : [.. WriteBriefly(story, view.Now, room)];
         var warnings = WriteWarnings(view, size.Width).Take(room - lines.Length);
         List<ToneText> all = [.. warnings, .. lines, .. state];
-        if (next is not null)
+        if (nextCheck is not null)
         {
-            all.Add(next);
+            all.Add(nextCheck);
         }
 
         return all;
@@ -187,8 +191,8 @@ internal sealed class SidePanels(
         FrameworkWait[] waits = [.. view.Waits.Where(wait => !IsInStory(wait))];
 
         // Stories may leave only one line. A wait gets it, as the status line counts the findings.
-        var showsFinding = !hasStories || waits.Length == 0;
-        if (showsFinding && view.Lint.From(Severity.Warning).FirstOrDefault() is { } worst)
+        var hidesFinding = hasStories && waits.Length > 0;
+        if (!hidesFinding && view.Lint.From(Severity.Warning).FirstOrDefault() is { } worst)
         {
             yield return new TextLine()
                 .Add(FindingText.ToneOf(worst), $"pane 9: lint {FindingText.TitleOf(worst)}: ")

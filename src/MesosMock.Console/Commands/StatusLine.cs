@@ -59,7 +59,12 @@ internal static class StatusLine
             new(Rank: 3, ToneText.Of(Tone.Title, "MesosMock")),
             ConnectionOf(context.Sources),
         ];
-        if (context.Sources.Problem.Length > 0 || context.View is not { } view)
+        if (context.Sources.Problem.Length > 0)
+        {
+            return parts;
+        }
+
+        if (context.View is not { } view)
         {
             return parts;
         }

@@ -14,15 +14,16 @@ internal sealed class AgentHistory
     private const Tone Unrecorded = Tone.Text;
 
     private readonly Dictionary<string, Tone[]> _cells = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _failed = new(StringComparer.Ordinal);
-    private Instant _last;
-    private int _seconds;
+    private readonly HashSet<string> _agentsWithFailure = new(StringComparer.Ordinal);
+    private Instant _lastRecordedAt;
+    private int _recordedSeconds;
 
     /// <summary>Records the current states, at most once per second.</summary>
     public void Watch(ClusterView view)
     {
-        var isSameSecond = view.Now >= _last && view.Now - _last < TimeSpan.FromSeconds(1);
-        if (_seconds > 0 && isSameSecond)
+        var elapsed = view.Now - _lastRecordedAt;
+        var isSameSecond = elapsed >= TimeSpan.Zero && elapsed < TimeSpan.FromSeconds(1);
+        if (_recordedSeconds > 0 && isSameSecond)
         {
             return;
         }
@@ -43,11 +44,11 @@ internal sealed class AgentHistory
                 Array.Fill(cells, Unrecorded);
             }
 
-            cells[_seconds % SecondsMax] = ToneOf(agent);
+            cells[_recordedSeconds % SecondsMax] = ToneOf(agent);
         }
 
-        _seconds++;
-        _last = view.Now;
+        _recordedSeconds++;
+        _lastRecordedAt = view.Now;
     }
 
     public void Write(AgentView agent, TextLine line)
@@ -59,7 +60,7 @@ internal sealed class AgentHistory
         }
 
         var room = Math.Min(line.Room, SecondsMax);
-        for (var i = _seconds - room; i < _seconds; i++)
+        for (var i = _recordedSeconds - room; i < _recordedSeconds; i++)
         {
             WriteCell(i < 0 ? Unrecorded : cells[i % SecondsMax], line);
         }
@@ -101,7 +102,7 @@ internal sealed class AgentHistory
             return Tone.Unreachable;
         }
 
-        if (_failed.Contains(agent.Id.Value))
+        if (_agentsWithFailure.Contains(agent.Id.Value))
         {
             return Tone.Failed;
         }
@@ -116,21 +117,23 @@ internal sealed class AgentHistory
     /// <summary>Records the agents on which a task failed since the last second.</summary>
     private void UpdateFailedAgents(ClusterView view)
     {
-        _failed.Clear();
+        _agentsWithFailure.Clear();
         foreach (var framework in view.Frameworks)
         {
             var ended = framework.CompletedTasks;
             for (var i = ended.Count - 1; i >= 0; i--)
             {
                 var task = ended[i];
-                if (task.Statuses.IsEmpty || task.ReachedAt(task.Statuses.Count - 1) < _last)
+                var hasJustEnded = !task.Statuses.IsEmpty
+                    && task.ReachedAt(task.Statuses.Count - 1) >= _lastRecordedAt;
+                if (!hasJustEnded)
                 {
                     break;
                 }
 
                 if (TaskStateText.ToneOf(task.State) is Tone.Failed or Tone.Lost)
                 {
-                    _failed.Add(task.AgentId.Value);
+                    _agentsWithFailure.Add(task.AgentId.Value);
                 }
             }
         }

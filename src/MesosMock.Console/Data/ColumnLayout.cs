@@ -31,20 +31,22 @@ internal static class ColumnLayout
         foreach (var place in wideLast)
         {
             var column = columns[place];
-            var growth = 0;
+            var columnWidth = column.Width;
             if (spare < 0)
             {
                 var missing = -spare;
                 var shrinkage = Math.Min(missing, SlackOf(column));
-                growth = -shrinkage;
+                columnWidth -= shrinkage;
+                spare += shrinkage;
             }
             else if (column.IsWide)
             {
-                growth = Math.Min(spare, column.GrowthMax);
+                var growth = Math.Min(spare, column.GrowthMax);
+                columnWidth += growth;
+                spare -= growth;
             }
 
-            widths[place] = Math.Min(column.Width + growth, Math.Max(1, width));
-            spare -= growth;
+            widths[place] = Math.Min(columnWidth, Math.Max(1, width));
         }
 
         return widths;

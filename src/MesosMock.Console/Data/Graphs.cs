@@ -6,7 +6,7 @@ namespace MesosMock.Console.Data;
 internal sealed class History(int length)
 {
     private readonly double[] _values = new double[length];
-    private int _next;
+    private int _writeIndex;
 
     public int Count { get; private set; }
 
@@ -20,14 +20,14 @@ internal sealed class History(int length)
             return 0;
         }
 
-        var index = _next - 1 - steps;
+        var index = _writeIndex - 1 - steps;
         return _values[index < 0 ? index + length : index];
     }
 
     public void Add(double value)
     {
-        _values[_next] = value;
-        _next = (_next + 1) % length;
+        _values[_writeIndex] = value;
+        _writeIndex = (_writeIndex + 1) % length;
         Count = Math.Min(Count + 1, length);
     }
 }

@@ -56,14 +56,12 @@ internal static class JournalTrail
         for (var i = 0; i < WindowsMax && end > 0 && found.Count < countMax; i++)
         {
             var start = Math.Max(0, end - WindowSize);
-            foreach (var entry in journal.Read(start, (int)(end - start)).Reverse())
-            {
-                if (entry.Sequence <= end && found.Count < countMax && fits(entry))
-                {
-                    found.Add(entry);
-                }
-            }
 
+            // If the journal has dropped entries, it returns some from beyond the window.
+            var entries = journal.Read(start, (int)(end - start));
+            var newestFirst = entries.Reverse().Where(entry => entry.Sequence <= end);
+            var missingCount = countMax - found.Count;
+            found.AddRange(newestFirst.Where(fits).Take(missingCount));
             end = start;
         }
 

@@ -7,7 +7,7 @@ namespace MesosMock.Console.Data;
 internal sealed class ObservedOutcomes
 {
     private ClusterView? _view;
-    private IReadOnlyList<KeyValuePair<TaskState, long>> _before = [];
+    private IReadOnlyList<KeyValuePair<TaskState, long>> _countsAtRatioChange = [];
     private TaskStateOptions? _ratios;
 
     public long Total { get; private set; }
@@ -17,12 +17,13 @@ internal sealed class ObservedOutcomes
     {
         if (_ratios != view.Ratios)
         {
-            _before = _ratios is null ? [] : view.DrawnEnds;
+            var isFirstSnapshot = _ratios is null;
+            _countsAtRatioChange = isFirstSnapshot ? [] : view.DrawnEnds;
             _ratios = view.Ratios;
         }
 
         _view = view;
-        Total = view.DrawnEnds.Sum(end => end.Value - CountOf(end.Key, _before));
+        Total = view.DrawnEnds.Sum(end => end.Value - CountOf(end.Key, _countsAtRatioChange));
     }
 
     public double ShareOf(TaskState state)
@@ -32,7 +33,7 @@ internal sealed class ObservedOutcomes
             return 0;
         }
 
-        var count = CountOf(state, _view.DrawnEnds) - CountOf(state, _before);
+        var count = CountOf(state, _view.DrawnEnds) - CountOf(state, _countsAtRatioChange);
         return (double)count / Total;
     }
 

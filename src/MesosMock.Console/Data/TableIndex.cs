@@ -81,12 +81,17 @@ internal sealed class TableIndex<TRow>
         return new(rows, query, order);
     }
 
-    /// <summary>Position of the row whose first column equals the filter; -1 if there is
+    /// <summary>Position of the row whose first column equals the filter; null if there is
     /// none.</summary>
-    public int PlaceNamed(IReadOnlyList<TableColumn<TRow>> columns)
+    public int? FindExactMatch(IReadOnlyList<TableColumn<TRow>> columns)
     {
+        if (Query.Filter.Length == 0)
+        {
+            return null;
+        }
+
         var exact = new TableFilter<TRow>(columns, $"{columns[0].Title}:={Query.Filter}");
-        for (var i = 0; i < Count && Query.Filter.Length > 0; i++)
+        for (var i = 0; i < Count; i++)
         {
             if (exact.Matches(this[i]))
             {
@@ -94,10 +99,10 @@ internal sealed class TableIndex<TRow>
             }
         }
 
-        return -1;
+        return null;
     }
 
-    private TRow Listed(int place) => Rows[_order?[place] ?? place];
+    private TRow Listed(int place) => _order is null ? Rows[place] : Rows[_order[place]];
 
     private static void Sort(
         int[] order, IReadOnlyList<TRow> rows, TableColumn<TRow> column, bool isDescending)

@@ -309,28 +309,35 @@ internal sealed class TableModel<TRow>(
         {
             var start = Stopwatch.GetTimestamp();
             var index = TableIndex<TRow>.Build(rows, columns, query);
-
-            // The marks that remain after this loop belong to rows that have vanished.
-            for (var i = 0; i < rows.Count && marks.Count > 0; i++)
-            {
-                marks.Remove(keyOf(rows[i]));
-            }
-
-            place = PlaceOf(index, key, place);
-            var named = isNewFilter ? index.PlaceNamed(columns) : -1;
+            var vanishedMarks = RemoveKeysOf(rows, marks);
+            var newPlace = PlaceOf(index, key, place);
+            var exactMatch = isNewFilter ? index.FindExactMatch(columns) : null;
             var cost = Stopwatch.GetElapsedTime(start);
-            return new Outcome(index, key, place, named, marks, cost) { IsNewFilter = isNewFilter };
+            return new Outcome(index, key, newPlace, exactMatch, vanishedMarks, cost)
+            {
+                IsNewFilter = isNewFilter,
+            };
         }
+    }
+
+    /// <returns>The same set, with the keys that remain.</returns>
+    private HashSet<TargetKey> RemoveKeysOf(IReadOnlyList<TRow> rows, HashSet<TargetKey> keys)
+    {
+        for (var i = 0; i < rows.Count && keys.Count > 0; i++)
+        {
+            keys.Remove(keyOf(rows[i]));
+        }
+
+        return keys;
     }
 
     private void Accept(Outcome outcome)
     {
-        var (index, wanted, place, named, vanishedMarks, _) = outcome;
-        var before = _index;
-        _index = index;
-        if (_marks.Overlaps(vanishedMarks))
+        var previousIndex = _index;
+        _index = outcome.Index;
+        if (_marks.Overlaps(outcome.VanishedMarks))
         {
-            _marks.ExceptWith(vanishedMarks);
+            _marks.ExceptWith(outcome.VanishedMarks);
             HasLostMarks = _marks.Count == 0;
         }
 
@@ -341,32 +348,30 @@ internal sealed class TableModel<TRow>(
         }
 
         // The user may have selected another row in the meantime.
-        if (key != wanted)
-        {
-            place = PlaceOf(index, key, Selected);
-        }
-
-        var isThere = IsAt(index, place, key);
-        var prefersNamedRow = key == wanted && named >= 0;
-        var leavesRow = prefersNamedRow || !isThere;
-        if (outcome.IsNewFilter && leavesRow)
+        var isSameSelection = key == outcome.SelectedKey;
+        if (isSameSelection && outcome.ExactMatch is { } exactMatch)
         {
             Top = 0;
-            MoveSelection(Math.Max(0, named));
+            MoveSelection(exactMatch);
             return;
         }
 
-        if (isThere)
+        var place = isSameSelection ? outcome.SelectedPlace : PlaceOf(_index, key, Selected);
+        var isStillListed = IsAt(_index, place, key);
+        if (isStillListed)
         {
             // The list scrolls with the row, which so stays on the same line of the screen.
             Top += place - Selected;
             Selected = place;
-            return;
         }
-
-        if (before.Count > 0 && before.Query == index.Query)
+        else if (outcome.IsNewFilter)
         {
-            var keptPlace = Keep(before[Selected]);
+            Top = 0;
+            MoveSelection(outcome.ExactMatch ?? 0);
+        }
+        else if (previousIndex.Count > 0 && previousIndex.Query == _index.Query)
+        {
+            var keptPlace = Keep(previousIndex[Selected]);
             MoveSelection(keptPlace);
         }
         else
@@ -382,14 +387,16 @@ internal sealed class TableModel<TRow>(
     {
         var newest = FindNewest(row);
         var key = keyOf(newest);
-        var place = key == keyOf(row) ? Selected : PlaceOf(_index, key, Selected);
-        if (!IsAt(_index, place, key))
+        var isSameRow = key == keyOf(row);
+        var listedPlace = isSameRow ? Selected : PlaceOf(_index, key, Selected);
+        if (IsAt(_index, listedPlace, key))
         {
-            place = Math.Min(Selected, Count);
-            _index = _index.With((newest, place));
+            return listedPlace;
         }
 
-        return place;
+        var keptPlace = Math.Min(Selected, Count);
+        _index = _index.With(kept: (newest, keptPlace));
+        return keptPlace;
     }
 
     /// <summary>Moves the selection. Without rows it remembers the selected one, which may
@@ -424,12 +431,12 @@ internal sealed class TableModel<TRow>(
         place < index.Count && keyOf(index[place]) == key;
 
     /// <summary>Result of filtering and sorting: the new place of the row that was selected when it
-    /// began, and of the row that a new filter names exactly (-1 for none).</summary>
+    /// began, and of the row that a new filter names exactly (null for none).</summary>
     private sealed record Outcome(
         TableIndex<TRow> Index,
-        TargetKey? Wanted,
-        int Place,
-        int Named,
+        TargetKey? SelectedKey,
+        int SelectedPlace,
+        int? ExactMatch,
         HashSet<TargetKey> VanishedMarks,
         TimeSpan Cost)
     {

@@ -28,16 +28,23 @@ internal static class TaskHistory
 
         for (var i = first; i < statuses.Count; i++)
         {
-            if (i > 0 || addsStaging)
+            var followsAnotherState = i > 0 || addsStaging;
+            if (followsAnotherState)
             {
                 line.Add(Tone.Dim, " → ");
             }
 
             var state = statuses[i].Status.State;
             var isLast = i == statuses.Count - 1;
-            var end = isLast ? now : statuses[i + 1].Time;
-            TimeSpan? duration = isLast && IsOver(state) ? null : end - statuses[i].Time;
-            WriteTimeIn(state, duration, line);
+            if (isLast && IsOver(state))
+            {
+                WriteTimeIn(state, time: null, line);
+            }
+            else
+            {
+                var leftAt = isLast ? now : statuses[i + 1].Time;
+                WriteTimeIn(state, leftAt - statuses[i].Time, line);
+            }
         }
     }
 

@@ -143,23 +143,24 @@ internal sealed class FrameworkTasks
         _nextLeave = null;
         foreach (var task in framework.CompletedTasks)
         {
-            var isKnown = _leaveAt.TryGetValue(task, out var until);
-            if (!isKnown)
+            if (_leaveAt.TryGetValue(task, out var leaveTime))
             {
-                until = now + StayTime - AgeOf(task, view);
+                leaveAt[task] = leaveTime;
+            }
+            else
+            {
+                var endedAt = now - AgeOf(task, view);
+                leaveTime = endedAt + StayTime;
             }
 
-            if (isKnown || until > now)
+            var keepsPosition = now < leaveTime;
+            if (keepsPosition)
             {
-                leaveAt[task] = until;
-            }
-
-            if (until > now)
-            {
+                leaveAt.TryAdd(task, leaveTime);
                 _justEnded[TaskRows.KeyOf(task)] = task;
-                if (_nextLeave is null || until < _nextLeave)
+                if (_nextLeave is null || leaveTime < _nextLeave)
                 {
-                    _nextLeave = until;
+                    _nextLeave = leaveTime;
                 }
             }
             else if (_withEnded)
@@ -190,21 +191,21 @@ internal sealed class FrameworkTasks
     private TaskView[] MoveJustEndedAmong(TaskView[] living)
     {
         List<TaskView> rows = new(living.Length + _justEnded.Count);
-        var next = 0;
-        foreach (var before in Listed)
+        var nextLiving = 0;
+        foreach (var previousRow in Listed)
         {
-            if (next < living.Length && IsSameTask(before, living[next]))
+            if (nextLiving < living.Length && IsSameTask(previousRow, living[nextLiving]))
             {
-                rows.Add(living[next]);
-                next++;
+                rows.Add(living[nextLiving]);
+                nextLiving++;
             }
-            else if (_justEnded.Remove(TaskRows.KeyOf(before), out var ended))
+            else if (_justEnded.Remove(TaskRows.KeyOf(previousRow), out var ended))
             {
                 rows.Add(ended);
             }
         }
 
-        return [.. rows, .. living[next..], .. _justEnded.Values];
+        return [.. rows, .. living[nextLiving..], .. _justEnded.Values];
     }
 
     private static bool IsSameTask(TaskView left, TaskView right) =>

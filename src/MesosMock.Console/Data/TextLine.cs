@@ -31,20 +31,28 @@ internal sealed record ToneText(string Text, TextRun[] Runs)
         var end = 0;
         foreach (var part in parts)
         {
-            var indent = end > 0 ? Indent : "";
+            var isFirstLine = end == 0;
+            var indent = isFirstLine ? "" : Indent;
             var start = Text.IndexOf(part, end, StringComparison.Ordinal);
             end = start + part.Length;
 
-            // The runs move with the part. Those that began before it now begin with its line.
-            var shiftedRuns = Runs.Select(run => run with
-            {
-                Start = run.Start <= start ? 0 : run.Start - start + indent.Length,
-            });
+            var shiftedRuns = Runs.Select(run => MoveIntoPart(run, start, indent.Length));
             yield return new ToneText(indent + part, [.. shiftedRuns]);
         }
     }
 
     public override string ToString() => Text;
+
+    private static TextRun MoveIntoPart(TextRun run, int partStart, int indent)
+    {
+        if (run.Start <= partStart)
+        {
+            return run with { Start = 0 };
+        }
+
+        var offsetInPart = run.Start - partStart;
+        return run with { Start = indent + offsetInPart };
+    }
 }
 
 /// <summary>A reusable builder for a line of text with tones. This is the only place that makes
@@ -133,8 +141,8 @@ internal sealed class TextLine
     public TextLine Add<T>(T value, ReadOnlySpan<char> format = default)
         where T : ISpanFormattable
     {
-        // Copying nothing starts the first run, and makes room for the value.
-        Copy([]);
+        EnsureFirstRun();
+        EnsureRoom(RoomMin);
         if (value.TryFormat(_text.AsSpan(_length), out var written, format, null))
         {
             _length += written;
@@ -196,19 +204,28 @@ internal sealed class TextLine
         return this;
     }
 
-    private TextLine Copy(ReadOnlySpan<char> text)
+    private void EnsureFirstRun()
     {
         if (_runs.Count == 0)
         {
             _runs.Add(new(0, Tone.Text));
         }
+    }
 
-        var piece = text[..Math.Min(text.Length, LengthMax - _length)];
-        if (_length + piece.Length + RoomMin > _text.Length)
+    private void EnsureRoom(int characters)
+    {
+        var needed = _length + characters;
+        if (needed > _text.Length)
         {
-            Array.Resize(ref _text, 2 * (_length + piece.Length + RoomMin));
+            Array.Resize(ref _text, 2 * needed);
         }
+    }
 
+    private TextLine Copy(ReadOnlySpan<char> text)
+    {
+        EnsureFirstRun();
+        var piece = text[..Math.Min(text.Length, LengthMax - _length)];
+        EnsureRoom(piece.Length + RoomMin);
         piece.CopyTo(_text.AsSpan(_length));
         _length += piece.Length;
         return this;

@@ -18,14 +18,14 @@ internal sealed class TimelineFeed(int rowsMax)
 
     private readonly List<TimelineRow> _rows = [];
     private readonly Dictionary<(string? Framework, string? State, string? Reason), TimelineRow>
-        _counted = [];
+        _sharedRows = [];
 
     // Last state in the updates of each task, and whether a draw has reported its outcome.
     private readonly Dictionary<(string? Framework, string? Task), (string? State, bool IsDrawn)>
         _states = [];
 
     // The last action, until a note with its result follows.
-    private TimelineRow? _action;
+    private TimelineRow? _pendingAction;
 
     /// <summary>Whether every entry gets a row.</summary>
     public bool IsAll { get; private set; }
@@ -40,9 +40,9 @@ internal sealed class TimelineFeed(int rowsMax)
     {
         IsAll = isAll;
         _rows.Clear();
-        _counted.Clear();
+        _sharedRows.Clear();
         _states.Clear();
-        _action = null;
+        _pendingAction = null;
         Made = 0;
     }
 
@@ -71,7 +71,8 @@ internal sealed class TimelineFeed(int rowsMax)
         if (!IsAll)
         {
             var excess = _rows.Count - rowsMax;
-            var older = _rows.Take(excess + (rowsMax / 2));
+            var newerHalf = (rowsMax + 1) / 2;
+            var older = _rows.SkipLast(newerHalf);
             var frequent = older.Where(row => IsFrequent(row.Entry)).Take(excess).ToHashSet();
             _rows.RemoveAll(frequent.Contains);
         }
@@ -81,9 +82,9 @@ internal sealed class TimelineFeed(int rowsMax)
 
     private void AddEntry(in JournalEntry entry)
     {
-        if (_action is not null && _action.TryAddEffect(entry))
+        if (_pendingAction is not null && _pendingAction.TryAddEffect(entry))
         {
-            _action = null;
+            _pendingAction = null;
         }
 
         if (IsAll)
@@ -118,11 +119,11 @@ internal sealed class TimelineFeed(int rowsMax)
 
     private void AddOwnRow(in JournalEntry entry)
     {
-        _counted.Clear();
+        _sharedRows.Clear();
         var row = new TimelineRow(entry);
         if (entry.Kind == JournalKind.Action)
         {
-            _action = row;
+            _pendingAction = row;
         }
 
         AppendRow(row);
@@ -138,7 +139,7 @@ internal sealed class TimelineFeed(int rowsMax)
     {
         var isOfAgent = entry.Kind == JournalKind.Note;
         var kind = (entry.Framework, entry.State ?? AgentChange.TextOf(entry), entry.Reason);
-        if (_counted.TryGetValue(kind, out var row))
+        if (_sharedRows.TryGetValue(kind, out var row))
         {
             var isLateNote = isOfAgent && entry.Time - row.Entry.Time >= NotesTimeMax;
             if (!isLateNote)
@@ -149,7 +150,7 @@ internal sealed class TimelineFeed(int rowsMax)
         }
 
         row = new TimelineRow(entry);
-        _counted[kind] = row;
+        _sharedRows[kind] = row;
         AppendRow(row);
     }
 
@@ -161,7 +162,8 @@ internal sealed class TimelineFeed(int rowsMax)
 
         // A TASK_ERROR is never retried: another one is about another task with the same ID.
         var isRetry = state == entry.State && state != "TASK_ERROR";
-        return isRetry || (isDrawn && IsProblem(entry.State));
+        var wasReportedByDraw = isDrawn && IsProblem(entry.State);
+        return isRetry || wasReportedByDraw;
     }
 
     private (string? State, bool IsDrawn) LastOf(in JournalEntry entry) =>

@@ -22,7 +22,14 @@ internal static class UserFile
             target = File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path;
         }
 
-        if (IsDevice(target) || !TryWriteBeside(target, content, replaces: true))
+        if (IsDevice(target))
+        {
+            WriteInPlace(target, content);
+            return;
+        }
+
+        var wasWritten = TryWriteBeside(target, content, replaces: true);
+        if (!wasWritten)
         {
             WriteInPlace(target, content);
         }

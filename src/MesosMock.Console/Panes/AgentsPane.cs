@@ -171,18 +171,24 @@ internal sealed class AgentsPane : TablePane<AgentView>
         line.Add(Tone.Dim, label).In(Tone.Text).AddTime(duration);
     }
 
+    private TaskView? FindTask(AgentView agent, int index)
+    {
+        if (agent.Tasks.Count > 0)
+        {
+            return index < agent.Tasks.Count ? agent.Tasks[index] : null;
+        }
+
+        // Tasks of an unreachable agent return with it, so they are listed as well.
+        return View?.FindUnreachableTasks(agent.Id).ElementAtOrDefault(index);
+    }
+
     private bool WriteTask(AgentView agent, int index, TextLine line)
     {
-        // Tasks of an unreachable agent return with it, so they are listed as well.
-        var lost = agent.Tasks.Count == 0 && View is { } view
-            ? view.FindUnreachableTasks(agent.Id)
-            : [];
-        if (index >= agent.Tasks.Count + lost.Count)
+        if (FindTask(agent, index) is not { } task)
         {
             return false;
         }
 
-        var task = lost.Count > 0 ? lost[index] : agent.Tasks[index];
         line.Add(Tone.Dim, "task  ").Add(Tone.Text, task.Id.Value).Add(' ');
         TaskStateText.WriteState(task.State, line);
         return true;

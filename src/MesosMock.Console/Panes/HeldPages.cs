@@ -54,7 +54,7 @@ internal sealed class HeldPage(ConsoleContext context) : Page
 
     /// <summary>Keeps the same message selected when the list changes.</summary>
     public override void Synchronize() =>
-        Select(Held.TakeWhile(held => held.Number < _selectedNumber).Count());
+        Select(Held.IndexOrEnd(held => held.Number >= _selectedNumber));
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [

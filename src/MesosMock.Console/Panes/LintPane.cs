@@ -6,11 +6,11 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
 {
     private Func<string, IReadOnlyList<string>> _wrap = text => [text];
     private int _width;
-    private (Finding? Finding, long End, int Width) _written;
+    private (Finding? Finding, long End, int Width) _detailMadeFor;
     private (Tone Tone, string Text)[] _detail = [];
 
     // The number of findings of each rule and framework.
-    private Dictionary<(string Rule, string Framework), int> _siblings = [];
+    private Dictionary<(string Rule, string Framework), int> _countByKind = [];
 
     private (LintView? Lint, IReadOnlyList<Finding> Rows) _folded = (null, []);
 
@@ -82,7 +82,7 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
         var findings = view.Lint.Findings;
         if (!ReferenceEquals(_folded.Lint, view.Lint))
         {
-            _siblings = findings.CountBy(KindOf).ToDictionary();
+            _countByKind = findings.CountBy(KindOf).ToDictionary();
             _folded = (view.Lint, [.. findings.DistinctBy(KindOf)]);
         }
 
@@ -97,9 +97,9 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
     protected override bool WriteDetail(Finding row, int index, TextLine line)
     {
         var wanted = (row, sources.Journal?.Last ?? 0, _width);
-        if (_written != wanted)
+        if (_detailMadeFor != wanted)
         {
-            _written = wanted;
+            _detailMadeFor = wanted;
             _detail = [.. FindingText.LinesOf(row, sources.Journal).SelectMany(Wrap)];
         }
 
@@ -128,7 +128,7 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
 
     private void WriteSubject(Finding row, TextLine line)
     {
-        var subjects = _siblings.GetValueOrDefault(KindOf(row));
+        var subjects = _countByKind.GetValueOrDefault(KindOf(row));
         if (subjects > 1 && !HasFilter)
         {
             line.AddCount(subjects).Add(" subjects");

@@ -18,18 +18,19 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
     private readonly JournalEntry[] _page = new JournalEntry[PageSize];
     private TimelineFeed _feed = new(RowsMax);
-    private IReadOnlyList<TimelineRow> _shown = [];
+    private IReadOnlyList<TimelineRow> _shownRows = [];
 
     // The detail of the selected row, and the row and the journal's end that it was made for.
     private IReadOnlyList<TimelineRow> _causes = [];
     private IReadOnlyList<TimelineRow> _effects = [];
     private (long Sequence, long End) _detailMadeFor;
 
-    private long _last;
+    private long _lastShownSequence;
 
     // New entries while the pane is paused, after the last visible one.
-    private readonly TimelineFeed _next = new(RowsMax);
-    private (long After, long Last) _counted = (-1, 0);
+    private readonly TimelineFeed _unshownFeed = new(RowsMax);
+    private long? _unshownStartsAfter;
+    private long _lastUnshownSequence;
 
     protected override IReadOnlyList<TableColumn<TimelineRow>> Columns { get; } =
     [
@@ -84,23 +85,23 @@ internal sealed class TimelinePane(ConsoleSources sources)
     {
         get
         {
-            var end = sources.Journal?.Last ?? _last;
+            var end = sources.Journal?.Last ?? _lastShownSequence;
             if (_feed.IsAll)
             {
-                return end - _last;
+                return end - _lastShownSequence;
             }
 
             ReadUnshownUpTo(end);
-            return _next.Made;
+            return _unshownFeed.Made;
         }
     }
 
     public override void Watch(ClusterView view)
     {
-        if (sources.Journal is { } journal && journal.Last < _last)
+        if (sources.Journal is { } journal && journal.Last < _lastShownSequence)
         {
             // A remote mock was restarted, and its numbers begin at 1 again.
-            _last = 0;
+            _lastShownSequence = 0;
             _feed.Begin(_feed.IsAll);
         }
     }
@@ -111,11 +112,11 @@ internal sealed class TimelinePane(ConsoleSources sources)
     {
         bool IsMatch(TimelineRow row) => row.Entries.Any(isWanted);
         Show(ReadNew());
-        if (!_shown.Any(IsMatch))
+        if (!_shownRows.Any(IsMatch))
         {
             var other = new TimelineFeed(RowsMax);
             other.Begin(!_feed.IsAll);
-            Read(other, 0, _last);
+            Read(other, after: 0, _lastShownSequence);
             if (!other.Rows.Any(IsMatch))
             {
                 return false;
@@ -136,49 +137,66 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
     private IReadOnlyList<TimelineRow> ReadNew()
     {
-        var end = sources.Journal?.Last ?? _last;
-        if (end != _last)
+        var end = sources.Journal?.Last ?? _lastShownSequence;
+        if (end != _lastShownSequence)
         {
-            Read(_feed, _last, end);
-            _last = end;
-            _shown = [.. _feed.Rows];
+            Read(_feed, _lastShownSequence, end);
+            _lastShownSequence = end;
+            _shownRows = [.. _feed.Rows];
         }
 
-        return _shown;
+        return _shownRows;
     }
 
     private void ReadUnshownUpTo(long end)
     {
-        var hasListAdvanced = _counted.After != _last;
-        if (hasListAdvanced)
+        if (_unshownStartsAfter != _lastShownSequence)
         {
-            _next.Begin(isAll: false);
-            _counted = (After: _last, Last: _last);
+            _unshownFeed.Begin(isAll: false);
+            _unshownStartsAfter = _lastShownSequence;
+            _lastUnshownSequence = _lastShownSequence;
         }
 
-        Read(_next, _counted.Last, end);
-        _counted.Last = end;
+        Read(_unshownFeed, after: _lastUnshownSequence, end);
+        _lastUnshownSequence = end;
     }
 
     private void Read(TimelineFeed feed, long after, long end)
     {
         var countMax = feed.IsAll ? RowsMax : EntriesMax;
-        after = Math.Max(after, end - countMax);
-        while (after < end)
+        var lastReadSequence = Math.Max(after, end - countMax);
+        while (lastReadSequence < end)
         {
-            var count = sources.Journal?.Read(after, _page) ?? 0;
+            var count = sources.Journal?.Read(lastReadSequence, _page) ?? 0;
             if (count == 0)
             {
                 return;
             }
 
-            // If entries were dropped from the journal, newer ones than requested are returned.
-            var next = _page.AsSpan(0, count);
-            after = next[^1].Sequence;
-            var beyondEnd = (int)Math.Clamp(after - end, 0, count);
-            var isFarBehind = end - after >= EntriesAtOnceMax;
-            feed.Add(next[..^beyondEnd], withoutFrequent: isFarBehind);
+            var entries = _page.AsSpan(0, count);
+            lastReadSequence = entries[^1].Sequence;
+            var unreadCount = end - lastReadSequence;
+            var isFarBehind = unreadCount >= EntriesAtOnceMax;
+            feed.Add(TakeUpTo(end, entries), withoutFrequent: isFarBehind);
         }
+    }
+
+    /// <summary>Leaves out the entries that are newer than requested.</summary>
+    private static ReadOnlySpan<JournalEntry> TakeUpTo(long end, ReadOnlySpan<JournalEntry> entries)
+    {
+        var tooNewCount = entries[^1].Sequence - end;
+        if (tooNewCount <= 0)
+        {
+            return entries;
+        }
+
+        if (tooNewCount >= entries.Length)
+        {
+            return [];
+        }
+
+        var wantedCount = entries.Length - (int)tooNewCount;
+        return entries[..wantedCount];
     }
 
     protected override string IdOf(TimelineRow row) => row.Id;
@@ -235,7 +253,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
     private void ToggleAll(ConsoleContext context)
     {
         _feed.Begin(!_feed.IsAll);
-        Read(_feed, 0, _last);
+        Read(_feed, after: 0, _lastShownSequence);
         ShowFeed();
         ReleaseRow();
         context.Notify(_feed.IsAll
@@ -277,8 +295,8 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
     private void ShowFeed()
     {
-        _shown = [.. _feed.Rows];
-        Show(_shown);
+        _shownRows = [.. _feed.Rows];
+        Show(_shownRows);
     }
 
     private static void WriteText(TimelineRow row, TextLine line)

@@ -16,11 +16,11 @@ internal sealed class TrafficPane(ConsoleSources sources)
     private (TrafficRow? Row, IReadOnlyList<TrafficRow>? Shown, IReadOnlyList<TrafficRow> Rows)
         _conversation = (null, null, []);
 
-    private long _last;
-    private long _seen;
-    private int _held;
+    private long _lastReadSequence;
+    private long _messageCountAtLastRead;
+    private int _heldCount;
     private bool _hidesRoutine;
-    private TrafficRow? _acknowledged;
+    private TrafficRow? _lastAcknowledgedUpdate;
 
     protected override IReadOnlyList<TableColumn<TrafficRow>> Columns { get; } =
     [
@@ -62,9 +62,9 @@ internal sealed class TrafficPane(ConsoleSources sources)
     {
         get
         {
-            if (_held > 0)
+            if (_heldCount > 0)
             {
-                return $"{_held:N0} held (h)";
+                return $"{_heldCount:N0} held (h)";
             }
 
             if (_shown.Count == 0 || sources.Traffic is not { } traffic)
@@ -82,7 +82,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
     }
 
     protected override long Newer => sources.Traffic is { } traffic
-        ? traffic.Totals.Messages - _seen
+        ? traffic.Totals.Messages - _messageCountAtLastRead
         : 0;
 
     public override void Watch(ClusterView view) => _meter.Update();
@@ -97,7 +97,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
             line.Add(figures);
         }
 
-        if (_acknowledged is { } update && line.Span.Length + DelayRoom <= line.Room)
+        if (_lastAcknowledgedUpdate is { } update && line.Span.Length + DelayRoom <= line.Room)
         {
             line.Add(" · last acknowledged in ");
             WriteDelay(update, line);
@@ -112,14 +112,14 @@ internal sealed class TrafficPane(ConsoleSources sources)
 
     protected override IReadOnlyList<TrafficRow> RowsOf(ClusterView view)
     {
-        _held = view.HeldMessages.Count;
-        _seen = sources.Traffic?.Totals.Messages ?? 0;
+        _heldCount = view.HeldMessages.Count;
+        _messageCountAtLastRead = sources.Traffic?.Totals.Messages ?? 0;
         if (sources.Traffic is not { } traffic)
         {
             return _shown;
         }
 
-        var records = traffic.Read(_last);
+        var records = traffic.Read(_lastReadSequence);
         if (records.Count == 0)
         {
             return _shown;
@@ -132,7 +132,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
             Add(new TrafficRow(record, isKnown ? null : RefusedCall.SenderOf(record, view)));
         }
 
-        _last = records[^1].Sequence;
+        _lastReadSequence = records[^1].Sequence;
         Forget(traffic.First);
         return RefreshShown();
     }
@@ -296,7 +296,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
         {
             update.Delay = row.Record.Time - update.Record.Time;
             row.IsFolded = true;
-            _acknowledged = update;
+            _lastAcknowledgedUpdate = update;
         }
     }
 

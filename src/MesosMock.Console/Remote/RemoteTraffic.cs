@@ -13,10 +13,10 @@ internal sealed class RemoteTraffic : IClusterTraffic
     private readonly Lock _lock = new();
     private readonly List<TrafficRecord> _records = [];
     private long _bytes;
-    private long _last;
-    private long _lastBefore;
-    private long _missedBefore;
-    private TrafficTotals _totalsBefore;
+    private long _lastSequence;
+    private long _lastSequenceBeforeRestart;
+    private long _missedBeforeRestart;
+    private TrafficTotals _totalsBeforeRestart;
 
     public TrafficTotals Totals { get; private set; }
 
@@ -28,7 +28,7 @@ internal sealed class RemoteTraffic : IClusterTraffic
         {
             lock (_lock)
             {
-                return _records.Count > 0 ? _records[0].Sequence : _last + 1;
+                return _records.Count > 0 ? _records[0].Sequence : _lastSequence + 1;
             }
         }
     }
@@ -51,19 +51,19 @@ internal sealed class RemoteTraffic : IClusterTraffic
     {
         lock (_lock)
         {
-            Totals = _totalsBefore + snapshot.Totals;
-            Missed = _missedBefore + snapshot.TrafficMissed;
+            Totals = _totalsBeforeRestart + snapshot.Totals;
+            Missed = _missedBeforeRestart + snapshot.TrafficMissed;
             foreach (var record in snapshot.Traffic)
             {
-                var sequence = _lastBefore + record.Sequence;
-                if (sequence > _last)
+                var sequence = _lastSequenceBeforeRestart + record.Sequence;
+                if (sequence > _lastSequence)
                 {
-                    _last = sequence;
+                    _lastSequence = sequence;
                     _bytes += CostOf(record);
                     _records.Add(record with
                     {
                         Sequence = sequence,
-                        Missed = _missedBefore + record.Missed,
+                        Missed = _missedBeforeRestart + record.Missed,
                     });
                 }
             }
@@ -77,9 +77,9 @@ internal sealed class RemoteTraffic : IClusterTraffic
     {
         lock (_lock)
         {
-            _lastBefore = _last;
-            _missedBefore = Missed;
-            _totalsBefore = Totals;
+            _lastSequenceBeforeRestart = _lastSequence;
+            _missedBeforeRestart = Missed;
+            _totalsBeforeRestart = Totals;
             _records.Clear();
             _bytes = 0;
         }

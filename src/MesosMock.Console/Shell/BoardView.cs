@@ -8,8 +8,6 @@ namespace MesosMock.Console.Shell;
 /// <summary>The board on the screen.</summary>
 internal sealed class BoardView : FramedView
 {
-    private static readonly int[] AllRows = [];
-
     private readonly BoardPane _pane;
     private readonly ConsoleApp _app;
     private readonly TextLine _line = new();
@@ -18,8 +16,9 @@ internal sealed class BoardView : FramedView
     private ILookup<int, PlacedText> _rows = Array.Empty<PlacedText>().ToLookup(text => text.Y);
     private int[] _hashes = [];
 
-    // The rows to draw next; empty for all. Drawing all rows of cells takes longer than a frame.
-    private int[] _changed = AllRows;
+    // Drawing all rows of cells takes longer than a frame, so usually only these are drawn.
+    private int[] _changedRows = [];
+    private bool _drawsAllRows = true;
 
     public BoardView(BoardPane pane, ConsoleApp app, Func<Look> look)
         : base(look)
@@ -39,7 +38,10 @@ internal sealed class BoardView : FramedView
         int[] hashes = [.. Enumerable.Range(0, area.Height).Select(HashOf)];
         int[] changed = [.. Enumerable.Range(0, hashes.Length)
             .Where(y => hashes[y] != _hashes.ElementAtOrDefault(y))];
-        _changed = NeedsDraw ? AllRows : changed;
+        _changedRows = changed;
+
+        // Without a changed row, only the library asks for a draw, and it expects all rows.
+        _drawsAllRows = NeedsDraw || changed.Length == 0;
         _hashes = hashes;
         if (changed.Length > 0)
         {
@@ -50,7 +52,7 @@ internal sealed class BoardView : FramedView
     }
 
     /// <summary>Redraws everything next time, because a dialog covered it.</summary>
-    public void RedrawAll() => _changed = AllRows;
+    public void RedrawAll() => _drawsAllRows = true;
 
     /// <summary>Not needed: each row is cleared when it is drawn.</summary>
     protected override bool OnClearingViewport() => true;
@@ -58,7 +60,7 @@ internal sealed class BoardView : FramedView
     protected override bool OnDrawingContent(DrawContext? context)
     {
         var look = CurrentLook();
-        var rowsToDraw = _changed.Length == 0 ? Enumerable.Range(0, Viewport.Height) : _changed;
+        var rowsToDraw = _drawsAllRows ? Enumerable.Range(0, Viewport.Height) : _changedRows;
         foreach (var y in rowsToDraw)
         {
             Move(0, y);
@@ -73,7 +75,7 @@ internal sealed class BoardView : FramedView
             }
         }
 
-        _changed = AllRows;
+        _drawsAllRows = true;
         return true;
     }
 
@@ -81,13 +83,19 @@ internal sealed class BoardView : FramedView
     {
         var isRight = mouse.Flags.HasFlag(MouseFlags.RightButtonClicked);
         var isClick = isRight || mouse.Flags.HasFlag(MouseFlags.LeftButtonPressed);
-        if (!isClick || mouse.Position is not { } place)
+        if (!isClick)
+        {
+            return false;
+        }
+
+        if (mouse.Position is not { } place)
         {
             return false;
         }
 
         _app.Show(_pane);
-        if (_pane.TryMoveCursorTo(place.X, place.Y) && isRight)
+        var hasHitTarget = _pane.TryMoveCursorTo(place.X, place.Y);
+        if (hasHitTarget && isRight)
         {
             _app.Run("chaos");
         }

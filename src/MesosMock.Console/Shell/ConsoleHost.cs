@@ -97,11 +97,11 @@ internal sealed class ConsoleHost : IDisposable
     private Look _look;
     private IClusterConsole? _cluster;
     private ViewFeed? _views;
-    private (long? Journal, TrafficTotals? Traffic) _known;
+    private (long? Journal, TrafficTotals? Traffic) _lastSeenActivity;
     private int _viewsWanted = ViewsAfterChange;
-    private long _lastInput;
-    private long _lastFrame;
-    private long _lastTheme;
+    private long _lastInputAt;
+    private long _lastFrameAt;
+    private long _lastThemeCheckAt;
     private long _frames;
     private TimeSpan _frameTime;
 
@@ -293,9 +293,9 @@ internal sealed class ConsoleHost : IDisposable
             return;
         }
 
-        if (screen.IsStale || _time.GetElapsedTime(_lastFrame) >= QuietInterval)
+        if (screen.IsStale || _time.GetElapsedTime(_lastFrameAt) >= QuietInterval)
         {
-            _lastFrame = _time.GetTimestamp();
+            _lastFrameAt = _time.GetTimestamp();
             screen.Show();
         }
     }
@@ -307,20 +307,20 @@ internal sealed class ConsoleHost : IDisposable
             return;
         }
 
-        if (_viewsWanted > 0 || _time.GetElapsedTime(_lastInput) < BusyTime)
+        if (_viewsWanted > 0 || _time.GetElapsedTime(_lastInputAt) < BusyTime)
         {
             Thread.Sleep(ITerminalKeeper.TurnInterval / 2);
         }
         else if (_terminal.WaitForInput(IdleTimeMax))
         {
-            _lastInput = _time.GetTimestamp();
+            _lastInputAt = _time.GetTimestamp();
         }
     }
 
     private void OnDrawn(object? sender, EventArgs arguments)
     {
         _frames++;
-        _frameTime = _time.GetElapsedTime(_lastFrame);
+        _frameTime = _time.GetElapsedTime(_lastFrameAt);
     }
 
     private void WriteFrameTimes(TextLine line)
@@ -356,10 +356,10 @@ internal sealed class ConsoleHost : IDisposable
         }
 
         var sources = _app.Context.Sources;
-        var known = (sources.Journal?.Last, sources.Traffic?.Totals);
-        if (known != _known)
+        var activity = (sources.Journal?.Last, sources.Traffic?.Totals);
+        if (activity != _lastSeenActivity)
         {
-            _known = known;
+            _lastSeenActivity = activity;
             _viewsWanted = ViewsAfterChange;
         }
 
@@ -370,9 +370,9 @@ internal sealed class ConsoleHost : IDisposable
 
     private void ReloadTheme()
     {
-        if (_time.GetElapsedTime(_lastTheme) >= ThemeInterval)
+        if (_time.GetElapsedTime(_lastThemeCheckAt) >= ThemeInterval)
         {
-            _lastTheme = _time.GetTimestamp();
+            _lastThemeCheckAt = _time.GetTimestamp();
             if (_options.ReloadTheme() is { } found)
             {
                 UseTheme(found);

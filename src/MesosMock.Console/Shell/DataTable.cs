@@ -21,10 +21,10 @@ internal sealed class DataTable : View
     private readonly int _titleRows;
 
     // Visible rows to redraw; empty for all.
-    private readonly List<int> _changed = [];
+    private readonly List<int> _changedRows = [];
     private readonly ITableModel _model;
     private int[] _widths;
-    private int _hash;
+    private int _layoutHash;
     private int[] _rowHashes = [];
 
     // The columns and rows as last shown. A key may change the list before the library draws it.
@@ -98,14 +98,14 @@ internal sealed class DataTable : View
     }
 
     /// <summary>Redraws everything next time, as after a dialog covered it.</summary>
-    public void RedrawAll() => _changed.Clear();
+    public void RedrawAll() => _changedRows.Clear();
 
     protected override bool OnDrawingContent(DrawContext? context)
     {
-        if (_changed.Count > 0)
+        if (_changedRows.Count > 0)
         {
-            _changed.ForEach(DrawRow);
-            _changed.Clear();
+            _changedRows.ForEach(DrawRow);
+            _changedRows.Clear();
             return true;
         }
 
@@ -139,7 +139,12 @@ internal sealed class DataTable : View
         var left = TakesFirstClick ? MouseFlags.LeftButtonClicked : MouseFlags.LeftButtonPressed;
         var isRight = mouse.Flags.HasFlag(MouseFlags.RightButtonClicked);
         var isClick = isRight || mouse.Flags.HasFlag(left);
-        if (!isClick || mouse.Position is not { } place)
+        if (!isClick)
+        {
+            return false;
+        }
+
+        if (mouse.Position is not { } place)
         {
             return false;
         }
@@ -150,7 +155,7 @@ internal sealed class DataTable : View
         {
             if (column > SignColumn)
             {
-                TitleClicked?.Invoke(column - 1);
+                TitleClicked?.Invoke(ModelColumnOf(column));
             }
         }
         else if (row < _model.Count)
@@ -164,13 +169,17 @@ internal sealed class DataTable : View
             else if (column > SignColumn && (isSelected || TakesFirstClick))
             {
                 var share = (place.X - x) / (double)Math.Max(1, width - 1);
-                RowPointed?.Invoke(row, column - 1, Math.Clamp(share, 0, 1));
+                RowPointed?.Invoke(row, ModelColumnOf(column), Math.Clamp(share, 0, 1));
             }
         }
 
         Show();
         return true;
     }
+
+    private static int ModelColumnOf(int screenColumn) => screenColumn - 1;
+
+    private static int ScreenColumnOf(int modelColumn) => modelColumn + 1;
 
     /// <summary>The first visible row. It moves only as far as the selection needs.</summary>
     private int ChooseTop(int rows)
@@ -199,16 +208,16 @@ internal sealed class DataTable : View
         all.Add(Viewport.Size);
         all.AddBytes(MemoryMarshal.AsBytes(_widths.AsSpan()));
         var hash = all.ToHashCode();
-        var isLayoutChanged = hash != _hash || _rows.Length != rows;
+        var isLayoutChanged = hash != _layoutHash || _rows.Length != rows;
         var redrawsAll = isLayoutChanged || NeedsDraw;
-        _hash = hash;
+        _layoutHash = hash;
         if (_rows.Length != rows)
         {
             _rows = new Row?[rows];
             _rowHashes = new int[rows];
         }
 
-        _changed.Clear();
+        _changedRows.Clear();
         for (var i = 0; i < rows; i++)
         {
             var place = _model.Top + i;
@@ -217,11 +226,11 @@ internal sealed class DataTable : View
             {
                 _rowHashes[i] = rowHash;
                 _rows[i] = place < _model.Count ? Write(place) : null;
-                _changed.Add(i);
+                _changedRows.Add(i);
             }
         }
 
-        if (redrawsAll || _changed.Count > 0)
+        if (redrawsAll || _changedRows.Count > 0)
         {
             SetNeedsDraw();
         }
@@ -273,7 +282,7 @@ internal sealed class DataTable : View
                 ? ToneDrawing.FitId(cell.Text, width)
                 : ToneDrawing.Fit(cell.Text, width);
             var runs = cell.Runs.Length > 0 ? cell.Runs : Plain;
-            cells[column + 1] = new(text, Colour(runs, problemTone));
+            cells[ScreenColumnOf(column)] = new(text, Colour(runs, problemTone));
         }
 
         return new(look, cells);
@@ -310,7 +319,7 @@ internal sealed class DataTable : View
             return "";
         }
 
-        var modelColumn = column - 1;
+        var modelColumn = ModelColumnOf(column);
         var title = _columns[modelColumn].Title;
         if (modelColumn != _model.Query.SortColumn)
         {
@@ -343,13 +352,15 @@ internal sealed class DataTable : View
     private IEnumerable<(int Column, int X, int Width, int Gap)> ColumnPositions()
     {
         var x = 0;
-        var last = Array.FindLastIndex(_widths, width => width > 0) + 1;
-        for (var column = 0; column <= last; column++)
+        var lastModelColumn = Array.FindLastIndex(_widths, width => width > 0);
+        var lastColumn = ScreenColumnOf(lastModelColumn);
+        for (var column = 0; column <= lastColumn; column++)
         {
-            var width = column == SignColumn ? 1 : _widths[column - 1];
+            var width = column == SignColumn ? 1 : _widths[ModelColumnOf(column)];
             if (width > 0)
             {
-                var gap = column == last ? Math.Max(0, Viewport.Width - x - width) : 1;
+                var restOfRow = Math.Max(0, Viewport.Width - x - width);
+                var gap = column == lastColumn ? restOfRow : 1;
                 yield return (column, x, width, gap);
                 x += width + 1;
             }
@@ -359,7 +370,7 @@ internal sealed class DataTable : View
     private (string Text, int Start) Pad(string text, int column, int width, int gap)
     {
         var spaces = Math.Max(0, width - text.GetColumns());
-        if (column > SignColumn && _columns[column - 1].IsRight)
+        if (column > SignColumn && _columns[ModelColumnOf(column)].IsRight)
         {
             return (new string(' ', spaces) + text + new string(' ', gap), spaces);
         }

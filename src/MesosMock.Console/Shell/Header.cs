@@ -81,13 +81,17 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
         var help = shown.FindAll(hint => hint.Binding.Name == GlobalKeys.Help);
         var others = shown.FindAll(hint => hint.Binding.Name != GlobalKeys.Help);
         var end = line.Room - help.Sum(hint => WidthOf(hint.Key, hint.Binding.Word));
-        foreach (var (binding, key) in others.Concat(help))
+        foreach (var (binding, key) in others)
         {
-            if (binding.Name == GlobalKeys.Help
-                || line.Span.Length + WidthOf(key, binding.Word) <= end)
+            if (line.Span.Length + WidthOf(key, binding.Word) <= end)
             {
                 WriteKey(key, binding.Word, () => app.Run(binding.Name), line);
             }
+        }
+
+        foreach (var (binding, key) in help)
+        {
+            WriteKey(key, binding.Word, () => app.Run(binding.Name), line);
         }
 
         return true;

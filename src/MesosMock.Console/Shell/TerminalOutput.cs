@@ -13,12 +13,11 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
 {
     // The user can change the first 16 colours.
     private const int FixedColorsStart = 16;
-    private const int NoColor = -1;
 
     private readonly StringBuilder _frame = new();
     private readonly Dictionary<Attribute, string> _sequences = [];
     private HashSet<int> _ownColors = [];
-    private (int Column, int Row)? _place;
+    private (int Column, int Row)? _pendingCursorMove;
     private bool _isFrameLost;
     private bool _isAscii;
 
@@ -37,7 +36,12 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
     public void Write(IDriver driver)
     {
         var buffer = driver.GetOutputBuffer();
-        if (driver.IsLegacyConsole || buffer.Contents is not { } cells)
+        if (driver.IsLegacyConsole)
+        {
+            return;
+        }
+
+        if (buffer.Contents is not { } cells)
         {
             return;
         }
@@ -61,10 +65,10 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
 
     protected override void Write(StringBuilder output)
     {
-        if (_place is { } place)
+        if (_pendingCursorMove is { } place)
         {
             EscSeqUtils.CSI_AppendCursorPosition(_frame, place.Row + 1, place.Column + 1);
-            _place = null;
+            _pendingCursorMove = null;
         }
 
         _frame.Append(output);
@@ -72,7 +76,7 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
 
     protected override bool SetCursorPositionImpl(int screenPositionX, int screenPositionY)
     {
-        _place = (screenPositionX, screenPositionY);
+        _pendingCursorMove = (screenPositionX, screenPositionY);
         return true;
     }
 
@@ -130,40 +134,40 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
     private string SequenceOf(Attribute attribute)
     {
         var text = new StringBuilder(EscSeqUtils.CSI_ResetAttributes);
-        var front = ColorOf(attribute.Foreground);
-        var back = ColorOf(attribute.Background);
+        var frontIndex = FindPaletteIndex(attribute.Foreground);
+        var backIndex = FindPaletteIndex(attribute.Background);
 
         // The library writes the style and the colours without an index; the others follow below.
         base.AppendOrWriteAttribute(
             text,
             attribute with
             {
-                Foreground = front is null ? attribute.Foreground : Color.None,
-                Background = back is null ? attribute.Background : Color.None,
+                Foreground = LibraryColorOf(attribute.Foreground, frontIndex),
+                Background = LibraryColorOf(attribute.Background, backIndex),
             },
             TextStyle.None);
-        if (front is > NoColor)
+        if (frontIndex is not null)
         {
-            text.Append(EscSeqUtils.CSI_SetForegroundColor256(front.Value));
+            text.Append(EscSeqUtils.CSI_SetForegroundColor256(frontIndex.Value));
         }
 
-        if (back is > NoColor)
+        if (backIndex is not null)
         {
-            text.Append(EscSeqUtils.CSI_SetBackgroundColor256(back.Value));
+            text.Append(EscSeqUtils.CSI_SetBackgroundColor256(backIndex.Value));
         }
 
         return text.ToString();
     }
 
-    /// <summary>Index of a colour: -1 for none, null if the library can write it.</summary>
-    private int? ColorOf(Color color)
-    {
-        if (color == Color.None || depth == ColorDepth.Mono)
-        {
-            return NoColor;
-        }
+    private Color LibraryColorOf(Color color, int? paletteIndex) =>
+        IsColorless(color) || paletteIndex is not null ? Color.None : color;
 
-        if (Force16Colors)
+    private bool IsColorless(Color color) => color == Color.None || depth == ColorDepth.Mono;
+
+    /// <summary>The index in the palette of 256; null if the colour needs none.</summary>
+    private int? FindPaletteIndex(Color color)
+    {
+        if (IsColorless(color) || Force16Colors)
         {
             return null;
         }

@@ -16,12 +16,13 @@ internal static class ToneDrawing
         RowLook row = RowLook.Normal,
         int offset = 0)
     {
+        int StartOf(TextRun run) => Math.Min(text.Length, run.Start + offset);
+
         for (var i = 0; i < runs.Count; i++)
         {
-            var start = i == 0 ? 0 : Math.Min(text.Length, runs[i].Start + offset);
-            var end = i + 1 < runs.Count
-                ? Math.Min(text.Length, runs[i + 1].Start + offset)
-                : text.Length;
+            var isLast = i == runs.Count - 1;
+            var start = i == 0 ? 0 : StartOf(runs[i]);
+            var end = isLast ? text.Length : StartOf(runs[i + 1]);
             if (end > start)
             {
                 view.SetAttribute(look.AttributeOf(runs[i], row));
@@ -79,7 +80,9 @@ internal static class ToneDrawing
         var used = 0;
         foreach (var grapheme in GraphemeHelper.GetGraphemes(line))
         {
-            if (used + grapheme.GetColumns() > width && end > start)
+            var overflows = used + grapheme.GetColumns() > width;
+            var hasText = end > start;
+            if (overflows && hasText)
             {
                 var breaksAtLastSpace = grapheme != " " && lastSpace > start;
                 var stop = breaksAtLastSpace ? lastSpace : end;
@@ -88,7 +91,8 @@ internal static class ToneDrawing
                 // The space at a break belongs to neither line.
                 var dropsSpace = stop < line.Length && line[stop] == ' ';
                 start = dropsSpace ? stop + 1 : stop;
-                used = end > start ? line[start..end].GetColumns() : 0;
+                var carriedOver = breaksAtLastSpace ? line[start..end] : "";
+                used = carriedOver.GetColumns();
             }
 
             if (grapheme == " ")

@@ -68,17 +68,17 @@ internal static class ChaosMenus
         // If the action is missing from the catalogue, the cluster refuses the line with a reason.
         var info = ActionCatalogue.Infos.FirstOrDefault(action => action.Name == ForceName)
             ?? new ActionInfo(ForceName, "force a state", "");
-        var last = context.LastRequest is { Action.Name: ForceName } forced
+        var lastState = context.LastRequest is { Action.Name: ForceName } forced
             ? forced.Arguments.Split(' ')[0]
             : "";
-        if (!States.Any(state => state.State == last))
+        if (!States.Any(state => state.State == lastState))
         {
-            last = "FAILED";
+            lastState = "FAILED";
         }
 
         MenuEntry[] entries = [.. States.Select(state => CreateEntry(state.Letter, state.State))];
         context.Check(entries);
-        var first = Array.FindIndex(entries, entry => entry.Title == last);
+        var first = Array.FindIndex(entries, entry => entry.Title == lastState);
         return Fold(
             $"force state · {Describe("task", ids)}",
             Note(ids), entries, UsualStates, first, context);

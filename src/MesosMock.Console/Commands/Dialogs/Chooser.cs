@@ -388,8 +388,9 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all) : Chooser
 
         bool IsShadowed(string key)
         {
-            var first = map.Find(key, app.Bindings);
-            return first is not null && first != binding && binding.Applies();
+            var ownerOfKey = map.Find(key, app.Bindings);
+            var isTakenByOther = ownerOfKey is not null && ownerOfKey != binding;
+            return isTakenByOther && binding.Applies();
         }
     }
 

@@ -25,7 +25,7 @@ internal static class Fuzzy
         }
 
         var score = Scattered - name.Length;
-        var next = 0;
+        var searchStart = 0;
         foreach (var character in typed)
         {
             if (character == ' ')
@@ -33,14 +33,15 @@ internal static class Fuzzy
                 continue;
             }
 
-            var found = Find(name, character, next);
+            var found = Find(name, character, searchStart);
             if (found < 0)
             {
                 return 0;
             }
 
-            var skipped = found - next;
-            if (next > 0 && skipped == 0)
+            var skipped = found - searchStart;
+            var followsLastMatch = searchStart > 0 && skipped == 0;
+            if (followsLastMatch)
             {
                 score += Adjacent;
             }
@@ -53,7 +54,7 @@ internal static class Fuzzy
                 score -= skipped;
             }
 
-            next = found + 1;
+            searchStart = found + 1;
         }
 
         return Math.Max(1, score);

@@ -13,6 +13,7 @@ internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
     private bool _isWaiting;
     private long _answeredAt;
     private int _width;
+    private bool _areRowsStale;
 
     public override string Title
     {
@@ -62,12 +63,13 @@ internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
 
     public override void Fit(int width, Func<string, int, IReadOnlyList<string>> wrap)
     {
-        if (_width == width)
+        if (_width == width && !_areRowsStale)
         {
             return;
         }
 
         _width = width;
+        _areRowsStale = false;
         _rows.Clear();
         if (_output is not { } output)
         {
@@ -95,8 +97,7 @@ internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
     {
         if (!_hasAnswer || output != _output)
         {
-            // This makes Fit build the rows again.
-            _width = 0;
+            _areRowsStale = true;
         }
 
         _output = output;

@@ -55,8 +55,13 @@ internal abstract class Page : ListDialog
     private void Find(int from, int step)
     {
         IsFound = false;
+        if (Wanted.Length == 0)
+        {
+            return;
+        }
+
         var line = new TextLine();
-        for (var i = 0; i < Count && Wanted.Length > 0; i++)
+        for (var i = 0; i < Count; i++)
         {
             var place = WrapAround(from + (i * step));
             Write(place, line.Clear());
@@ -121,7 +126,7 @@ internal sealed class LogPage(ConsoleContext context) : Page
     private int _width;
 
     // The number of entries that have their rows, including dropped ones.
-    private long _wrapped;
+    private long _wrappedEntryCount;
 
     public override string Title => _isFollowing ? "log · following ▼" : "log · End follows";
 
@@ -146,20 +151,26 @@ internal sealed class LogPage(ConsoleContext context) : Page
         {
             _rows.Clear();
             _width = width;
-            _wrapped = 0;
+            _wrappedEntryCount = 0;
         }
 
         var removedRows = rowsBefore - _rows.Count;
-        _wrapped = Math.Max(_wrapped, dropped);
-        for (; _wrapped < dropped + context.LogLines.Count; _wrapped++)
+        var entryCount = dropped + context.LogLines.Count;
+        var firstNewEntry = Math.Max(_wrappedEntryCount, dropped);
+        for (var number = firstNewEntry; number < entryCount; number++)
         {
-            var entry = context.LogLines[(int)(_wrapped - dropped)];
+            var indexInLog = (int)(number - dropped);
+            var entry = context.LogLines[indexInLog];
             var line = new TextLine()
                 .In(Tone.Dim).Add(entry.Time, "HH:mm:ss.fff").Add(' ')
                 .Add(entry.Tone, entry.Text);
-            _rows.AddRange(line.Finish().Wrap(width, wrap).Select(text => (_wrapped, text)));
+            foreach (var text in line.Finish().Wrap(width, wrap))
+            {
+                _rows.Add((number, text));
+            }
         }
 
+        _wrappedEntryCount = entryCount;
         base.Select(Selected - removedRows);
     }
 }

@@ -16,7 +16,12 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
     {
         var checks = context.Checks;
         var isUpToDate = _linesMadeFor == (context.View, checks.Runs, width);
-        if (isUpToDate || context.View is not { } view)
+        if (isUpToDate)
+        {
+            return;
+        }
+
+        if (context.View is not { } view)
         {
             return;
         }

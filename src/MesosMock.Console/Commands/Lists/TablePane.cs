@@ -64,7 +64,8 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     public override void Update(ClusterView view)
     {
         // A pane that was paused before the first snapshot still shows that one.
-        if (!_isPaused || View is null)
+        var isFirstSnapshot = View is null;
+        if (isFirstSnapshot || !_isPaused)
         {
             View = view;
             Show(RowsOf(view));
@@ -141,11 +142,14 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     private void Sort(int column)
     {
         var query = Model.Query;
-        Model.Ask(query with
+        if (column == query.SortColumn)
         {
-            SortColumn = column,
-            IsDescending = column == query.SortColumn && !query.IsDescending,
-        });
+            Model.Ask(query with { IsDescending = !query.IsDescending });
+        }
+        else
+        {
+            Model.Ask(query with { SortColumn = column, IsDescending = false });
+        }
     }
 
     protected string NameOf(FrameworkId framework) =>
@@ -288,7 +292,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         if (IsFollowing)
         {
             Model.Release();
-            Model.Select(Model.Count);
+            Model.Select(KeyBinding.EndOfList);
         }
     }
 

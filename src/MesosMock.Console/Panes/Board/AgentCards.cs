@@ -105,7 +105,7 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
             DrawTask(task, agent, SpotAt(top + place, BoardKind.Task, TaskRows.KeyOf(task)));
         }
 
-        for (var y = top + shown.Count; y < top + rows; y++)
+        for (var y = top + shown.Count; y < bottom; y++)
         {
             DrawGap(condition, inner with { Y = y });
         }
@@ -234,7 +234,7 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
     /// </summary>
     private List<TaskView> Choose(IReadOnlyList<TaskView> tasks, int rows)
     {
-        var place = tasks.TakeWhile(task => TaskRows.KeyOf(task) != picture.Cursor.Task).Count();
+        var place = tasks.IndexOrEnd(task => TaskRows.KeyOf(task) == picture.Cursor.Task);
         var hasCursor = place < tasks.Count;
         if (hasCursor)
         {
@@ -254,8 +254,13 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
         var isOnDead = ActiveChangeText.ToneOf(agent.Condition) == Tone.Failed;
         var own = ToneOf(task);
         var tone = isOnDead ? Tone.Failed : own;
-        var isAlarm = tone is Tone.Failed or Tone.Lost
-            || (tone == Tone.Unreachable && spot.Target == picture.Cursor);
+        var hasCursor = spot.Target == picture.Cursor;
+        var isAlarm = tone switch
+        {
+            Tone.Failed or Tone.Lost => true,
+            Tone.Unreachable => hasCursor,
+            _ => false,
+        };
         var line = new TextLine().Add(tone, TaskStateText.SignOf(own)).Add(' ')
             .Add(Tone.Accent, task.Process is null ? "" : RealMark)
             .Add(tone == Tone.Running ? Tone.Text : tone, LabelOf(task));

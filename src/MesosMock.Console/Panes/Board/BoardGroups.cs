@@ -39,7 +39,12 @@ internal sealed class BoardGroups
     public static IReadOnlyList<string> KeysOf(BoardData data)
     {
         // The step is odd, so that the sample has both values of an attribute that alternates.
-        var step = Math.Max(1, data.Agents.Count / SampleSize) | 1;
+        var step = data.Agents.Count / SampleSize;
+        if (int.IsEvenInteger(step))
+        {
+            step++;
+        }
+
         AgentView[] sample = [.. data.Agents.Where((_, place) => place % step == 0)];
         var attributes = sample.SelectMany(AgentFacts.PairsOf).Select(pair => pair.Key).Distinct();
         return [.. attributes.Append(ByState).OrderBy(key => OrderOf(key, sample))];

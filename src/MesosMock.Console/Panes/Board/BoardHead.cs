@@ -12,15 +12,15 @@ internal sealed class BoardHead(ConsoleSources sources)
     private const int OverflowWidth = 5;
 
     private readonly History _running = new(2 * GraphWidth);
-    private long? _counted;
+    private long? _lastCountedAt;
 
     public void Watch(ClusterView view)
     {
         var hasJustCounted =
-            _counted is { } last && sources.Time.GetElapsedTime(last).TotalSeconds < 1;
+            _lastCountedAt is { } last && sources.Time.GetElapsedTime(last).TotalSeconds < 1;
         if (!hasJustCounted)
         {
-            _counted = sources.Time.GetTimestamp();
+            _lastCountedAt = sources.Time.GetTimestamp();
             _running.Add(view.Frameworks.Sum(framework => framework.RunningTasks));
         }
     }

@@ -286,7 +286,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         }
 
         var tasks = _data.TasksOf(agent);
-        var place = tasks.TakeWhile(task => TaskRows.KeyOf(task) != _cursor.Task).Count();
+        var place = tasks.IndexOrEnd(task => TaskRows.KeyOf(task) == _cursor.Task);
         var hasCursor = place < tasks.Count;
         return hasCursor ? tasks.ElementAtOrDefault(place + step) : null;
     }
@@ -326,7 +326,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         if (_data is { } data && _groups is { } groups)
         {
             var keys = BoardGroups.KeysOf(data);
-            var place = keys.TakeWhile(key => key != groups.Key).Count();
+            var place = keys.IndexOrEnd(key => key == groups.Key);
             _groupKey = keys[(place + 1) % keys.Count];
             _picture = null;
         }

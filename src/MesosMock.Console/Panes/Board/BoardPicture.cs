@@ -74,10 +74,7 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
             return inSameRow;
         }
 
-        // A step of -1 reverses the order, and so finds the end of the previous row.
-        return _spots
-            .Where(spot => IsAhead(spot.Row, from.Row, step))
-            .MinBy(spot => (spot.Row * step, spot.X * step, spot.Y));
+        return step > 0 ? FindStartOfNextRow(from) : FindEndOfPreviousRow(from);
     }
 
     /// <summary>The next spot above or below, in the same column if there is one.</summary>
@@ -87,6 +84,16 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
 
     public BoardSpot? FindAt(int x, int y) =>
         _spots.Find(spot => spot.Y == y && x >= spot.X && x < spot.X + spot.Width);
+
+    private BoardSpot? FindStartOfNextRow(BoardSpot from) => _spots
+        .Where(spot => spot.Row > from.Row)
+        .MinBy(spot => (spot.Row, spot.X, spot.Y));
+
+    private BoardSpot? FindEndOfPreviousRow(BoardSpot from) => _spots
+        .Where(spot => spot.Row < from.Row)
+        .OrderByDescending(spot => (spot.Row, spot.X))
+        .ThenBy(spot => spot.Y)
+        .FirstOrDefault();
 
     private static bool IsAhead(int position, int origin, int step) =>
         step > 0 ? position > origin : position < origin;
