@@ -26,13 +26,16 @@ internal static class StatusLine
         }
 
         // If that is not enough, one summary replaces the last outages, faults and ratios.
-        var count = app.Context.View?.ActiveChanges.Count;
+        if (WidthOf(parts) > room && parts.Exists(part => part.IsActive))
+        {
+            var count = app.Context.View?.ActiveChanges.Count;
+            var summary = $"{count} in force: {app.KeyOf(GlobalKeys.ActiveChanges)}";
+            parts.Add(new Part(Summary, ToneText.Of(Tone.Failed, summary)));
+        }
+
         while (WidthOf(parts) > room && parts.Exists(part => part.IsActive))
         {
             parts.RemoveAt(parts.FindLastIndex(part => part.IsActive));
-            parts.RemoveAll(part => part.Rank == Summary);
-            var summary = $"{count} in force: {app.KeyOf(GlobalKeys.ActiveChanges)}";
-            parts.Add(new Part(Summary, ToneText.Of(Tone.Failed, summary)));
         }
 
         foreach (var (place, part) in parts.Index())
@@ -120,8 +123,9 @@ internal static class StatusLine
     {
         var faults = view.ActiveChanges.Count(item => item.Kind == ActiveChangeKind.Fault);
         HashSet<string> shown = [];
-        var clockFirst = view.ActiveChanges.OrderBy(item => item.Kind != ActiveChangeKind.Clock);
-        foreach (var item in clockFirst)
+        var ofClock = view.ActiveChanges.Where(item => item.Kind == ActiveChangeKind.Clock);
+        var others = view.ActiveChanges.Where(item => item.Kind != ActiveChangeKind.Clock);
+        foreach (var item in ofClock.Concat(others))
         {
             var text = item.Kind == ActiveChangeKind.Fault && faults > 1
                 ? $"{faults:N0} faults"

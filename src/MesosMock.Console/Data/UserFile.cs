@@ -120,9 +120,13 @@ internal static class UserFile
         {
             return new(path, options);
         }
-        catch (Exception error) when (replaced is not null
-            && error is IOException or UnauthorizedAccessException)
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
+            if (replaced is null)
+            {
+                throw;
+            }
+
             // The caller then writes the file in place.
             return null;
         }

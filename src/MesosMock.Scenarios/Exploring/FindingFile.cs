@@ -35,8 +35,9 @@ internal static class FindingFile
         steps.AddRange(file.OwnSteps.Skip(file.Opening.Count));
         if (result.HasRecovered || result.HasFailedLiveness)
         {
-            // The liveness probe begins with a need, which only saves time.
-            steps.AddRange(file.Liveness.Skip(1));
+            // The probe's first step is a precondition, which only saves time.
+            var probeWithoutPrecondition = file.Liveness.Skip(1);
+            steps.AddRange(probeWithoutPrecondition);
         }
 
         if (result.Rule is not null)

@@ -95,8 +95,14 @@ internal sealed class MockLauncher(
             runner = await ScenarioRunner.StartAsync(
                 options with { Port = _port, Cluster = cluster }, own, time, cancellationToken);
         }
-        catch (Exception error) when (error.GetBaseException() is SocketException && ReusesPort())
+        catch (Exception error) when (error.GetBaseException() is SocketException)
         {
+            var reusesPort = options.Port == AnyFreePort && _port != AnyFreePort;
+            if (!reusesPort)
+            {
+                throw;
+            }
+
             // Another program has taken the port meanwhile. The framework is told the new one.
             runner = await ScenarioRunner.StartAsync(options, own, time, cancellationToken);
         }
@@ -104,7 +110,5 @@ internal sealed class MockLauncher(
         _port = runner.EndPoint.Port;
         _followerPorts = [.. runner.FollowerPorts];
         return runner;
-
-        bool ReusesPort() => options.Port == AnyFreePort && _port != AnyFreePort;
     }
 }

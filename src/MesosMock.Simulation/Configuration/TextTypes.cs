@@ -294,11 +294,12 @@ internal sealed record TextType<T>(string Allowed, TextType<T>.Reader Read) : Te
     public TextType<TOther?> Or<TOther>(string word, Func<T, TOther?> convert)
     {
         var type = To(convert);
+        var findNearestValues = Nearest;
         return type with
         {
             Allowed = $"{Allowed}, or \"{word}\"",
             Brief = $"{Brief}, or {word}",
-            Nearest = text => [.. Nearest(text), .. NearestName.FindAll(text, [word])],
+            Nearest = text => [.. findNearestValues(text), .. NearestName.FindAll(text, [word])],
             Read = (string text, out TOther? value) =>
             {
                 value = default;

@@ -248,6 +248,8 @@ internal sealed class Inheritance(Simulator simulator)
             }
 
             var stillMissing = missing.Subtract(item);
+
+            // Items have no intersection, so the covered part is what is no longer missing.
             var coveredByItem = stillMissing.IsEmpty ? missing : missing.Subtract(stillMissing);
             parts.Add(coveredByItem with { Key = item.Key });
             missing = stillMissing;

@@ -135,8 +135,13 @@ internal static class SelectorParser
         List<(TargetField Field, string? Key, Glob Glob)> fields)
     {
         var globsByField = fields.GroupBy(term => (term.Field, term.Key), term => term.Glob);
-        var conditions = globsByField.Select(
-            globs => new FieldCondition(globs.Key.Field, globs.Key.Key, [.. globs]));
+        List<FieldCondition> conditions = [];
+        foreach (var group in globsByField)
+        {
+            var (field, key) = group.Key;
+            conditions.Add(new FieldCondition(field, key, [.. group]));
+        }
+
         return [.. conditions];
     }
 

@@ -142,7 +142,9 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
             delay += Draw(Spacing, subject);
             After(delay, () =>
             {
-                var isUnacknowledged = task?.Updates?.InFlight.Uuid == status.Uuid;
+                // An update without a uuid counts as unacknowledged while no other is in flight.
+                var uuidInFlight = task?.Updates?.InFlight.Uuid;
+                var isUnacknowledged = uuidInFlight == status.Uuid;
                 if (Value(AfterAck) || isUnacknowledged)
                 {
                     Simulator.SendWithoutFaults(framework, message);

@@ -194,7 +194,7 @@ internal sealed class FaultRule
             return false;
         }
 
-        return _successors.Include(task) || NextLaunches.Include(task);
+        return _successors.Contains(task) || NextLaunches.Contains(task);
     }
 
     /// <summary>Counts an opportunity, and fires the rule if its options allow that.</summary>

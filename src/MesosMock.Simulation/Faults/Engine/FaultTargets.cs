@@ -164,11 +164,15 @@ internal sealed class ReplacementTasks
     /// <summary>The frameworks and names that identify them; never changes.</summary>
     public ImmutableHashSet<(FrameworkId Framework, string Name)> Lines { get; private set; } = [];
 
-    public bool Include(ClusterTask task) => Lines.Contains(KeyOf(task));
+    public bool Contains(ClusterTask task) => Lines.Contains(KeyOf(task));
 
     /// <summary>Whether a task that was added was left out, since others have its name.</summary>
-    public bool HasSharedName(ClusterTask task) =>
-        task.Info.Name != task.Id.Value && !Include(task);
+    public bool HasSharedName(ClusterTask task)
+    {
+        var hasOwnName = task.Info.Name != task.Id.Value;
+        var wasLeftOut = !Contains(task);
+        return hasOwnName && wasLeftOut;
+    }
 
     /// <summary>Adds more tasks; those that were added before stay.</summary>
     public void Add(IEnumerable<ClusterTask> tasks)

@@ -12,7 +12,7 @@ internal sealed class NextLaunches
     private readonly HashSet<ClusterTask> _newestTasks = [];
     private readonly Dictionary<(FrameworkId, string, string?), List<ClusterTask>> _byKey = [];
 
-    public bool Include(ClusterTask task) => _newestTasks.Contains(task);
+    public bool Contains(ClusterTask task) => _newestTasks.Contains(task);
 
     public void Follow(IEnumerable<ClusterTask> tasks)
     {
