@@ -168,6 +168,12 @@ public readonly record struct WireError(WireErrorKind Kind, string Detail)
 
     /// <summary>Whether a field named <c>uuid</c> is missing or cannot be converted.</summary>
     internal bool IsAboutUuid { get; init; }
+
+    /// <summary>Compares the kind and the detail, which are all that a caller can set.</summary>
+    public bool Equals(WireError other) => Kind == other.Kind && Detail == other.Detail;
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => HashCode.Combine(Kind, Detail);
 }
 
 /// <summary>The step at which reading a body failed.</summary>

@@ -139,11 +139,10 @@ public sealed class JsonErrorTests
             ErrorOf(body));
     }
 
-    /// <summary>The public part of the error.</summary>
     private static WireError ErrorOf(string body)
     {
         Assert.False(TryRead(body, out var error));
-        return new WireError(error.Kind, error.Detail);
+        return error;
     }
 
     private static bool TryRead(string body, out WireError error) =>
