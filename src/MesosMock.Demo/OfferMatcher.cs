@@ -87,6 +87,7 @@ internal sealed class OfferMatcher(Workload workload, TaskTracker tasks, DemoOpt
     /// without crashes, and with few of our tasks.</summary>
     private bool TryPlace(Job job, TimeSpan now)
     {
+        // False sorts before true.
         var bestFirst = _offers
             .OrderBy(offer => offer.HasUnavailability)
             .ThenBy(offer => tasks.Crashes.IsAvoided(offer.AgentId, now))

@@ -27,8 +27,9 @@ internal static class ColumnLayout
 
         var widths = new int[columns.Count];
         var spare = width - TotalWidth();
-        var wideLast = kept.OrderBy(place => columns[place].IsWide);
-        foreach (var place in wideLast)
+        var narrow = kept.Where(place => !columns[place].IsWide);
+        var wide = kept.Where(place => columns[place].IsWide);
+        foreach (var place in narrow.Concat(wide))
         {
             var column = columns[place];
             var columnWidth = column.Width;

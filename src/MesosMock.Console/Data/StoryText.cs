@@ -49,10 +49,10 @@ internal static class StoryText
     /// <summary>The steps that fit: those that matter most, and of these the newest.</summary>
     public static IEnumerable<StoryStep> Choose(ActionStory story, int count)
     {
-        var chosen = story.Steps.Index()
-            .OrderBy(step => step.Item.IsMinor)
-            .ThenByDescending(step => step.Index)
-            .Take(count);
+        var newestFirst = story.Steps.Index().Reverse().ToList();
+        var major = newestFirst.Where(step => !step.Item.IsMinor);
+        var minor = newestFirst.Where(step => step.Item.IsMinor);
+        var chosen = major.Concat(minor).Take(count);
         return chosen.OrderBy(step => step.Index).Select(step => step.Item);
     }
 }

@@ -37,7 +37,7 @@ internal sealed class RemoteChecks(
             var entries = listing.Checks?.Select(EntryOf) ?? [];
             _list = new CheckList(framework, [.. entries]);
         }
-        catch (Exception error) when (error is ControlException || IsConnectionError(error))
+        catch (Exception error) when (IsFailedRequest(error))
         {
             // The framework or the mock has gone, which the snapshots show.
         }
@@ -89,11 +89,14 @@ internal sealed class RemoteChecks(
         {
             _unavailable = "no checks: the mock is older than this console; upgrade the mock";
         }
-        catch (Exception error) when (error is ControlException || IsConnectionError(error))
+        catch (Exception error) when (IsFailedRequest(error))
         {
             // If this lasts, the request for the next snapshot reports it.
         }
     }
+
+    private static bool IsFailedRequest(Exception error) =>
+        error is ControlException || IsConnectionError(error);
 
     private static bool IsConnectionError(Exception error) =>
         error is HttpRequestException or JsonException or IOException or OperationCanceledException;

@@ -25,9 +25,12 @@ internal interface ITerminalKeeper : IDisposable
         return false;
     }
 
+    /// <summary>Whether <see cref="TryWrite"/> works; otherwise the library must write.</summary>
+    bool CanWrite => false;
+
     /// <summary>Writes with a time limit, because the terminal may not read. Returns whether it
-    /// took everything; null if only the library can write.</summary>
-    bool? TryWrite(string text) => null;
+    /// took everything.</summary>
+    bool TryWrite(string text) => false;
 
     /// <summary>Makes sure that the terminal is restored even if the process is killed.</summary>
     void Guard()

@@ -118,10 +118,10 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
 
     private void Send(IDriver driver, string text)
     {
-        if (terminal?.TryWrite(text) is { } wasRead)
+        if (terminal is { CanWrite: true })
         {
             // The next frame repeats what the terminal did not read.
-            _isFrameLost = !wasRead;
+            _isFrameLost = !terminal.TryWrite(text);
         }
         else
         {

@@ -35,7 +35,9 @@ internal sealed class SchemaResolver
         }
 
         // Messages first, since the name of a nested enum begins with that of its owner.
-        foreach (var type in package.Types.OrderBy(type => type is WireEnum))
+        var messages = package.Types.Where(type => type is not WireEnum);
+        var enums = package.Types.Where(type => type is WireEnum);
+        foreach (var type in messages.Concat(enums))
         {
             var hasAlias = type.TypeName.Length > 0;
             if (!hasAlias)

@@ -180,20 +180,20 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     }
 
     /// <summary>Also learns the replicas, the first time that the framework is steady.</summary>
-    /// <returns>Null if it is too late to learn them.</returns>
-    public bool? IsSteady(out string whyNot)
+    /// <returns>Unknown if it is too late to learn them.</returns>
+    public Truth EvaluateSteady(out string whyNot)
     {
         var isLearning = Replicas is null && Assumptions.Kind != FrameworkKind.Batch;
         if (isLearning && _isDisturbed)
         {
             whyNot = "its level was not learned before the first do";
-            return null;
+            return Truth.Unknown;
         }
 
         if (_judge is null || Problem is not null)
         {
             whyNot = Problem?.Text ?? "the framework is not subscribed";
-            return false;
+            return Truth.False;
         }
 
         if (isLearning)
@@ -204,7 +204,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         }
 
         whyNot = "";
-        return true;
+        return Truth.True;
     }
 
     /// <summary>Whether failures were injected after an entry, and none has hit anything.</summary>
@@ -307,8 +307,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
 
     private string? LearnReplicas()
     {
-        // IsSteady learns the replicas when it first holds.
-        var isLearned = Replicas is not null || IsSteady(out _) == true;
+        // EvaluateSteady learns the replicas when it first holds.
+        var isLearned = Replicas is not null || EvaluateSteady(out _) == Truth.True;
         return isLearned ? $"{Replicas}" : null;
     }
 

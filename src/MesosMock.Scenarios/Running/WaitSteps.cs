@@ -66,7 +66,7 @@ internal sealed class WaitSteps(ScenarioRun run)
             return NoTask;
         }
 
-        var isSteady = run.Subject.IsSteady(out var whyNot) is true;
+        var isSteady = run.Subject.EvaluateSteady(out var whyNot) == Truth.True;
         return isSteady ? NoTask : whyNot;
     }
 }

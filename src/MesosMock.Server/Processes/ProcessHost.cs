@@ -62,7 +62,7 @@ internal sealed class ProcessHost : IAsyncDisposable
 
             // These two block the turn: they are rare, and its later effects rely on them.
             case Effect.LinkDirectory(var path, var target):
-                if (Directory.TryLink(path, target) is { } linkError)
+                if (Directory.Link(path, target) is { } linkError)
                 {
                     _logger.MasterWarns($"Cannot link a volume: {linkError}");
                 }

@@ -105,7 +105,7 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
     }
 
     /// <returns>Why it failed; null if it worked.</returns>
-    public string? TryLink(string path, string target) => CatchFileError(() =>
+    public string? Link(string path, string target) => CatchFileError(() =>
     {
         var link = new FileInfo(Confine(path));
         if (link.LinkTarget is not null)

@@ -20,9 +20,9 @@ internal interface IScenarioFacts
     /// <summary>The exit code of that process; null while it runs.</summary>
     int? ExitCode { get; }
 
-    /// <summary>Whether the framework is as healthy as before; null if that is unknown.</summary>
+    /// <summary>Whether the framework is as healthy as before.</summary>
     /// <param name="whyNot">What is missing; empty if it is.</param>
-    bool? IsSteady(out string whyNot);
+    Truth EvaluateSteady(out string whyNot);
 }
 
 /// <summary>A condition on the present, which needs no entry of the journal.</summary>
@@ -90,12 +90,7 @@ internal sealed class SteadyCondition : StateCondition
     {
         if (facts.Scenario is { } scenario)
         {
-            var truth = scenario.IsSteady(out var whyNot) switch
-            {
-                true => Truth.True,
-                false => Truth.False,
-                null => Truth.Unknown,
-            };
+            var truth = scenario.EvaluateSteady(out var whyNot);
             WhyNot = truth == Truth.True ? null : $"not steady: {whyNot}";
             return truth;
         }

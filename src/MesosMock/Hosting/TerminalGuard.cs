@@ -97,12 +97,12 @@ internal sealed class TerminalKeeper : ITerminalKeeper
             "/dev/tty",
             NativeTerminal.OpenReadWrite | NativeTerminal.OpenNoControl
                 | NativeTerminal.OpenNonBlocking | NativeTerminal.OpenCloseOnExec);
-        _settings = HasTerminal ? TerminalSettings.Read(_file) : null;
+        _settings = CanWrite ? TerminalSettings.Read(_file) : null;
         AppDomain.CurrentDomain.ProcessExit += OnExit;
         AppDomain.CurrentDomain.UnhandledException += OnExit;
     }
 
-    private bool HasTerminal => _file >= 0;
+    public bool CanWrite => _file >= 0;
 
     public void Take()
     {
@@ -118,15 +118,10 @@ internal sealed class TerminalKeeper : ITerminalKeeper
             _file, NativeTerminal.PollIn, (int)timeout.TotalMilliseconds) > 0;
     }
 
-    public bool? TryWrite(string text)
+    public bool TryWrite(string text)
     {
         lock (_lock)
         {
-            if (!HasTerminal)
-            {
-                return null;
-            }
-
             if (!_isTaken)
             {
                 return false;

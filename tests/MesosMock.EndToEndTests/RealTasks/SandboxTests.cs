@@ -103,7 +103,7 @@ public sealed class SandboxTests
             $"{executors}/b/runs/4",
         ];
         Array.ForEach(sandboxes, directory.CreateSandbox);
-        Assert.Null(directory.TryLink($"{executors}/pod/runs/2/tasks/t", sandboxes[1]));
+        Assert.Null(directory.Link($"{executors}/pod/runs/2/tasks/t", sandboxes[1]));
 
         Assert.All(sandboxes, sandbox => Assert.Null(directory.OnEnded(sandbox)));
 

@@ -49,18 +49,19 @@ internal static class ChaosMenus
         TargetKind kind, IReadOnlyList<TargetKey> ids, ConsoleContext context)
     {
         var noun = NounOf(kind);
-        var infos = ActionCatalogue.Infos
+        var withKey = ActionCatalogue.Infos
             .Where(info => info.Takes(kind) && info.Key is not null)
-            .OrderBy(info => RareActions.Contains(info.Name))
             .ToArray();
+        var usual = withKey.Where(info => !RareActions.Contains(info.Name));
+        var rare = withKey.Where(info => RareActions.Contains(info.Name));
+        var infos = usual.Concat(rare).ToArray();
         var note = infos.Any(info => info.Danger == Danger.Final)
             ? $"! asks first · else {Note(ids)}"
             : Note(ids);
         MenuEntry[] entries = [.. infos.Select(info => EntryOf(info, noun, ids, context))];
         context.Check(entries);
-        var usual = infos.Count(info => !RareActions.Contains(info.Name));
         var title = $"chaos · {Describe(noun, ids)}";
-        return Fold(title, note, entries, shown: usual, first: 0, context);
+        return Fold(title, note, entries, shown: usual.Count(), first: 0, context);
     }
 
     public static Menu ForStates(IReadOnlyList<TargetKey> ids, ConsoleContext context)

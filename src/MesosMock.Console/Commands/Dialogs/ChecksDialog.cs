@@ -158,11 +158,12 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
     {
         bool MatchesAllWords(CheckEntry check) => Text.Split(' ').All(word => Matches(check, word));
 
-        // An exact id comes first, and checks that do not apply come last.
-        _found = _all.Where(MatchesAllWords)
-            .OrderByDescending(check => check.Id == Text.Trim())
-            .ThenBy(check => check.Obstacle is not null)
-            .ToList();
+        var matching = _all.Where(MatchesAllWords).ToList();
+        var exact = matching.FindAll(check => check.Id == Text.Trim());
+        var others = matching.Except(exact).ToList();
+        var applicable = others.Where(check => check.Obstacle is null);
+        var notApplicable = others.Where(check => check.Obstacle is not null);
+        _found = [.. exact, .. applicable, .. notApplicable];
     }
 
     private bool Matches(CheckEntry check, string word) =>

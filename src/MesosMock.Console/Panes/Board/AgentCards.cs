@@ -243,9 +243,9 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
             return [.. tasks.Skip(first).Take(rows)];
         }
 
-        var chosen = tasks.Index()
-            .OrderByDescending(task => BoardData.IsProblem(task.Item))
-            .Take(rows);
+        var problems = tasks.Index().Where(task => BoardData.IsProblem(task.Item));
+        var others = tasks.Index().Where(task => !BoardData.IsProblem(task.Item));
+        var chosen = problems.Concat(others).Take(rows);
         return [.. chosen.OrderBy(task => task.Index).Select(task => task.Item)];
     }
 

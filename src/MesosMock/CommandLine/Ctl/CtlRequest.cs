@@ -28,7 +28,9 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
         if (IsList(words))
         {
             // "tasks list OPTIONS" means "state --only tasks OPTIONS".
-            return FromWords(["state", "--only", words[0], .. words.Skip(2)]);
+            var noun = words[0];
+            var options = words.Skip(2);
+            return FromWords(["state", "--only", noun, .. options]);
         }
 
         if (words is [CtlLint.Name, CtlLint.Rules])
