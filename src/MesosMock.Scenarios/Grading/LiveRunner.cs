@@ -4,6 +4,10 @@ namespace MesosMock.Scenarios.Grading;
 /// only these.</summary>
 internal sealed class LiveRunner(ScenarioRunner runner, LiveFramework framework) : IScenarioRunner
 {
+    // The two forms in which the files of checks select tasks. A test refuses any other.
+    public const string ById = "task({task})";
+    public const string ByState = "task(state=";
+
     /// <inheritdoc cref="ScenarioRunner.LastAction"/>
     public Task LastAction => runner.LastAction;
 
@@ -26,10 +30,8 @@ internal sealed class LiveRunner(ScenarioRunner runner, LiveFramework framework)
     private Step RestrictToServices(Step step) =>
         step with { Lines = [.. step.Lines.Select(NarrowTaskSelectors)] };
 
-    /// <summary>Narrows the two forms in which the files of checks select tasks.</summary>
     private string NarrowTaskSelectors(string line)
     {
-        const string ById = "task({task})";
         const string ByIdAndFramework = "task({task},framework={framework})";
         var narrowed = line.Replace(ById, ByIdAndFramework, StringComparison.Ordinal);
         if (!framework.HasJobs)
@@ -38,7 +40,6 @@ internal sealed class LiveRunner(ScenarioRunner runner, LiveFramework framework)
         }
 
         // For example, task(state=RUNNING) becomes task(web,db,state=RUNNING).
-        const string ByState = "task(state=";
         var byNameAndState = $"task({framework.ServiceNames},state=";
         return narrowed.Replace(ByState, byNameAndState, StringComparison.Ordinal);
     }

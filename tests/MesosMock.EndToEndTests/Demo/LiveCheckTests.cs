@@ -1,5 +1,6 @@
 using System.Net;
 using MesosMock.Console.Data;
+using MesosMock.Scenarios.Grading;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.EndToEndTests.Demo;
@@ -8,6 +9,19 @@ namespace MesosMock.EndToEndTests.Demo;
 public sealed class LiveCheckTests
 {
     private const double Speed = 10;
+
+    [Fact]
+    public void Every_action_of_a_check_selects_tasks_in_a_form_that_is_narrowed_to_services()
+    {
+        var withTasks = CheckCatalogue.All
+            .SelectMany(check => check.Steps)
+            .Where(step => step.Actions.Any() && step.Text.Contains("task("))
+            .ToList();
+
+        Assert.NotEmpty(withTasks);
+        Assert.All(withTasks, step => Assert.DoesNotMatch(
+            "task[(:]", step.Text.Replace(LiveRunner.ById, "").Replace(LiveRunner.ByState, "")));
+    }
 
     [Fact]
     public async Task The_demo_passes_a_check_whose_fault_is_healed_afterwards()
