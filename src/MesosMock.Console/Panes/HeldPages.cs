@@ -95,15 +95,19 @@ internal static class HeldKeys
     {
         KeyBinding Bind(
             string name, string key, string word, string help,
-            Action<HeldMessageView, ConsoleContext> run) =>
-            new(name, key, word, help, context =>
-            {
-                before(context);
-                run(find()!, context); // Applies has checked for null.
-            })
+            Action<HeldMessageView, ConsoleContext> run)
+        {
+            return new KeyBinding(name, key, word, help, Press)
             {
                 Applies = () => find() is not null,
             };
+
+            void Press(ConsoleContext context)
+            {
+                before(context);
+                run(find()!, context); // Applies has checked for null.
+            }
+        }
 
         return
         [

@@ -66,12 +66,17 @@ internal sealed class BoardView : FramedView
             Move(0, y);
             SetAttribute(look.Window.Normal);
             AddStr(new string(' ', Viewport.Width));
-            foreach (var (x, _, width, text, row) in _rows[y])
+            foreach (var (x, _, width, text, rowLook) in _rows[y])
             {
                 var fitted = ToneDrawing.Fit(text.Text, width);
-                var spaces = row == RowLook.Normal ? 0 : Math.Max(0, width - fitted.GetColumns());
+                if (rowLook != RowLook.Normal)
+                {
+                    // A highlight covers the whole width.
+                    fitted += new string(' ', Math.Max(0, width - fitted.GetColumns()));
+                }
+
                 Move(x, y);
-                this.DrawRuns(fitted + new string(' ', spaces), text.Runs, look, row);
+                this.DrawRuns(fitted, text.Runs, look, rowLook);
             }
         }
 

@@ -13,7 +13,7 @@ internal static class ToneDrawing
         string text,
         IReadOnlyList<TextRun> runs,
         Look look,
-        RowLook row = RowLook.Normal,
+        RowLook rowLook = RowLook.Normal,
         int offset = 0)
     {
         int StartOf(TextRun run) => Math.Min(text.Length, run.Start + offset);
@@ -25,7 +25,7 @@ internal static class ToneDrawing
             var end = isLast ? text.Length : StartOf(runs[i + 1]);
             if (end > start)
             {
-                view.SetAttribute(look.AttributeOf(runs[i], row));
+                view.SetAttribute(look.AttributeOf(runs[i], rowLook));
                 view.AddStr(text[start..end]);
             }
         }

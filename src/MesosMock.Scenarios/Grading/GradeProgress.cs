@@ -87,26 +87,49 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
         var isChosen = _plan.Checks.Count == 0 || _plan.Checks.Any(other => other.Id == check.Id);
         string[] lines =
             isChosen ? [] : [$"running {check.Id} first, which the chosen checks build on"];
-        Show(lines, () => _running.Add((check, _time.GetTimestamp())));
+        lock (_lock)
+        {
+            _running.Add((check, _time.GetTimestamp()));
+            Show(lines);
+        }
     }
 
-    public void OnEnd(Check check) => Redraw(() => _running.RemoveAt(IndexOfRunning(check)));
+    public void OnEnd(Check check)
+    {
+        lock (_lock)
+        {
+            _running.RemoveAt(IndexOfRunning(check));
+            Redraw();
+        }
+    }
 
-    public void OnResult(CheckResult result) =>
-        Show(GradeText.Progress(result), () => _pending.Remove(result.Check));
+    public void OnResult(CheckResult result)
+    {
+        lock (_lock)
+        {
+            _pending.Remove(result.Check);
+            Show(GradeText.Progress(result));
+        }
+    }
 
-    public void OnConflict(string why) => Show(
-        Wrap("", $"starting again with --jobs 1, since {why}"),
-        () =>
+    public void OnConflict(string why)
+    {
+        lock (_lock)
         {
             _pending = [.. _plan.Checks];
             _jobs = 1;
-        });
+            Show(Wrap("", $"starting again with --jobs 1, since {why}"));
+        }
+    }
 
     public void Dispose()
     {
         _timer.Dispose();
-        Redraw(_running.Clear);
+        lock (_lock)
+        {
+            _running.Clear();
+            Redraw();
+        }
     }
 
     private int IndexOfRunning(Check check) => _running.FindIndex(other => other.Check == check);
@@ -160,14 +183,13 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
             : line[..(StatusLengthMax - rest.Length)] + rest;
     }
 
-    private void Redraw(Action? change = null) => Show(lines: [], change);
+    private void Redraw() => Show(lines: []);
 
-    /// <summary>Applies a change under the lock, then prints the lines and the status.</summary>
-    private void Show(IEnumerable<string> lines, Action? change = null)
+    /// <summary>Prints the lines and the status. The caller may hold the lock.</summary>
+    private void Show(IEnumerable<string> lines)
     {
         lock (_lock)
         {
-            change?.Invoke();
             var status = _running.Count > 0 ? DescribeRunning() : "";
             var isStatusDue = !_isTerminal && status.Length > 0
                 && _time.GetElapsedTime(_printedAt) > SilenceMax;

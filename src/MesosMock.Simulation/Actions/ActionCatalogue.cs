@@ -205,9 +205,10 @@ internal abstract class TargetedAction<T>(
 
     public sealed override ActionOutcome Run(ActionContext context)
     {
-        if (context.Find(Kind, out IReadOnlyList<T> found) is { } missing)
+        var (found, refusal) = context.FindTargets<T>(Kind);
+        if (refusal is not null)
         {
-            return missing;
+            return refusal;
         }
 
         var eligible = found.Where(target => Refuse(target, context) is null).ToArray();
@@ -240,9 +241,10 @@ internal abstract class TargetedAction<T>(
 
     public sealed override ActionRefusal? WhyNot(ActionContext context)
     {
-        if (context.Find(Kind, out IReadOnlyList<T> found) is { } missing)
+        var (found, refusal) = context.FindTargets<T>(Kind);
+        if (refusal is not null)
         {
-            return missing;
+            return refusal;
         }
 
         var appliesToAny = found.Any(target => Refuse(target, context) is null);
@@ -251,8 +253,8 @@ internal abstract class TargetedAction<T>(
 
     public sealed override string? Foretell(ActionContext context)
     {
-        var missing = context.Find(Kind, out IReadOnlyList<T> found);
-        if (missing is not null)
+        var (found, refusal) = context.FindTargets<T>(Kind);
+        if (refusal is not null)
         {
             return null;
         }

@@ -30,9 +30,10 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
             return ActionRefusal.Bad("a quote or a parenthesis is not closed");
         }
 
-        if (ActionNames.Find(words, out var action, out var wordsInName) is { } unknown)
+        var refusal = ActionNames.Parse(words, out var action, out var wordsInName);
+        if (refusal is not null)
         {
-            return unknown;
+            return refusal;
         }
 
         var parser = new ActionLineParser(action!, words, wordsInName); // found, or refused above
@@ -405,7 +406,7 @@ internal static class ActionNames
             Range = "one|all|N|N%",
         };
 
-    public static ActionRefusal? Find(
+    public static ActionRefusal? Parse(
         IReadOnlyList<string> words, out ClusterAction? action, out int wordsInName)
     {
         action = null;

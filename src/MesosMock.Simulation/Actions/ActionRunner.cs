@@ -128,21 +128,20 @@ internal sealed class ActionContext(
     /// number would not do, since every call of a framework changes that.</summary>
     public long Occurrence { get; init; }
 
-    /// <summary>Finds the targets of the line's selectors; returns why there are none.</summary>
-    public ActionRefusal? Find<T>(TargetKind kind, out IReadOnlyList<T> found)
+    /// <summary>Finds the targets of the line's selectors, or why there are none.</summary>
+    public (IReadOnlyList<T> Found, ActionRefusal? Refusal) FindTargets<T>(TargetKind kind)
         where T : class
     {
         var key = (kind, string.Join(' ', line.Selectors));
         if (cache is not null && cache.TryGetValue(key, out var cached))
         {
-            found = (IReadOnlyList<T>)cached.Found;
-            return cached.Missing;
+            return ((IReadOnlyList<T>)cached.Found, cached.Missing);
         }
 
-        found = SelectTargets<T>(kind);
+        var found = SelectTargets<T>(kind);
         var missing = found.Count > 0 ? null : NothingFound(kind);
         cache?.Add(key, (found, missing));
-        return missing;
+        return (found, missing);
     }
 
     /// <summary>Reduces the found targets to as many as the line asks for.</summary>
@@ -219,19 +218,9 @@ internal sealed class ActionHistory
     public PastAction? FindNewer(long sequence) => _actions.LastOrDefault(
         past => past.Result.Sequence > sequence && !past.IsDone);
 
-    /// <summary>Finds an action by number, unless it is already undone.</summary>
-    public ActionRefusal? Find(long sequence, out PastAction? found)
-    {
-        found = _actions.FirstOrDefault(past => past.Result.Sequence == sequence);
-        if (found is null)
-        {
-            return ActionRefusal.Missing($"there is no action {sequence} to undo");
-        }
-
-        return found.IsDone
-            ? ActionRefusal.Impossible($"action {sequence} is undone, or an undo itself")
-            : null;
-    }
+    /// <summary>Finds an action by number; null if there is none.</summary>
+    public PastAction? Find(long sequence) =>
+        _actions.FirstOrDefault(past => past.Result.Sequence == sequence);
 }
 
 /// <summary>A past action, and whether it was undone.</summary>

@@ -28,17 +28,22 @@ internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
 
     /// <summary>The key that opens it, for a list or the board.</summary>
     /// <param name="selected">Gives the selected task; null if there is none.</param>
-    public static KeyBinding KeyFor(Func<TaskView?> selected) => new(
-        "output", "o", "output", "shows stdout and stderr of a real task", context =>
+    public static KeyBinding KeyFor(Func<TaskView?> selected)
+    {
+        var help = "shows stdout and stderr of a real task";
+        return new KeyBinding("output", "o", "output", help, OpenOutput)
+        {
+            Applies = () => selected()?.Process is not null,
+        };
+
+        void OpenOutput(ConsoleContext context)
         {
             if (selected() is { } task)
             {
                 context.Open(new OutputPage(task, context));
             }
-        })
-    {
-        Applies = () => selected()?.Process is not null,
-    };
+        }
+    }
 
     public override void Write(int place, TextLine line) =>
         line.Add(_rows[place].Tone, _rows[place].Text);

@@ -106,15 +106,18 @@ internal sealed class TextPage(string title, string text) : Page
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        new("findings", "l", "evidence", "shows the linter's findings about the object", context =>
-        {
-            context.Close(this);
-            ShowFindings?.Invoke();
-        })
+        new("findings", "l", "evidence", "shows the linter's findings about the object",
+            GoToFindings)
         {
             Applies = () => ShowFindings is not null,
         },
     ];
+
+    private void GoToFindings(ConsoleContext context)
+    {
+        context.Close(this);
+        ShowFindings?.Invoke();
+    }
 }
 
 /// <summary>The log of the process, which cannot go to the terminal while the console runs. It

@@ -87,25 +87,25 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
 
     public override ActionOutcome Run(ActionContext context)
     {
-        if (Find(context, out var rule) is { } refusal)
+        if (WhyNot(context) is { } refusal)
         {
             return refusal;
         }
 
-        var effect = Act(rule!); // not refused, so found
-        return ActionOutcome.Done($"fault {rule!.Number} {effect}") with
+        var number = context.Arguments.Integer(Number);
+        var rule = context.Simulator.Faults.Find(number)!; // not refused, so found
+        var effect = Act(rule);
+        return ActionOutcome.Done($"fault {rule.Number} {effect}") with
         {
             UndoAction = UndoneBy is { } undo ? $"{undo} {rule.Number}" : null,
         };
     }
 
-    public override ActionRefusal? WhyNot(ActionContext context) => Find(context, out _);
-
-    private ActionRefusal? Find(ActionContext context, out FaultRule? rule)
+    public override ActionRefusal? WhyNot(ActionContext context)
     {
         var faults = context.Simulator.Faults;
         var number = context.Arguments.Integer(Number);
-        rule = faults.Find(number);
+        var rule = faults.Find(number);
         if (rule is null)
         {
             var known = faults.Rules.Select(other => $"{other.Number}").ToArray();
@@ -308,8 +308,8 @@ internal sealed class FaultShortcut(
     /// </summary>
     private ActionRefusal? RefuseUnknown(ActionContext context) => info.Targets switch
     {
-        TargetKind.Agent => context.Find<Agent>(TargetKind.Agent, out _),
-        TargetKind.Framework => context.Find<Framework>(TargetKind.Framework, out _),
+        TargetKind.Agent => context.FindTargets<Agent>(TargetKind.Agent).Refusal,
+        TargetKind.Framework => context.FindTargets<Framework>(TargetKind.Framework).Refusal,
         _ => null,
     };
 
@@ -327,8 +327,8 @@ internal sealed class FaultShortcut(
             return null;
         }
 
-        var missing = context.Find(TargetKind.Task, out IReadOnlyList<ClusterTask> found);
-        if (missing is not null)
+        var found = context.FindTargets<ClusterTask>(TargetKind.Task).Found;
+        if (found.Count == 0)
         {
             return null;
         }

@@ -34,7 +34,7 @@ internal sealed class UndoAction : ClusterAction
     {
         if (context.Arguments.Text(Number) is { } text)
         {
-            var refusal = Find(NumberIn(text), context, out var found);
+            var (found, refusal) = Find(NumberIn(text), context);
             return refusal ?? ActionRefusal.FromReason(Refuse(found!, context)); // it was found
         }
 
@@ -52,7 +52,7 @@ internal sealed class UndoAction : ClusterAction
     {
         if (context.Arguments.Text(Number) is { } text)
         {
-            var refusal = Find(NumberIn(text), context, out var found);
+            var (found, refusal) = Find(NumberIn(text), context);
             return refusal ?? Undo(found!, context); // not refused, so found
         }
 
@@ -65,24 +65,30 @@ internal sealed class UndoAction : ClusterAction
     }
 
     /// <summary>Finds the action; with <c>--if-last</c> only if none came after it.</summary>
-    private static ActionRefusal? Find(
-        long sequence, ActionContext context, out PastAction? found)
+    private static (PastAction? Found, ActionRefusal? Refusal) Find(
+        long sequence, ActionContext context)
     {
         var history = context.Simulator.Actions.History;
-        if (history.Find(sequence, out found) is { } refusal)
+        if (history.Find(sequence) is not { } found)
         {
-            return refusal;
+            return (null, ActionRefusal.Missing($"there is no action {sequence} to undo"));
+        }
+
+        if (found.IsDone)
+        {
+            var reason = $"action {sequence} is undone, or an undo itself";
+            return (null, ActionRefusal.Impossible(reason));
         }
 
         if (context.Arguments.Flag(IfLast) && history.FindNewer(sequence) is { } newer)
         {
-            return ActionRefusal.Impossible(
-                $"{newer.Result.Line} ({newer.Result.Sequence}) was done since "
-                    + $"{found!.Result.Line} ({sequence}); " // not refused, so found
-                    + $"undo {sequence} takes back that one all the same");
+            var reason = $"{newer.Result.Line} ({newer.Result.Sequence}) was done since "
+                + $"{found.Result.Line} ({sequence}); "
+                + $"undo {sequence} takes back that one all the same";
+            return (null, ActionRefusal.Impossible(reason));
         }
 
-        return null;
+        return (found, null);
     }
 
     /// <summary>
