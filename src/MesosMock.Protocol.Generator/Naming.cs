@@ -84,7 +84,7 @@ internal static class Naming
             : string.Concat(name.Split('_').Select(part => Pascal(part.ToLowerInvariant())));
 
     /// <summary>The length of the prefix that all names share, up to its last underscore.</summary>
-    public static int CommonPrefix(IReadOnlyList<string> names)
+    public static int CommonPrefixLength(IReadOnlyList<string> names)
     {
         if (names.Count < 2)
         {

@@ -41,7 +41,7 @@ internal static class AgentGroupReader
         FindHostnameProblem);
 
     private static readonly OptionType<IPAddress?> Ip =
-        OptionTypes.OrWord(OptionTypes.IpAddress, "own", value => value);
+        OptionTypes.OrWord(OptionTypes.IpAddress, "own", toNullable: value => value);
 
     private static readonly OptionType<string?> AdvertiseIp = OptionTypes.OrWord(
         OptionTypes.Text(

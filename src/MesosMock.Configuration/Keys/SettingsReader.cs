@@ -59,7 +59,7 @@ internal static class SettingsReader
         "a command line", text => string.IsNullOrWhiteSpace(text) ? "is empty" : null);
 
     private static readonly OptionType<IPAddress?> OptionalIp =
-        OptionTypes.OrWord(OptionTypes.IpAddress, Same, value => value);
+        OptionTypes.OrWord(OptionTypes.IpAddress, Same, toNullable: value => value);
 
     private static readonly OptionType<int?> AgentPort =
         OptionTypes.OrWord(OptionTypes.Port, "off", value => (int?)value);

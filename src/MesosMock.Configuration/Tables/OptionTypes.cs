@@ -30,7 +30,7 @@ internal static class OptionTypes
         TextTypes.Distribution, IsNumberOrText, value => TomlText.Quote(value.ToString()));
 
     public static OptionType<DurationDistribution?> DistributionOrOff { get; } =
-        OrWord(Distribution, Off, value => value);
+        OrWord(Distribution, Off, toNullable: value => value);
 
     /// <summary>A path of a file; empty text means none.</summary>
     public static OptionType<string?> File { get; } = OptionalText(
@@ -124,9 +124,9 @@ internal static class OptionTypes
 
     /// <summary>A value, or a word for null.</summary>
     public static OptionType<TOther?> OrWord<T, TOther>(
-        OptionType<T> type, string word, Func<T, TOther?> convert) =>
+        OptionType<T> type, string word, Func<T, TOther?> toNullable) =>
         new(
-            Text: type.Text.Or(word, convert),
+            Text: type.Text.Or(word, toNullable),
             Takes: value => type.Takes(value) || IsWord(word, value),
             Format: value => value is T known ? type.Format(known) : TomlText.Quote(word));
 

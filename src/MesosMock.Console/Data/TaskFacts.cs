@@ -10,7 +10,7 @@ internal static class TaskFacts
         TaskView task, ClusterView? view) =>
     [
         [
-            ("framework", $"{NameOf(task, view)}{task.FrameworkId.Value}"),
+            ("framework", DescribeFramework(task, view)),
             ("name", task.Info.Name),
         ],
         [("resources", task.Resources.Text), .. ProcessOf(task)],
@@ -32,6 +32,10 @@ internal static class TaskFacts
         return [("process", text)];
     }
 
-    private static string NameOf(TaskView task, ClusterView? view) =>
-        view?.FindFramework(task.FrameworkId) is { } framework ? $"{framework.Info.Name}  " : "";
+    private static string DescribeFramework(TaskView task, ClusterView? view)
+    {
+        var id = task.FrameworkId.Value;
+        var framework = view?.FindFramework(task.FrameworkId);
+        return framework is null ? id : $"{framework.Info.Name}  {id}";
+    }
 }

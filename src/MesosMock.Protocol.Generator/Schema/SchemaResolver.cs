@@ -50,10 +50,11 @@ internal sealed class SchemaResolver
 
         foreach (var wireEnum in package.Types.OfType<WireEnum>())
         {
-            var prefix = Naming.CommonPrefix([.. wireEnum.Members.Select(member => member.Name)]);
+            var names = wireEnum.Members.Select(member => member.Name).ToList();
+            var prefixLength = Naming.CommonPrefixLength(names);
             foreach (var member in wireEnum.Members)
             {
-                member.MemberName = Naming.EnumMember(member.Name.Substring(prefix));
+                member.MemberName = Naming.EnumMember(member.Name.Substring(prefixLength));
             }
         }
     }

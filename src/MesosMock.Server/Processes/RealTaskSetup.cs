@@ -21,11 +21,6 @@ internal static class RealTaskSetup
 
         var authentication = options.Authentication;
         var agents = options.Cluster.Agents.Sum(group => (long)group.Count);
-
-        // The control API can change a held ACCEPT, and so its command.
-        var isControlOpen = options is { IsControlEnabled: true, ControlToken: null }
-            && authentication is { Credentials.Count: 0, JwtSecretKey.IsEmpty: true }
-            && !IPAddress.IsLoopback(options.ControlAddress ?? options.Address);
         if (!OperatingSystem.IsLinux())
         {
             return $"{Flag} needs Linux";
@@ -37,7 +32,8 @@ internal static class RealTaskSetup
                 + "--ip 127.0.0.1, or set [master] authenticate_http_frameworks";
         }
 
-        if (isControlOpen)
+        // The control API can change a held ACCEPT, and so its command.
+        if (IsControlOpen(options))
         {
             return $"{Flag} would let everybody who reaches the control API at "
                 + $"{options.ControlAddress} run programs; set [control] token, or another ip";
@@ -93,6 +89,19 @@ internal static class RealTaskSetup
                 Agents = [.. cluster.Agents.Select(group => WithResolvableName(group, hostname))],
             },
         };
+    }
+
+    private static bool IsControlOpen(MasterServerOptions options)
+    {
+        if (!options.IsControlEnabled || options.ControlToken is not null)
+        {
+            return false;
+        }
+
+        var hasNoCredentials =
+            options.Authentication is { Credentials.Count: 0, JwtSecretKey.IsEmpty: true };
+        var address = options.ControlAddress ?? options.Address;
+        return hasNoCredentials && !IPAddress.IsLoopback(address);
     }
 
     private static bool HasExternalIp(AgentGroupOptions group) =>

@@ -89,7 +89,7 @@ internal static class ParameterValues
     private const string Times = "x";
 
     private static readonly TextType<DurationDistribution?> DurationOrNever =
-        TextTypes.Distribution.Or(Never, value => value);
+        TextTypes.Distribution.Or(Never, toNullable: value => value);
 
     private static readonly TextType<string> Text = TextTypes.Text(
         "a text that is not empty", text => text.Length > 0 ? null : "is empty");

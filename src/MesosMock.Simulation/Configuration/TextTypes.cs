@@ -291,9 +291,9 @@ internal sealed record TextType<T>(string Allowed, TextType<T>.Reader Read) : Te
     }
 
     /// <summary>Extends this type by a word that means null.</summary>
-    public TextType<TOther?> Or<TOther>(string word, Func<T, TOther?> convert)
+    public TextType<TOther?> Or<TOther>(string word, Func<T, TOther?> toNullable)
     {
-        var type = To(convert);
+        var type = To(toNullable);
         var findNearestValues = Nearest;
         return type with
         {

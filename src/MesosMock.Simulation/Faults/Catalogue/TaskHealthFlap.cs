@@ -46,9 +46,9 @@ internal sealed class TaskHealthFlap : Fault, ITaskStageFault
     {
         if (PlanFlapIfFires(task))
         {
-            // The first change of its health comes at once.
-            var wasUnhealthy = TaskChecks.FailsHealthChecks(task);
-            Simulator.TaskChecks.SetHealth(task, isHealthy: wasUnhealthy);
+            // The first change comes at once: a failing task turns healthy, any other unhealthy.
+            var turnsHealthy = TaskChecks.FailsHealthChecks(task);
+            Simulator.TaskChecks.SetHealth(task, turnsHealthy);
             Simulator.TaskChecks.BeginFlap(task);
         }
     }

@@ -24,7 +24,7 @@ internal static class Parameter
     public static TypedParameter<DurationDistribution?> DurationOrNever(
         string name, string byDefault, string help)
     {
-        var values = TextTypes.Distribution.Or("never", value => value);
+        var values = TextTypes.Distribution.Or("never", toNullable: value => value);
         return new(name, "duration", byDefault, values, help)
         {
             ValuesOnPage = byDefault == "never" ? null : "or never",
