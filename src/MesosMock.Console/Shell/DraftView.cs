@@ -28,10 +28,7 @@ internal sealed class DraftView : DialogView
         _text.ContentsChanged += (_, _) => draft.Text = _text.Text;
         var reason = TextOf(
             () => (draft.Reason, Tone.Failed), Pos.AnchorEnd(ReasonRows + 1), ReasonRows);
-        var keys = TextOf(
-            () => ($"Ctrl-S sends · Esc cancels · line {draft.Place.Line + 1}, column "
-                + $"{draft.Place.Column + 1}", Tone.Dim),
-            Pos.AnchorEnd(1));
+        var keys = TextOf(() => (DescribeKeysAndPlace(), Tone.Dim), Pos.AnchorEnd(1));
         _text.UnwrappedCursorPositionChanged += (_, place) =>
         {
             if (_isOpen)
@@ -59,5 +56,11 @@ internal sealed class DraftView : DialogView
             _text.InsertionPoint = new(column, line);
             _isOpen = true;
         }
+    }
+
+    private string DescribeKeysAndPlace()
+    {
+        var (line, column) = _draft.Place;
+        return $"Ctrl-S sends · Esc cancels · line {line + 1}, column {column + 1}";
     }
 }

@@ -208,9 +208,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     {
         if (line == Step.Work)
         {
-            var started = new TaskCompletionSource<Task<LineOutcome>>();
-            _deferred.Enqueue(() => started.SetResult(WorkAsync()));
-            return started.Task.Unwrap();
+            return StartOutsideTurnAsync(WorkAsync).Unwrap();
         }
 
         var done = new TaskCompletionSource<LineOutcome>();
@@ -361,19 +359,28 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     /// <summary>Changes the process outside the turn, after the changes before.</summary>
     private Task ChangeAsync(Func<Task> change)
     {
-        var started = new TaskCompletionSource<Task>();
-        _deferred.Enqueue(() =>
-        {
-            _lastProcessChange = RunAsync(_lastProcessChange);
-            started.SetResult(_lastProcessChange);
-        });
-        return started.Task.Unwrap();
+        return StartOutsideTurnAsync(AppendChangeAsync).Unwrap();
 
-        async Task RunAsync(Task earlier)
+        Task AppendChangeAsync()
+        {
+            _lastProcessChange = RunAfterAsync(_lastProcessChange);
+            return _lastProcessChange;
+        }
+
+        async Task RunAfterAsync(Task earlier)
         {
             await earlier;
             await change();
         }
+    }
+
+    /// <summary>Has the next tick start a task, and completes with that task.</summary>
+    private Task<TTask> StartOutsideTurnAsync<TTask>(Func<TTask> start)
+        where TTask : Task
+    {
+        var started = new TaskCompletionSource<TTask>();
+        _deferred.Enqueue(() => started.SetResult(start()));
+        return started.Task;
     }
 
     private Task SuspendAsync()
@@ -431,8 +438,9 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         var start = ProgramStart.OfShell(line, Settings.FillWithAddress);
         var worker = new ChildProcess(start, Settings, _time, new ChildOptions());
         _workers[worker] = true;
-        await worker.WaitAsync().WaitAsync(_plan.WorkTimeMax, _time, cancellationToken)
-            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var exit = worker.WaitAsync();
+        var exitOrTimeout = exit.WaitAsync(_plan.WorkTimeMax, _time, cancellationToken);
+        await exitOrTimeout.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (worker.ExitCode is null)
         {
             return $"the command of {option} has not exited in "

@@ -36,7 +36,7 @@ internal readonly record struct Repeats(
     }
 
     /// <summary>Starts counting anew once the count has reached a limit.</summary>
-    public Repeats ResetAt(int limit) => Count < limit ? this : default;
+    public Repeats ResetIfReached(int limit) => Count < limit ? this : default;
 }
 
 /// <summary>Values by key, of which only the newest are kept.</summary>

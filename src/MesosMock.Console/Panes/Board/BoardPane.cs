@@ -63,8 +63,10 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
     {
         BoardKind.Group => _groups?.Find(_cursor.Id)?.Agents ?? [],
         BoardKind.Nothing or BoardKind.Framework => [],
-        _ => _data?.View.FindAgent(new(_cursor.Id)) is { } agent ? [agent] : [],
+        _ => CursorAgent is { } agent ? [agent] : [],
     };
+
+    private AgentView? CursorAgent => _data?.View.FindAgent(new AgentId(_cursor.Id));
 
     private IReadOnlyList<TargetKey> Selection => _cursor.Kind switch
     {
@@ -189,15 +191,19 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
             .Select(offer => new TargetKey(offer.Id.Value))];
 
     private KeyBinding OnAgent(
-        string name, string key, string word, string help, Action<ConsoleContext> run) =>
-        new(name, key, word, help, context =>
-        {
-            _hasUserChosen = true;
-            run(context);
-        })
+        string name, string key, string word, string help, Action<ConsoleContext> run)
+    {
+        return new KeyBinding(name, key, word, help, ChooseAndRun)
         {
             Applies = () => Picture.Selected is { Target.Kind: not BoardKind.Framework },
         };
+
+        void ChooseAndRun(ConsoleContext context)
+        {
+            _hasUserChosen = true;
+            run(context);
+        }
+    }
 
     private IReadOnlyList<TargetKey> KeysOf(params TaskView?[] tasks) => _data is { } data
         ? TaskRows.NamesOf([.. tasks.OfType<TaskView>()], TaskRows.AllOf(data.View))

@@ -27,7 +27,7 @@ internal sealed class KillStorm : FrameworkRule
 
         var id = SubjectOf(kill.TaskId);
         var kills = _kills.Find(id).Increment(Now, seen.Entry, Repeats.Minute);
-        _kills.Set(id, kills.ResetAt(KillsMin));
+        _kills.Set(id, kills.ResetIfReached(KillsMin));
         if (kills is { Count: KillsMin, PausesGrow: false })
         {
             Report(

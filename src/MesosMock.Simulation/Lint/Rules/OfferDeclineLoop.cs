@@ -60,7 +60,7 @@ internal sealed class OfferDeclineLoop : FrameworkRule
     private void CountDecline(AgentId agent, long entry)
     {
         var declines = _declines.GetValueOrDefault(agent).Increment(Now, entry, Repeats.Minute);
-        _declines[agent] = declines.ResetAt(DeclinesMin);
+        _declines[agent] = declines.ResetIfReached(DeclinesMin);
         if (declines.Count == DeclinesMin)
         {
             Report(

@@ -66,7 +66,7 @@ internal sealed class SubHotLoop : AttemptRule
         var master = attempt.Follower?.Master ?? Leader;
         var failures = _failures.GetValueOrDefault(master)
             .Increment(attempt.At, attempt.Entry, Window);
-        _failures[master] = failures.ResetAt(FailuresMin);
+        _failures[master] = failures.ResetIfReached(FailuresMin);
         if (failures.Count != FailuresMin || failures.PausesGrow)
         {
             return;

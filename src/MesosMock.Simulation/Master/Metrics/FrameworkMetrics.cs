@@ -6,12 +6,13 @@ namespace MesosMock.Simulation.Master;
 /// <summary>A framework's own counters (src/master/metrics.hpp, FrameworkMetrics).</summary>
 internal sealed class FrameworkMetrics
 {
-    private readonly long[] _calls = new long[Enum.GetValues<CallType>().Length + 1];
-    private readonly long[] _ends = new long[Enum.GetValues<TaskState>().Length];
+    // The index of a counter is the number of its enum value.
+    private readonly long[] _calls = new long[(int)Enum.GetValues<CallType>().Max() + 1];
+    private readonly long[] _ends = new long[(int)Enum.GetValues<TaskState>().Max() + 1];
     private readonly long[] _operations =
         new long[(int)Enum.GetValues<OfferOperationType>().Max() + 1];
 
-    private readonly long[] _events = new long[Enum.GetValues<EventType>().Length + 1];
+    private readonly long[] _events = new long[(int)Enum.GetValues<EventType>().Max() + 1];
 
     public long OffersSent { get; set; }
 

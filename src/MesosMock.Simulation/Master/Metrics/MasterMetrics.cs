@@ -16,8 +16,8 @@ internal sealed class MasterMetrics
 
     private readonly SortedDictionary<TaskState, long> _ends = [];
     private readonly Dictionary<(OfferOperationType, OperationState), long> _operations = [];
-    private readonly long[] _calls = new long[Enum.GetValues<CallType>().Length + 1];
-    private readonly long[] _events = new long[Enum.GetValues<EventType>().Length + 1];
+    private readonly long[] _calls = new long[(int)Enum.GetValues<CallType>().Max() + 1];
+    private readonly long[] _events = new long[(int)Enum.GetValues<EventType>().Max() + 1];
     private readonly ResourceTotals _offered = new();
     private readonly RoleHoldings _roleHoldings = new();
 
