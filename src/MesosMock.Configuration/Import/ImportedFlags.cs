@@ -207,10 +207,12 @@ internal sealed class ImportedFlags
         }
         else if (isKey)
         {
-            // A set is shown in braces.
             var (value, problem) = ContentOf(flag, name);
-            var isSet = _keyDefaults[key].StartsWith('[') && value is ['{', .., '}'];
-            var withoutBraces = isSet ? value[1..^1] : value;
+
+            // A master shows a set in braces.
+            var keyTakesList = _keyDefaults[key].StartsWith('[');
+            var hasBraces = value is ['{', .., '}'];
+            var withoutBraces = keyTakesList && hasBraces ? value[1..^1] : value;
             Set(flag, key, withoutBraces, problem);
         }
         else if (Normalized(flag.Value, defaultValue) == defaultValue)

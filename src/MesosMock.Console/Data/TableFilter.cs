@@ -124,7 +124,7 @@ internal sealed class TableFilter<TRow>
         if (word.Bound is { } bound)
         {
             // Only words for columns with numbers have a bound.
-            var number = _columns[word.Column].Number!(row);
+            var number = _columns[word.Column].Number!.Invoke(row);
             return word.Text[0] == '>' ? number > bound : number < bound;
         }
 

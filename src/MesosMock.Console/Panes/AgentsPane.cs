@@ -29,14 +29,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
                 GrowthMax = 30,
                 Priority = 1,
             },
-            new("STATE", 23, (agent, line) =>
-            {
-                WriteState(agent, line);
-                _faults.WriteMark(agent, line);
-            })
-            {
-                WidthMin = StateColumns,
-            },
+            new("STATE", 23, WriteStateAndMark) { WidthMin = StateColumns },
             new("CPU", 16, (agent, line) => WriteShare(line, agent.Used.Cpus, agent.Total.Cpus))
             {
                 Priority = 2,
@@ -159,6 +152,12 @@ internal sealed class AgentsPane : TablePane<AgentView>
         new("add", "+", "add", "adds agents",
             context => context.Open(ChaosMenus.FormOf("agents add", context))),
     ];
+
+    private void WriteStateAndMark(AgentView agent, TextLine line)
+    {
+        WriteState(agent, line);
+        _faults.WriteMark(agent, line);
+    }
 
     private void WriteCounts(AgentView agent, TextLine line)
     {

@@ -26,12 +26,7 @@ internal sealed class TasksPane : TablePane<TaskView>
                 GrowthMax = 24,
             },
             new("ID", 14, (task, line) => line.Add(task.Id.Value)) { IsId = true, Priority = 1 },
-            new("STATE", 18, (task, line) =>
-            {
-                TaskStateText.WriteAligned(task.State, line, TaskStateText.IsUnhealthy(task));
-                _findings.WriteMark(task, View, line);
-                _faults.WriteMark(task, line);
-            })
+            new("STATE", 18, WriteStateAndMarks)
             {
                 Compare = (left, right) => (int)left.State - (int)right.State, // CompareTo boxes
             },
@@ -178,6 +173,13 @@ internal sealed class TasksPane : TablePane<TaskView>
         new("findings", "l", "", "shows the linter's findings about the object",
             OnRow((row, context) => ShowFindings(row, View!, context))),
     ];
+
+    private void WriteStateAndMarks(TaskView task, TextLine line)
+    {
+        TaskStateText.WriteAligned(task.State, line, TaskStateText.IsUnhealthy(task));
+        _findings.WriteMark(task, View, line);
+        _faults.WriteMark(task, line);
+    }
 
     private void ToggleEnded(ConsoleContext context)
     {

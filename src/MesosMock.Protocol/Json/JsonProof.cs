@@ -113,10 +113,10 @@ public static class JsonProof
         switch (field.Kind)
         {
             case FieldKind.Message:
-                var message = field.Message!(); // every message field has a descriptor
+                var message = field.Message!.Invoke(); // every message field has a descriptor
                 return ReadObject(ref reader, message, field.Name);
             case FieldKind.Enum:
-                var members = field.Enum!(); // every enum field has a descriptor
+                var members = field.Enum!.Invoke(); // every enum field has a descriptor
                 var given = isText ? reader.GetString() : null;
                 var isMember = given is not null && members.TryFind(given, out _);
                 return isMember ? null : DescribeInvalidEnum(ref reader, field, members);

@@ -126,18 +126,18 @@ internal sealed class LenientConverter
     private string? WriteObject(
         FieldDescriptor field, JsonNode node, ref ProtobufOutput output)
     {
-        if (field.Message is not { } message)
+        if (field.Message is not { } getDescriptor)
         {
             return Unexpected("object", field);
         }
 
         if (field.Label == FieldLabel.Map)
         {
-            return WriteMap(field.Number, message(), node, ref output);
+            return WriteMap(field.Number, getDescriptor(), node, ref output);
         }
 
         var start = output.Start(field.Number);
-        var error = Convert(message(), node, ref output);
+        var error = Convert(getDescriptor(), node, ref output);
         output.End(start);
         return error;
     }
@@ -259,7 +259,8 @@ internal sealed class LenientConverter
     /// <summary>Unknown values are dropped, unless the field is required.</summary>
     private static string? WriteEnum(FieldDescriptor field, string name, ref ProtobufOutput output)
     {
-        if (field.Enum!().TryFind(name, out var number))
+        var descriptor = field.Enum!.Invoke(); // every enum field has one
+        if (descriptor.TryFind(name, out var number))
         {
             output.Int32(field.Number, number);
             return null;

@@ -33,9 +33,10 @@ internal sealed class MissingFields
 
         foreach (var field in descriptor.FieldsByNumber)
         {
-            if (field.Message is { } message && IsSet(node, field))
+            if (field.Message is { } getDescriptor && IsSet(node, field))
             {
-                CollectNested(field, message(), node.Members[field.Name], prefix + field.Name);
+                var nested = getDescriptor();
+                CollectNested(field, nested, node.Members[field.Name], prefix + field.Name);
             }
         }
     }
@@ -82,9 +83,9 @@ internal sealed class MissingFields
     private void CollectEntry(MessageDescriptor entry, JsonNode value, string prefix)
     {
         var field = entry.MapValue;
-        if (field.Message is { } message)
+        if (field.Message is { } getDescriptor)
         {
-            Collect(message(), value, prefix + field.Name + ".");
+            Collect(getDescriptor(), value, prefix + field.Name + ".");
         }
     }
 

@@ -55,7 +55,7 @@ internal sealed class LargeProtobufWriter
                 output.Flush();
                 break;
             case AnswerPart.Message fields:
-                var message = field.Message!(); // a part with fields is a message
+                var message = field.Message!.Invoke(); // a part with fields is a message
                 var length = await MeasureContentAsync(fields, message);
                 WriteHead(field.Number, length, pieces.Buffer);
                 var children = fields.Fields.OrderBy(child => message.Find(child.Name)!.Number);
@@ -74,7 +74,7 @@ internal sealed class LargeProtobufWriter
         if (part is AnswerPart.Message fields)
         {
             var field = parent.Find(part.Name)!; // the names are those of the schema
-            var message = field.Message!(); // a part with fields is a message
+            var message = field.Message!.Invoke(); // a part with fields is a message
             var length = await MeasureContentAsync(fields, message);
             return HeadLength(field.Number, length) + length;
         }

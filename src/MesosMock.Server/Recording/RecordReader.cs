@@ -292,7 +292,7 @@ internal static class RecordedParts
             }
             else if (!property.IsRequired && Defaults.TryGetValue(type.Type, out var options))
             {
-                var defaultValue = property.Get!(options); // every option has a getter
+                var defaultValue = property.Get!.Invoke(options); // every option has a getter
                 parts[property.Name] =
                     JsonSerializer.SerializeToNode(defaultValue, TypeOf(property.PropertyType));
             }

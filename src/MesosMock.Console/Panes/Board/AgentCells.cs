@@ -15,20 +15,21 @@ internal sealed class AgentCells(BoardPicture picture, BoardData data)
         var shown = groups.Limit(rows);
         var widest = shown.Select(group => LabelOf(group).Span.Length + 2).DefaultIfEmpty().Max();
         var labelWidth = Math.Min(widest, Math.Min(LabelWidthMax, area.Width / 2));
-        var width = Math.Max(1, area.Width - labelWidth);
-        var perCell = Math.Max(1, data.Agents.Count / (width * rows));
-        while (shown.Sum(group => RowsOf(group, perCell * width)) > rows)
+        var cellsPerRow = Math.Max(1, area.Width - labelWidth);
+        var perCell = Math.Max(1, data.Agents.Count / (cellsPerRow * rows));
+        while (CountRows(shown, agentsPerRow: perCell * cellsPerRow) > rows)
         {
             perCell++;
         }
 
+        var agentsPerRow = perCell * cellsPerRow;
         picture.Note = $"by {groups.Key}";
         if (perCell > 1)
         {
             picture.Note += $" · a cell is {perCell} agents";
         }
 
-        var rowsWithGaps = shown.Sum(group => RowsOf(group, perCell * width) + 1);
+        var rowsWithGaps = shown.Sum(group => RowsOf(group, agentsPerRow) + 1);
         var gap = rowsWithGaps <= rows ? 1 : 0;
         var y = area.Y;
         AgentView? selected = null;
@@ -37,7 +38,7 @@ internal sealed class AgentCells(BoardPicture picture, BoardData data)
             var label = new BoardSpot(
                 new BoardTarget(BoardKind.Group, group.Name), area.X, y, labelWidth - 1, Row: y);
             picture.Put(label, LabelOf(group));
-            foreach (var row in group.Agents.Chunk(perCell * width))
+            foreach (var row in group.Agents.Chunk(agentsPerRow))
             {
                 var underCursor = DrawRow(row, perCell, new Point(area.X + labelWidth, y));
                 selected = underCursor ?? selected;
@@ -49,6 +50,9 @@ internal sealed class AgentCells(BoardPicture picture, BoardData data)
 
         picture.Put(area.X, area.Bottom - 1, area.Width, Describe(selected).Finish());
     }
+
+    private static int CountRows(IEnumerable<BoardGroup> groups, int agentsPerRow) =>
+        groups.Sum(group => RowsOf(group, agentsPerRow));
 
     private static int RowsOf(BoardGroup group, int perRow) =>
         (group.Agents.Count + perRow - 1) / perRow;

@@ -109,7 +109,8 @@ internal sealed class SandboxFiles : IFiles
     {
         public static GeneratedFile ForDirectory(string name) => new(name, Write: null);
 
-        public override Stream Open() => new MemoryStream(Encoding.UTF8.GetBytes(Write!()));
+        public override Stream Open() =>
+            new MemoryStream(Encoding.UTF8.GetBytes(Write!.Invoke()));
     }
 }
 

@@ -34,7 +34,7 @@ internal sealed class FaultRule
             Target = selector;
         }
 
-        Fault = definition.Create!(); // the catalogue sets it
+        Fault = definition.Create!.Invoke(); // the catalogue sets it
         Fault.Rule = this;
         var isModeValid = TargetMode.TryParse(options.Mode, out _mode);
         Invariant.Holds(isModeValid);

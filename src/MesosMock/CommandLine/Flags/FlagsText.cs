@@ -12,6 +12,23 @@ internal static partial class FlagsText
     private const string OldTlsPrefix = "SSL_";
     private const string Startup = "Flags at startup:";
 
+    private const string NextFlagPattern = @" --\w+=""";
+
+    // A line that begins with a space or a closing brace continues the entry.
+    private const string EndOfEntryPattern = @"[ \t]*(\n(?![ }])|\z)";
+
+    private const string StartOfNamePattern = @"(?<![\w${-])";
+
+    private const string VariablePattern =
+        @"(MESOS_|(?<tls>LIBPROCESS_SSL_))(?<name>[A-Z0-9_]{1,100})\b";
+
+    // Other programs have flags, too, so a name must be one of these words or have an underscore.
+    private const string FlagNamePattern =
+        "quorum|cluster|roles|weights|whitelist|domain|acls|credentials|authenticate"
+        + "|[a-z]+_[a-z0-9_]{1,100}";
+
+    private const string FlagPattern = $@"--(no-)?(?<name>{FlagNamePattern})(?![\w-])";
+
     /// <returns>The flags; of two with one name the later one counts, as in Mesos.</returns>
     /// <exception cref="FormatException">The text is damaged.</exception>
     public static List<SavedFlag> Read(string text)
@@ -236,15 +253,11 @@ internal static partial class FlagsText
     // Matches the next --name="value" of a log. A master does not escape the quotes and line breaks
     // of ACLs, so a value ends only at a quote before the next flag or the end of the log entry.
     [GeneratedRegex(
-        """\G (?<name>--\w+)="(?<value>.*?)"(?= --\w+="|[ \t]*(\n(?![ }])|\z))""",
+        $"""\G (?<name>--\w+)="(?<value>.*?)"(?={NextFlagPattern}|{EndOfEntryPattern})""",
         RegexOptions.Singleline)]
     private static partial Regex LoggedFlag();
 
-    // Matches a name such as MESOS_QUORUM or --work_dir, but not $MESOS_HOME. Other programs have
-    // flags, too, so a flag counts only if it has an underscore or is one of the listed words.
-    [GeneratedRegex(
-        @"(?<![\w${-])((MESOS_|(?<tls>LIBPROCESS_SSL_))(?<name>[A-Z0-9_]{1,100})\b"
-        + "|--(no-)?(?<name>quorum|cluster|roles|weights|whitelist|domain|acls|credentials"
-        + @"|authenticate|[a-z]+_[a-z0-9_]{1,100})(?![\w-]))")]
+    // Matches a name such as MESOS_QUORUM or --work_dir, but not $MESOS_HOME.
+    [GeneratedRegex($"{StartOfNamePattern}({VariablePattern}|{FlagPattern})")]
     private static partial Regex Mention();
 }
