@@ -132,7 +132,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
                     yield break;
                 }
 
-                run.Notes.Add($"refused: {refusal}");
+                run.Notes.AddFailure($"refused: {refusal}");
             }
 
             _firstLineEntry ??= outcome.Result.Sequence ?? before;
@@ -191,8 +191,8 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         run.Subject.MarkStart(line);
         if (line is Step.Restart or Step.Pause)
         {
-            run.Cluster.Simulator.Observers.Linter?.OnProcessStopped(
-                run.Subject.Name, line == Step.Restart);
+            var isRestart = line == Step.Restart;
+            run.Cluster.Simulator.Observers.Linter?.OnProcessStopped(run.Subject.Name, isRestart);
             if (step.IsOptional && run.Subject.ExitCode is not null)
             {
                 return Task.FromResult(LineOutcome.Refused("the process has exited"));

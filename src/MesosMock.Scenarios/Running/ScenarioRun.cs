@@ -48,7 +48,7 @@ internal sealed class ScenarioRun(
     public Watch? CurrentWatch { get; set; }
 
     /// <summary>Further details for the result of the current step.</summary>
-    public List<string> Notes { get; } = [];
+    public StepNotes Notes { get; } = new();
 
     /// <summary>The journal's entry of the newest <c>do</c>, after which events count.</summary>
     public long NewestDo { get; set; }
@@ -133,7 +133,7 @@ internal sealed class ScenarioRun(
             Doubt = watch?.Doubt,
             EntryCount = watch?.EntryCount,
             IsLeftOut = step.IsOptional && HasDoneNothing(step, details),
-            Details = [.. details, .. Notes],
+            Details = [.. details, .. Notes.Texts],
             Evidence = verdict == Verdict.Pass ? [] : Results.EvidenceSince(since),
         });
         if (verdict is Verdict.Unclear or Verdict.NotApplicable)
@@ -189,7 +189,7 @@ internal sealed class ScenarioRun(
         };
     }
 
-    /// <summary>An optional step gets a note for each line or wait that has failed.</summary>
+    /// <summary>Whether an optional step has a problem, or as many failures as lines.</summary>
     private bool HasDoneNothing(Step step, IReadOnlyList<string> problems)
     {
         if (problems.Count > 0)
@@ -197,12 +197,37 @@ internal sealed class ScenarioRun(
             return true;
         }
 
-        var failedAttempts = Notes.Count;
+        var failedAttempts = Notes.FailureCount;
         if (step.Lines.Count == 0)
         {
             return failedAttempts > 0;
         }
 
         return failedAttempts >= step.Lines.Count;
+    }
+}
+
+/// <summary>Further details for the result of a step. Only some are about failures.</summary>
+internal sealed class StepNotes
+{
+    private readonly List<string> _texts = [];
+
+    public IReadOnlyList<string> Texts => _texts;
+
+    /// <summary>The lines that were refused, and the waits that were given up.</summary>
+    public int FailureCount { get; private set; }
+
+    public void Add(string text) => _texts.Add(text);
+
+    public void AddFailure(string text)
+    {
+        _texts.Add(text);
+        FailureCount++;
+    }
+
+    public void Clear()
+    {
+        _texts.Clear();
+        FailureCount = 0;
     }
 }

@@ -27,7 +27,7 @@ internal sealed class WaitSteps(ScenarioRun run)
         if (step.IsOptional && watch.Verdict != Verdict.Pass)
         {
             var expression = run.Variables.Fill(step.Expression ?? "");
-            run.Notes.Add($"it did not wait any longer for {expression}");
+            run.Notes.AddFailure($"it did not wait any longer for {expression}");
         }
         else if (!continuesWithLines)
         {

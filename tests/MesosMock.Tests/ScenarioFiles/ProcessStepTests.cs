@@ -55,6 +55,22 @@ public sealed class ProcessStepTests
     }
 
     [Theory]
+    [InlineData("agents add 1", false)]
+    [InlineData("agents gone agent(S99)", true)]
+    public async Task A_late_optional_step_is_left_out_only_if_it_is_refused(
+        string line, bool isLeftOut)
+    {
+        var result = await PlayAsync($$"""
+            { after = '5s', do = 'agents gone agent(S99)', optional = true },
+            { at = '1s', do = '{{line}}', optional = true },
+            """);
+
+        var late = result.Steps[^1];
+        Assert.StartsWith("at = 1s had passed", late.Details[0]);
+        Assert.Equal(isLeftOut, late.IsLeftOut);
+    }
+
+    [Theory]
     [InlineData("{ crash = 'count(task(*)) > 1' }", "must be one call or event")]
     [InlineData("{ do = 'pause' }", "pause needs its time")]
     [InlineData("{ crash = 'call(KILL)', trigger = 'pause' }", "needs a step of its own")]
