@@ -169,8 +169,13 @@ internal sealed class Explorer(
         }
 
         // The file is run as the user will run it.
-        var repeats = Enumerable.Range(0, RepeatsMax)
-            .Select(_ => player.UseAsync(first.Check with { Id = NextId() }, PlayFileAsync));
+        var repeats = new List<Task<ScenarioResult>>();
+        for (var i = 0; i < RepeatsMax; i++)
+        {
+            var check = first.Check with { Id = NextId() };
+            repeats.Add(player.UseAsync(check, PlayFileAsync));
+        }
+
         var runs = await Task.WhenAll(repeats);
         finding = finding with { Runs = runs.Length, Failures = runs.Count(run => run.HasFailure) };
         _findings[first.Symptom] = finding;
@@ -201,7 +206,7 @@ internal sealed class Explorer(
     private async Task<ExploreFinding?> FindSmallerAsync(
         ExploreFinding finding, Func<string> nextId, FreshPlayer player)
     {
-        FaultSequence[] candidates = [.. finding.Sequence.Smaller()];
+        FaultSequence[] candidates = [.. finding.Sequence.Shrink()];
         var results = await Task.WhenAll(
             candidates.Select(sequence => player.PlayAsync(sequence.ToCheck(nextId()), _facts)));
         foreach (var (candidate, result) in candidates.Zip(results))

@@ -6,7 +6,7 @@ internal sealed record FaultSequence(IReadOnlyList<(TimeSpan After, ExploreFault
     public IEnumerable<ExploreFault> Faults => Parts.Select(part => part.Fault);
 
     /// <summary>The sequences with one fault less. The other faults keep their times.</summary>
-    public IEnumerable<FaultSequence> Smaller() =>
+    public IEnumerable<FaultSequence> Shrink() =>
         Parts.Count > 1 ? Enumerable.Range(0, Parts.Count).Select(Without) : [];
 
     /// <summary>A sequence is judged like a check of <c>grade</c>.</summary>
@@ -24,7 +24,11 @@ internal sealed record FaultSequence(IReadOnlyList<(TimeSpan After, ExploreFault
                 text = $"after = '{DurationText.Format(after)}', {text}";
             }
 
-            steps.Add(new CheckStep(text));
+            steps.Add(new CheckStep(text)
+            {
+                IsCrash = fault.Step.IsCrash,
+                Actions = fault.Step.Actions,
+            });
             var restOfEarlierFaults = remaining - after;
             remaining = Durations.Max(restOfEarlierFaults, fault.Lasts);
         }

@@ -27,10 +27,12 @@ internal sealed class FreshPlayer(
     /// that is known, all checks are cancelled.</summary>
     public string? Conflict { get; private set; }
 
+    private bool IsParallel => plan.Jobs > 1;
+
     public async Task<CheckResult> PlayAsync(Check check, FrameworkFacts facts)
     {
         await StopIfAsync(
-            plan.Jobs > 1 && facts.SharesCheckpoint,
+            IsParallel && facts.SharesCheckpoint,
             $"its copies would share their checkpoint. {StaleState.Remedy}");
         var result = await UseAsync(check, async bed =>
         {
@@ -44,7 +46,7 @@ internal sealed class FreshPlayer(
 
             return first;
         });
-        if (plan.Jobs > 1 && result.HasFailedToStart)
+        if (IsParallel && result.HasFailedToStart)
         {
             // One failed start may be the fault of a busy computer.
             result = await UseAsync(check, bed => StartAndPlayAsync(bed, check, facts));
@@ -108,7 +110,7 @@ internal sealed class FreshPlayer(
     }
 
     private Task StopIfStateIsSharedAsync(ScenarioResult result) => StopIfAsync(
-        plan.Jobs > 1 && StaleState.IsShownBy(result.Framework),
+        IsParallel && StaleState.IsShownBy(result.Framework),
         $"its copies would share their state: {StaleState.Advice}");
 
     private async Task StopIfAsync(bool isConflict, string why)

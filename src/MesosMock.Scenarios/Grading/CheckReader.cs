@@ -8,6 +8,10 @@ namespace MesosMock.Scenarios.Grading;
 /// <see cref="CheckFile"/> adds the steps that wait for <c>steady</c>, and the values of variables
 /// such as <c>{patience}</c>.
 /// </summary>
+/// <remarks>
+/// Equal <c>because</c> texts mean one cause, even in different files: reports group failures by
+/// <see cref="Symptom.Claim"/>. Give steps the same text only if they show the same mistake.
+/// </remarks>
 internal static class CheckReader
 {
     private const string DamageKey = "damage";
@@ -73,12 +77,16 @@ internal static class CheckReader
     public static CheckStep ReadStep(
         TableReader step, TomlDocument document, params string[] others)
     {
-        var keys = step.Keys.Except([DamageKey, OnlyForKey, .. others])
+        var scenarioKeys = step.Keys.Except([DamageKey, OnlyForKey, .. others]);
+        var assignments = scenarioKeys
             .Select(key => $"{key} = {TextOf(step.Find(key)!)}"); // one of its keys
-        var damage = step.TryRead(DamageKey, WordOf<Damage>(), out var cost) ? cost : Damage.Wrong;
+        if (!step.TryRead(DamageKey, EnumChoice<Damage>(), out var damage))
+        {
+            damage = Damage.Wrong;
+        }
 
         // A scenario has no variable for the count, so its text has the letter N there.
-        var text = string.Join(", ", keys)
+        var text = string.Join(", ", assignments)
             .Replace(CheckStep.CountPlaceholder, "N", StringComparison.Ordinal);
         var because = (step.Find("because") as TomlString)?.Value ?? "";
         var hasCount = because.Contains(CheckStep.CountPlaceholder, StringComparison.Ordinal);
@@ -121,11 +129,11 @@ internal static class CheckReader
         var table = root.Section("check");
         var check = new Check(
             id,
-            table.ReadRequired("profile", Profile.Standard, WordOf<Profile>()),
+            table.ReadRequired("profile", Profile.Standard, EnumChoice<Profile>()),
             table.Read("description", "", OptionTypes.AnyText),
             [.. root.Sections("step").Select(step => ReadStep(step, document))])
         {
-            Needs = table.Read("needs", Needs.Tasks, WordOf<Needs>()),
+            Needs = table.Read("needs", Needs.Tasks, EnumChoice<Needs>()),
             Requires = table.Read("requires", [], Ids),
             Lasts = table.Read("lasts", TimeSpan.Zero, OptionTypes.Duration),
             Grace = table.Read("grace", TimeSpan.Zero, OptionTypes.Duration),
@@ -138,19 +146,19 @@ internal static class CheckReader
             CausesBackoff = table.Read("causes_backoff", false, OptionTypes.Boolean),
             PassSentence = table.Read("if_passed", null, OptionalText),
         };
-        var pending = table.Read("interrupts", null, OptionalText);
+        var situation = table.Read("interrupts", null, OptionalText);
         table.Finish();
         root.RefuseOthersThan(["check", "step", "variant"]);
         Check[] variants = [.. root.Sections("variant").Select(part => ReadVariant(part, check))];
-        if (pending is not null)
+        if (situation is not null)
         {
-            return [.. VaryInterruption(check, pending)];
+            return [.. VaryInterruption(check, situation)];
         }
 
         return variants.Length == 0 ? [check] : variants;
     }
 
-    private static IEnumerable<Check> VaryInterruption(Check check, string pending)
+    private static IEnumerable<Check> VaryInterruption(Check check, string situation)
     {
         foreach (var interruption in Interruptions)
         {
@@ -158,7 +166,7 @@ internal static class CheckReader
             yield return filled with
             {
                 Id = $"{check.Id}-{interruption.Id}",
-                Description = $"{pending}, and {interruption.Text}.",
+                Description = $"{situation}, and {interruption.Text}.",
                 Requires = [.. check.Requires.Prepend(interruption.Check).Distinct()],
             };
         }
@@ -184,7 +192,7 @@ internal static class CheckReader
         };
     }
 
-    private static OptionType<T> WordOf<T>()
+    private static OptionType<T> EnumChoice<T>()
         where T : struct, Enum => OptionTypes.Choice(
             [.. Enum.GetValues<T>().Select(value => (TextTypes.WordOf(value), value))]);
 }

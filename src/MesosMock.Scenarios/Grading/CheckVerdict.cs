@@ -158,13 +158,13 @@ internal sealed class CheckVerdict(
             .. result.Steps.Skip(file.OwnSteps.Count)
                 .Where(step => step is { Step.Verb: Verb.Expect }),
         ];
-        var doubtful = Array.Find(steps, step => step.Doubt is not null);
+        var doubtful = Array.Find(steps, probe => probe.Doubt is not null);
         if (doubtful?.Doubt is { } doubt)
         {
             return Unclear(plain, doubt);
         }
 
-        var step = Array.Find(steps, step => step.Verdict is Verdict.Weak or Verdict.Fail);
+        var step = Array.Find(steps, probe => probe.Verdict is Verdict.Weak or Verdict.Fail);
         if (step?.Problem is not { } problem)
         {
             return null;

@@ -2,18 +2,23 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>What a failure looks like, without ids, counts and times. Symptoms are only compared;
-/// <see cref="CheckResult"/> explains the properties.</summary>
+/// <summary>What a failure looks like, without ids, counts and times. Symptoms are only compared.
+/// </summary>
 internal sealed partial record Symptom(Verdict Verdict, Damage? Damage, WeakReason WeakReason)
 {
+    /// <summary>See <see cref="CheckResult.IsAboutWork"/>.</summary>
     public bool IsAboutWork { get; init; }
 
+    /// <summary>See <see cref="CheckResult.Rule"/>.</summary>
     public string? Rule { get; init; }
 
+    /// <summary>See <see cref="CheckResult.DecidingProblem"/>.</summary>
     public ProblemKind? Problem { get; init; }
 
+    /// <summary>See <see cref="CheckResult.DecidingClaim"/>.</summary>
     public string? Claim { get; init; }
 
+    /// <summary>The kind of <see cref="CheckResult.Doubt"/>.</summary>
     public DoubtKind? Doubt { get; init; }
 
     /// <summary>The last line of a framework that has exited, which tells crashes apart.</summary>
