@@ -54,6 +54,9 @@ public abstract record ReplyContent
     /// <summary>A call was refused because its UUID is missing or invalid.</summary>
     internal sealed record InvalidUuid : ReplyContent;
 
+    /// <summary>REMOVE_QUOTA was refused because the role has no quota.</summary>
+    internal sealed record NoQuota : ReplyContent;
+
     /// <summary>A master's metrics, unsorted; see <see cref="MetricGroup.Sort"/>.</summary>
     public sealed record Metrics(IReadOnlyList<MetricGroup> Groups) : ReplyContent;
 

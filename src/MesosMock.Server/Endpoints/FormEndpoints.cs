@@ -63,13 +63,13 @@ internal sealed class QuotaEndpoint(OperatorRelay relay)
             RemoveQuota = new() { Role = role },
         });
 
-        if (reply.Status != StatusCodes.Status400BadRequest)
+        if (reply.Content is not ReplyContent.NoQuota)
         {
             await PlainResponse.SendReply(context, reply);
             return;
         }
 
-        // The call gets 400 only if the role has no quota. This endpoint names the path, too.
+        // Unlike the call, this endpoint names the path, and tells an unknown role apart.
         var error = relay.IsWhitelisted(role)
             ? $"Failed to remove quota for path '{path}': Role '{role}' has no quota set"
             : $"Failed to validate remove quota request for path '{path}': Unknown role '{role}'";

@@ -36,7 +36,8 @@ internal static class QuotaCalls
     {
         if (!simulator.Roles.Quotas.ContainsKey(role))
         {
-            return CallReply.BadRequest($"Failed to remove quota: Role '{role}' has no quota set");
+            var message = $"Failed to remove quota: Role '{role}' has no quota set";
+            return CallReply.BadRequest(message) with { Content = new ReplyContent.NoQuota() };
         }
 
         if (!caller.May(AclAction.UpdateQuotas, role))
@@ -68,7 +69,7 @@ internal static class SetQuotaHandler
 
         var role = request.Role!; // validated
         var guarantee = ResourceSet.FromWire(request.Guarantee);
-        if (Refuse(role, guarantee.Quantities, simulator) is { } refusal)
+        if (FindRefusal(role, guarantee.Quantities, simulator) is { } refusal)
         {
             return CallReply.BadRequest(refusal);
         }
@@ -95,7 +96,8 @@ internal static class SetQuotaHandler
         return CallReply.Done;
     }
 
-    private static string? Refuse(string role, ResourceQuantities guarantee, Simulator simulator)
+    private static string? FindRefusal(
+        string role, ResourceQuantities guarantee, Simulator simulator)
     {
         if (!RoleWhitelist.Contains(simulator.Options, role))
         {
@@ -122,13 +124,13 @@ internal static class SetQuotaHandler
     /// </summary>
     private static void Rescind(string role, ResourceSet guarantee, Simulator simulator)
     {
-        var frameworks = simulator.FrameworkTable.Known.Count(
+        var frameworkCount = simulator.FrameworkTable.Known.Count(
             framework => framework.IsConnected && framework.FindRole(role) is not null);
         var rescinded = ResourceSet.Empty;
         var agentsRescinded = 0;
         foreach (var agent in simulator.AgentTable.All.Where(agent => agent.IsOfferable))
         {
-            var hasAgentForEachFramework = agentsRescinded >= frameworks;
+            var hasAgentForEachFramework = agentsRescinded >= frameworkCount;
             if (rescinded.Contains(guarantee) && hasAgentForEachFramework)
             {
                 return;
