@@ -59,6 +59,25 @@ public sealed partial class FolderEdgeTests
     }
 
     [Theory]
+    [InlineData("Simulator.cs", "Observers = new(this);", "public Observers Observers { get; }")]
+    [InlineData(
+        "Cluster.cs",
+        "_simulator.Observers.Linter = new Linter(_simulator, options);",
+        "return _simulator.Observers.Linter;")]
+    public void The_simulator_and_the_cluster_only_set_up_and_notify_the_observers(
+        string name, params string[] setup)
+    {
+        var path = $"src/MesosMock.Simulation/{name}";
+        var source = SourceTree.Files.Single(file => file.Path == path);
+
+        var otherUses = source.Code
+            .Select(line => line.Text.Trim())
+            .Where(text => ObserversButNoNotification().IsMatch(text));
+
+        Assert.Equal(setup, otherUses);
+    }
+
+    [Theory]
     [InlineData("class A { Problem? Problem { get; } }", 1)]
     [InlineData("class A { object B => Problem.None; }", 1)]
     [InlineData("class A { string Problem { get; } int B => Problem.Length; }", 0)]
