@@ -330,6 +330,10 @@ public sealed record MockFramework
 }
 
 /// <summary>An entry of the journal: an input, an event in the cluster, or an output.</summary>
+/// <remarks>
+/// This is the control API's form of the simulator's <c>JournalEntry</c>. Both types are released,
+/// so neither can replace the other.
+/// </remarks>
 public sealed record MockJournalEntry
 {
     /// <summary>Number of the entry, starting at 1.</summary>

@@ -50,6 +50,7 @@ internal sealed class LintDriver(Linter linter, StreamHub hub, RealTime time, IL
         var news = linter.TakeNews();
         if (news.Count == 0)
         {
+            // Hot path: nearly every turn ends here, without allocating a list.
             return [];
         }
 

@@ -52,7 +52,7 @@ internal abstract class EventStream(
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     // 1 while a thread writes or is about to. The thread that raises it from 0 has to write.
-    private int _isPumping;
+    private int _isWritingClaimed;
     private int _end;
     private int _unsentBytes;
     private bool _isOver;
@@ -201,7 +201,7 @@ internal abstract class EventStream(
             Flush();
 
             // Gives up the claim. An entry may have come just before, so the loop looks again.
-            Interlocked.Exchange(ref _isPumping, 0);
+            Interlocked.Exchange(ref _isWritingClaimed, 0);
         }
         while (!_waiting.IsEmpty && TryClaimWriting());
     }
@@ -260,7 +260,7 @@ internal abstract class EventStream(
 
     protected abstract object Heartbeat { get; }
 
-    private bool TryClaimWriting() => Interlocked.Exchange(ref _isPumping, 1) == 0;
+    private bool TryClaimWriting() => Interlocked.Exchange(ref _isWritingClaimed, 1) == 0;
 
     private async Task ResumeAfterAsync(Task pendingWrite)
     {
@@ -303,9 +303,9 @@ internal abstract class EventStream(
     {
         try
         {
-            if (WriteLong(record) is { } written)
+            if (WriteLong(record) is { } pendingWrite)
             {
-                return FinishLongAsync(written);
+                return FinishLongAsync(pendingWrite);
             }
 
             Write(record, buffer);
@@ -318,11 +318,11 @@ internal abstract class EventStream(
         return null;
     }
 
-    private async Task FinishLongAsync(Task written)
+    private async Task FinishLongAsync(Task pendingWrite)
     {
         try
         {
-            await written;
+            await pendingWrite;
             StartHeartbeats();
         }
         catch (OperationCanceledException)

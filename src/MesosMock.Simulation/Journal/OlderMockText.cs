@@ -6,6 +6,8 @@ namespace MesosMock.Simulation.Journal;
 /// <summary>
 /// Reads the texts of an older mock, which sends no <see cref="NoteContent"/> and no
 /// <see cref="Unmet"/>. The patterns are those of released texts, so they never change.
+/// All such reading is here, with one exception: the client cannot reference this project, so it
+/// has <c>ActionReport.FaultOfOlderMock</c>.
 /// </summary>
 internal static partial class OlderMockText
 {

@@ -15,6 +15,7 @@ internal static class RoleValidation
         _ => ValidateComponents(role),
     };
 
+    // Hot path: inside Validate, this lambda would allocate a closure on each call, even for "*".
     private static string? ValidateComponents(string role) =>
         Errors.First(role.Split('/'), part => ValidateComponent(role, part));
 

@@ -142,8 +142,7 @@ internal sealed partial record StepText(
     /// <summary>The words after several names.</summary>
     public string PluralAfter { get; private init; } = After;
 
-    /// <summary>Among events, only an update has words after the name: the task's state.</summary>
-    private bool NamesTaskState => After.Length > 0;
+    private bool NamesTaskState { get; init; }
 
     private bool IsReconciliation { get; init; }
 
@@ -189,7 +188,10 @@ internal sealed partial record StepText(
     private static StepText? OfEvent(in JournalEntry entry, string prefix) => entry switch
     {
         { Task: { } task, State: { } state } =>
-            new(StoryStepKind.Told, prefix, task, state["TASK_".Length..]),
+            new(StoryStepKind.Told, prefix, task, state["TASK_".Length..])
+            {
+                NamesTaskState = true,
+            },
         { Type: "RESCIND" } => new(StoryStepKind.Told, $"{prefix} RESCIND of", entry.Detail ?? ""),
         { Type: "FAILURE" } =>
             new(StoryStepKind.Told, $"{prefix} FAILURE of", entry.Detail ?? entry.Agent ?? ""),

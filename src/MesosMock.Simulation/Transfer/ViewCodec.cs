@@ -57,13 +57,13 @@ internal abstract class ViewCodec
     public double Real(double? value, [CallerArgumentExpression(nameof(value))] string name = "")
     {
         Begin(name);
-        return Fraction(value ?? 0);
+        return CopyReal(value ?? 0);
     }
 
     public string Text(string? value, [CallerArgumentExpression(nameof(value))] string name = "")
     {
         Begin(name);
-        return Letters(value ?? "");
+        return CopyText(value ?? "");
     }
 
     public string? TextOrNull(
@@ -71,7 +71,7 @@ internal abstract class ViewCodec
     {
         Begin(name);
         var isPresent = CopyFlag(value is not null);
-        return isPresent ? Letters(value ?? "") : null;
+        return isPresent ? CopyText(value ?? "") : null;
     }
 
     /// <summary>A text that occurs often, such as the id of an agent: it is sent once.</summary>
@@ -121,11 +121,11 @@ internal abstract class ViewCodec
             return null;
         }
 
-        var count = Size(value?.Length ?? 0);
+        var count = CopySize(value?.Length ?? 0);
         var items = new double[count];
         for (var i = 0; i < items.Length; i++)
         {
-            items[i] = Fraction(value?[i] ?? 0);
+            items[i] = CopyReal(value?[i] ?? 0);
         }
 
         return items;
@@ -136,14 +136,14 @@ internal abstract class ViewCodec
     {
         Begin(name);
         var isPresent = CopyFlag(value is not null);
-        return isPresent ? new Bytes(Block(value.GetValueOrDefault().Span)) : null;
+        return isPresent ? new Bytes(CopyBlock(value.GetValueOrDefault().Span)) : null;
     }
 
     public ReadOnlyMemory<byte> Memory(
         ReadOnlyMemory<byte> value, [CallerArgumentExpression(nameof(value))] string name = "")
     {
         Begin(name);
-        var block = Block(value.Span);
+        var block = CopyBlock(value.Span);
         return IsReading ? block.ToArray() : value;
     }
 
@@ -169,7 +169,7 @@ internal abstract class ViewCodec
     {
         Begin(name);
         var source = value ?? [];
-        var count = Size(source.Count);
+        var count = CopySize(source.Count);
         if (!IsReading)
         {
             for (var i = 0; i < count; i++)
@@ -225,7 +225,7 @@ internal abstract class ViewCodec
     {
         Begin(name);
         var source = value?.Pages ?? [];
-        var count = Size(source.Length);
+        var count = CopySize(source.Length);
         if (count == 0)
         {
             return default;
@@ -254,7 +254,7 @@ internal abstract class ViewCodec
     public T[] Page<T>(Shape<T> shape, T[]? page)
         where T : class
     {
-        var count = Size(page?.Length ?? 0);
+        var count = CopySize(page?.Length ?? 0);
         var items = page ?? new T[count];
         for (var i = 0; i < count; i++)
         {
@@ -289,7 +289,7 @@ internal abstract class ViewCodec
         [CallerArgumentExpression(nameof(value))] string name = "")
     {
         Begin(name);
-        var count = Size(value?.Count ?? 0);
+        var count = CopySize(value?.Count ?? 0);
         var items = ImmutableArray.CreateBuilder<T>();
         for (var i = 0; i < count; i++)
         {
@@ -318,16 +318,16 @@ internal abstract class ViewCodec
 
     // In the next methods, a writer stores the value and returns it. A reader ignores the value
     // and returns the stored one.
-    protected virtual long Bits(long value) => value;
+    protected virtual long CopyBits(long value) => value;
 
     /// <summary>The number of items that follow; each takes at least one byte.</summary>
-    protected virtual int Size(int value) => value;
+    protected virtual int CopySize(int value) => value;
 
-    protected virtual double Fraction(double value) => value;
+    protected virtual double CopyReal(double value) => value;
 
-    protected virtual string Letters(string value) => value;
+    protected virtual string CopyText(string value) => value;
 
-    protected virtual ReadOnlySpan<byte> Block(ReadOnlySpan<byte> value) => value;
+    protected virtual ReadOnlySpan<byte> CopyBlock(ReadOnlySpan<byte> value) => value;
 
     protected abstract object? Refer(Shape shape, object? value);
 
@@ -343,7 +343,7 @@ internal abstract class ViewCodec
         return part;
     }
 
-    private bool CopyFlag(bool value) => Bits(value ? 1 : 0) != 0;
+    private bool CopyFlag(bool value) => CopyBits(value ? 1 : 0) != 0;
 
     /// <summary>Copies a value of four or eight bytes as the integer with the same bits.</summary>
     private T CopyNumber<T>(T value)
@@ -351,11 +351,11 @@ internal abstract class ViewCodec
     {
         if (Unsafe.SizeOf<T>() == sizeof(long))
         {
-            var bits = Bits(Unsafe.BitCast<T, long>(value));
+            var bits = CopyBits(Unsafe.BitCast<T, long>(value));
             return Unsafe.BitCast<long, T>(bits);
         }
 
-        var number = (int)Bits(Unsafe.BitCast<T, int>(value));
+        var number = (int)CopyBits(Unsafe.BitCast<T, int>(value));
         return Unsafe.BitCast<int, T>(number);
     }
 
@@ -364,7 +364,7 @@ internal abstract class ViewCodec
     {
         if (IsReading)
         {
-            var bytes = Block([]);
+            var bytes = CopyBlock([]);
             if (!WireCodec.TryRead<T>(bytes, WireFormat.Protobuf, out var read, out _))
             {
                 throw new FormatException($"this is no {typeof(T).Name}");
@@ -377,7 +377,7 @@ internal abstract class ViewCodec
         {
             _message.ResetWrittenCount();
             WireCodec.Write(value!, WireFormat.Protobuf, _message); // null only when reading
-            Block(_message.WrittenSpan);
+            CopyBlock(_message.WrittenSpan);
         }
 
         return value!; // as above

@@ -72,17 +72,17 @@ internal sealed class ViewReader : ViewCodec
         (_end, _propertiesRead) = _outerLevels.Pop();
     }
 
-    protected override long Bits(long value) => ReadVarint();
+    protected override long CopyBits(long value) => ReadVarint();
 
-    protected override int Size(int value) => ReadSize();
+    protected override int CopySize(int value) => ReadSize();
 
-    protected override double Fraction(double value) => _end - _position < sizeof(double)
+    protected override double CopyReal(double value) => _end - _position < sizeof(double)
         ? 0
         : BinaryPrimitives.ReadDoubleLittleEndian(ReadBytes(sizeof(double)));
 
-    protected override string Letters(string value) => ReadText();
+    protected override string CopyText(string value) => ReadText();
 
-    protected override ReadOnlySpan<byte> Block(ReadOnlySpan<byte> value) => ReadBlock();
+    protected override ReadOnlySpan<byte> CopyBlock(ReadOnlySpan<byte> value) => ReadBlock();
 
     protected override object? Refer(Shape shape, object? value)
     {

@@ -48,30 +48,30 @@ internal sealed class ViewWriter(SharedObjects objects, ByteBuffer output) : Vie
         // The inner content goes into the outer one with its length, so a reader can skip it.
         var content = Content;
         _depth--;
-        Block(content.Span);
+        CopyBlock(content.Span);
     }
 
-    protected override long Bits(long value)
+    protected override long CopyBits(long value)
     {
         Content.Add(value);
         return value;
     }
 
-    protected override int Size(int value) => (int)Bits(value);
+    protected override int CopySize(int value) => (int)CopyBits(value);
 
-    protected override double Fraction(double value)
+    protected override double CopyReal(double value)
     {
         Content.Add(value);
         return value;
     }
 
-    protected override string Letters(string value)
+    protected override string CopyText(string value)
     {
         Content.Add(value);
         return value;
     }
 
-    protected override ReadOnlySpan<byte> Block(ReadOnlySpan<byte> value)
+    protected override ReadOnlySpan<byte> CopyBlock(ReadOnlySpan<byte> value)
     {
         Content.Add((long)value.Length);
         Content.Add(value);

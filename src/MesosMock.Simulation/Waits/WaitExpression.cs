@@ -1,3 +1,4 @@
+// The namespace differs from the folder, because this public type was released in it.
 namespace MesosMock.Simulation.Waiting;
 
 /// <summary>
@@ -15,15 +16,21 @@ public sealed class WaitExpression
         Words = words;
     }
 
+    /// <summary>Whether the expression asks for findings, and so needs a linter.</summary>
+    public bool NeedsLinter => Words.Contains("lint");
+
+    /// <summary>
+    /// Whether the last result is unknown, because it depends on entries that are no longer in the
+    /// journal.
+    /// </summary>
+    public bool IsForgotten { get; private set; }
+
     /// <summary>The words that it uses, such as <c>count</c> and <c>steady</c>.</summary>
     internal IReadOnlySet<string> Words { get; }
 
     /// <summary>Why nobody is to blame that <c>steady</c> does not hold; null for no such reason.
     /// </summary>
     internal Doubt? Doubt => _root.Doubt;
-
-    /// <summary>Whether the expression asks for findings, and so needs a linter.</summary>
-    public bool NeedsLinter => Words.Contains("lint");
 
     /// <summary>Parses an expression.</summary>
     /// <param name="text">The text.</param>
@@ -70,12 +77,6 @@ public sealed class WaitExpression
         IsForgotten = truth == Truth.Unknown;
         return truth == Truth.True;
     }
-
-    /// <summary>
-    /// Whether the last result is unknown, because it depends on entries that are no longer in the
-    /// journal.
-    /// </summary>
-    public bool IsForgotten { get; private set; }
 
     /// <summary>What is missing, as text.</summary>
     public IReadOnlyList<string> DescribeUnmet() => [.. FindUnmet().Select(unmet => unmet.Text)];

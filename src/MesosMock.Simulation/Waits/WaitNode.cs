@@ -149,34 +149,57 @@ internal sealed class CountCondition(Selector selector, Comparison comparison, s
     }
 }
 
-/// <summary>An operator and a number that a count is compared with.</summary>
-/// <param name="Operator">One of <see cref="Operators"/>.</param>
-/// <param name="Number">The number.</param>
-internal readonly record struct Comparison(string Operator, int Number)
+internal enum ComparisonOperator
 {
-    /// <summary>All operators, the longer ones first.</summary>
-    public static readonly string[] Operators = ["==", "!=", ">=", "<=", ">", "<", "="];
+    Equal,
+    NotEqual,
+    AtLeast,
+    AtMost,
+    Greater,
+    Less,
+}
+
+/// <summary>An operator and a number that a count is compared with.</summary>
+/// <param name="Sign">The operator as the user wrote it, for messages.</param>
+/// <param name="Operator">What the sign means.</param>
+/// <param name="Number">The number.</param>
+internal readonly record struct Comparison(string Sign, ComparisonOperator Operator, int Number)
+{
+    /// <summary>All operators, those with longer signs first.</summary>
+    public static readonly (string Sign, ComparisonOperator Operator)[] Operators =
+    [
+        ("==", ComparisonOperator.Equal),
+        ("!=", ComparisonOperator.NotEqual),
+        (">=", ComparisonOperator.AtLeast),
+        ("<=", ComparisonOperator.AtMost),
+        (">", ComparisonOperator.Greater),
+        ("<", ComparisonOperator.Less),
+        ("=", ComparisonOperator.Equal),
+    ];
+
+    public static Comparison AtLeastOnce => new(">=", ComparisonOperator.AtLeast, 1);
 
     public bool Holds(int count) => Operator switch
     {
-        "!=" => count != Number,
-        ">=" => count >= Number,
-        "<=" => count <= Number,
-        ">" => count > Number,
-        "<" => count < Number,
+        ComparisonOperator.NotEqual => count != Number,
+        ComparisonOperator.AtLeast => count >= Number,
+        ComparisonOperator.AtMost => count <= Number,
+        ComparisonOperator.Greater => count > Number,
+        ComparisonOperator.Less => count < Number,
         _ => count == Number,
     };
 
     /// <summary>Compares a count of which only a lower limit is known.</summary>
     public Truth EvaluateAtLeast(int least) => Operator switch
     {
-        ">=" => least >= Number ? Truth.True : Truth.Unknown,
-        ">" => least > Number ? Truth.True : Truth.Unknown,
-        "!=" => least > Number ? Truth.True : Truth.Unknown,
-        "<" => least >= Number ? Truth.False : Truth.Unknown,
-        "<=" => least > Number ? Truth.False : Truth.Unknown,
-        _ => least > Number ? Truth.False : Truth.Unknown, // "==" and "="
+        ComparisonOperator.AtLeast when least >= Number => Truth.True,
+        ComparisonOperator.Greater when least > Number => Truth.True,
+        ComparisonOperator.NotEqual when least > Number => Truth.True,
+        ComparisonOperator.Less when least >= Number => Truth.False,
+        ComparisonOperator.AtMost when least > Number => Truth.False,
+        ComparisonOperator.Equal when least > Number => Truth.False,
+        _ => Truth.Unknown,
     };
 
-    public override string ToString() => $"{Operator} {Number}";
+    public override string ToString() => $"{Sign} {Number}";
 }

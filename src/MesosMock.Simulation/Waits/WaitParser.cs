@@ -152,7 +152,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
             return null;
         }
 
-        var times = comparison ?? new Comparison(">=", 1);
+        var times = comparison ?? Comparison.AtLeastOnce;
         return name switch
         {
             "count" => ParseCount(arguments, comparison),
@@ -185,23 +185,34 @@ internal sealed class WaitParser(string text, bool isOfScenario)
             : new WorkCondition(word, selector, comparison.Value);
     }
 
-    private WaitNode? ParseProcess(string arguments, Comparison comparison) =>
-        arguments.ToUpperInvariant().Split([',', '='], StringSplitOptions.TrimEntries) switch
+    private WaitNode? ParseProcess(string arguments, Comparison comparison)
+    {
+        var words = arguments.ToUpperInvariant().Split([',', '='], StringSplitOptions.TrimEntries);
+        if (words is ["EXITED", "CODE", var digits]
+            && int.TryParse(digits, CultureInfo.InvariantCulture, out var code))
+        {
+            return new ProcessCondition(isExit: true, code, comparison);
+        }
+
+        return words switch
         {
             ["STARTED"] => new ProcessCondition(isExit: false, code: null, comparison),
             ["EXITED"] => new ProcessCondition(isExit: true, code: null, comparison),
-            ["EXITED", "CODE", var text] when int.TryParse(
-                text, CultureInfo.InvariantCulture, out var code) =>
-                new ProcessCondition(isExit: true, code, comparison),
             _ => Fail($"process({arguments}) is unknown; allowed: process(STARTED), "
                 + "process(EXITED), process(EXITED, code=N)"),
         };
+    }
 
-    private WaitNode? ParseFault(string id, Comparison comparison) =>
-        id == EntryCondition.AnyType || FaultCatalogue.Find(id) is not null
-            ? new EntryCondition(JournalKind.Fault, id, [], comparison)
-            : Fail($"\"{id}\" is no fault"
-                + NearestName.Suggest(id, FaultCatalogue.All.Select(fault => fault.Id)));
+    private WaitNode? ParseFault(string id, Comparison comparison)
+    {
+        if (id == EntryCondition.AnyType || FaultCatalogue.Find(id) is not null)
+        {
+            return new EntryCondition(JournalKind.Fault, id, [], comparison);
+        }
+
+        var knownIds = FaultCatalogue.All.Select(fault => fault.Id);
+        return Fail($"\"{id}\" is no fault" + NearestName.Suggest(id, knownIds));
+    }
 
     private WaitNode? ParseCount(string arguments, Comparison? comparison)
     {
@@ -322,12 +333,13 @@ internal sealed class WaitParser(string text, bool isOfScenario)
     {
         comparison = null;
         SkipSpace();
-        var sign = Array.Find(Comparison.Operators, IsNext);
-        if (sign is null)
+        var index = Array.FindIndex(Comparison.Operators, known => IsNext(known.Sign));
+        if (index < 0)
         {
             return true;
         }
 
+        var (sign, meaning) = Comparison.Operators[index];
         _position += sign.Length;
         SkipSpace();
         var digits = ReadWhile(char.IsAsciiDigit);
@@ -337,7 +349,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
             return false;
         }
 
-        comparison = new(sign, number);
+        comparison = new Comparison(sign, meaning, number);
         return true;
     }
 

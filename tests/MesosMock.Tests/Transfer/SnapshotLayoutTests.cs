@@ -98,13 +98,13 @@ public sealed class SnapshotLayoutTests
 
         protected override void Leave() => _depth--;
 
-        protected override long Bits(long value) => Note("number", value);
+        protected override long CopyBits(long value) => Note("number", value);
 
-        protected override int Size(int value) => Note("list", value);
+        protected override int CopySize(int value) => Note("list", value);
 
-        protected override double Fraction(double value) => Note("real", value);
+        protected override double CopyReal(double value) => Note("real", value);
 
-        protected override string Letters(string value) => Note("text", value);
+        protected override string CopyText(string value) => Note("text", value);
 
         protected override object? Refer(Shape shape, object? value) =>
             Note($"shape {shape.Number}", value);

@@ -63,6 +63,7 @@ internal sealed class LaunchSameId : FrameworkRule
         }
     }
 
+    // The constant is Mesos's own text: the rule reads what the framework saw on the wire.
     private bool IsDroppedForId(TaskId id) =>
         Framework.Record.Tasks.Find(id)?.LastReport?.Message == CommandExecutorExits.IdInUse;
 }

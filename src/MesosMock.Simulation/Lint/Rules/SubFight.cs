@@ -59,6 +59,8 @@ internal sealed class SubFight : FrameworkRule
         // The rival of framework.duel has no stream in the list.
         var beforeRival = current.TakesOverInternalStream ? earlier : earlier.SkipLast(1);
         var stream = beforeRival.LastOrDefault();
+
+        // The constant is Mesos's own text: the rule reads what the framework saw on the wire.
         var isFailedOver = stream is { Error: SubscriptionRules.FailedOver, WasDisturbed: false };
         return isFailedOver ? stream : null;
     }
