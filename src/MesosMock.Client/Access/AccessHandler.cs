@@ -106,11 +106,9 @@ internal sealed class AccessHandler : DelegatingHandler
     private string? Explain(HttpRequestException error, bool isHttps)
     {
         var cause = error.GetBaseException();
+        var socketError = (cause as SocketException)?.SocketErrorCode;
         var isClosed = error.HttpRequestError == HttpRequestError.ResponseEnded
-            || cause is SocketException
-            {
-                SocketErrorCode: SocketError.ConnectionReset or SocketError.Shutdown,
-            };
+            || socketError is SocketError.ConnectionReset or SocketError.Shutdown;
         var certificate = _access.NameOf(nameof(ClientAccess.CertFile));
         var advice = _access.CertFile is null
             ? $"if it asks for a client certificate, give one with {certificate}"
