@@ -10,6 +10,13 @@ namespace MesosMock.Configuration.Import;
 /// </summary>
 internal static partial class AclsText
 {
+    private const string NamePattern = "(?<name>[a-z_]+)";
+    private const string QuotedPattern = @"""([^""\\]|\\.)*""";
+    private const string ValuePattern = $@"(?<value>\w+|{QuotedPattern})";
+    private const string OpeningPattern = NamePattern + @" \{";
+    private const string FieldPattern = $"{NamePattern}: {ValuePattern}";
+    private const string ClosingPattern = @"\}";
+
     // The ACLs, a rule, and its subject or object.
     private const int DepthMax = 3;
 
@@ -101,7 +108,7 @@ internal static partial class AclsText
     private static partial Regex Start();
 
     // Matches the next of: "}", "principals {", or a field with its value, such as "type: ANY".
-    [GeneratedRegex("""\G\s*(\}|(?<name>[a-z_]+)( \{|: (?<value>\w+|"([^"\\]|\\.)*")))""")]
+    [GeneratedRegex($@"\G\s*({ClosingPattern}|{OpeningPattern}|{FieldPattern})")]
     private static partial Regex Part();
 
     // Matches a run of octal bytes, such as \303\244, or one escaped character, such as \n.

@@ -118,7 +118,8 @@ internal sealed class SavedAgentReader(ImportNotes notes, bool isForRun)
         switch (member.Name)
         {
             case "id":
-                return agent with { Id = value.Find("value")?.Text() ?? value.Text() ?? "" };
+                var wrappedId = value.Find("value")?.Text();
+                return agent with { Id = wrappedId ?? value.Text() ?? "" };
             case "hostname":
                 return agent with { Hostname = value.Text() ?? "" };
             case "pid":

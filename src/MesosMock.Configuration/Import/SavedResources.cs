@@ -176,9 +176,9 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
             return null;
         }
 
-        var isUnsupportedDisk =
-            resource.Disk?.Source is { } disk && FlagRules.Validate(disk, resource) is not null;
-        if (isUnsupportedDisk)
+        var source = resource.Disk?.Source;
+        var diskProblem = source is null ? null : FlagRules.Validate(source, resource);
+        if (diskProblem is not null)
         {
             Note("disks left out that are neither PATH nor MOUNT with a root, such as RAW ones");
             return null;
@@ -216,7 +216,7 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
             Ranges = resource.Ranges,
             Set = resource.Set,
             Role = role ?? "*",
-            Disk = resource.Disk?.Source is { } source ? new() { Source = source } : null,
+            Disk = source is null ? null : new() { Source = source },
         };
     }
 

@@ -229,7 +229,7 @@ internal sealed class SavedTasks(ImportNotes notes)
         Name = TextOf(task, "name"),
         TaskId = new(TextOf(task, "id")),
         FrameworkId = new(TextOf(task, "framework_id")),
-        ExecutorId = task.Find("executor_id")?.Text() is { Length: > 0 } id ? new(id) : null,
+        ExecutorId = ExecutorIdOf(task),
         AgentId = new(TextOf(task, AgentIdKey)),
         State = TaskState.Running,
         Statuses = LastStatusOf(task),
@@ -255,9 +255,7 @@ internal sealed class SavedTasks(ImportNotes notes)
         TaskId = new(""),
         State = TaskState.Running,
         Timestamp = NumberOf(status.Find("timestamp")),
-        Healthy = status.Find("healthy") is { } healthy
-            ? healthy.ValueKind == JsonValueKind.True
-            : null,
+        Healthy = BooleanOf(status.Find("healthy")),
         ContainerStatus = ReadShared<ContainerStatus>(status, "container_status"),
     };
 
@@ -266,6 +264,19 @@ internal sealed class SavedTasks(ImportNotes notes)
 
     private static double? NumberOf(JsonElement? value) =>
         value is { ValueKind: JsonValueKind.Number } number ? number.GetDouble() : null;
+
+    private static bool? BooleanOf(JsonElement? value) => value?.ValueKind switch
+    {
+        null => null,
+        JsonValueKind.True => true,
+        _ => false,
+    };
+
+    private static ExecutorId? ExecutorIdOf(JsonElement task)
+    {
+        var id = TextOf(task, "executor_id");
+        return id.Length > 0 ? new ExecutorId(id) : null;
+    }
 
     private Labels? LabelsOf(JsonElement? labels)
     {

@@ -48,12 +48,12 @@ internal static class AgentGroupReader
             "an IPv4 or IPv6 address such as \"127.0.0.1\", or one for each agent",
             FindAddressProblem),
         SettingsReader.Same,
-        value => (string?)value);
+        toNullable: value => (string?)value);
 
     private static readonly OptionType<int> Port = OptionTypes.Integer(1, PortMax);
 
     private static readonly OptionType<int?> AdvertisePort =
-        OptionTypes.OrWord(Port, SettingsReader.Same, value => (int?)value);
+        OptionTypes.OrWord(Port, SettingsReader.Same, toNullable: value => (int?)value);
 
     private static readonly OptionType<string> Attributes =
         OptionTypes.Text(new TextType<string>(AttributeText.Allowed, ReadAttributes));

@@ -11,14 +11,7 @@ internal static class ExecutorRuleReader
     private static readonly OptionType<string> Match = OptionTypes.Text(
         "a selector such as \"framework(aurora)\", for the first task of an executor");
 
-    // The word "by id" is read as null, so "off" needs a value of its own: Never.
-    private static readonly OptionType<TimeSpan?> IdleTimeout = OptionTypes.OrWord(
-        OptionTypes.DurationOrOff,
-        ById,
-        value => (TimeSpan?)(value ?? ExecutorRuleOptions.Never)) with
-    {
-        Format = FormatIdleTimeout,
-    };
+    private static readonly OptionType<TimeSpan?> IdleTimeout = CreateIdleTimeoutType();
 
     private static readonly OptionType<string> Data = OptionTypes.Text(
         "bytes in Base64, such as \"b2s=\"", ExecutorScript.CheckData);
@@ -50,6 +43,15 @@ internal static class ExecutorRuleReader
             Echo = section.Read("echo", rule.Echo, OptionTypes.Boolean),
             SendStarting = section.Read("send_starting", rule.SendStarting, OptionTypes.Boolean),
         };
+
+    private static OptionType<TimeSpan?> CreateIdleTimeoutType()
+    {
+        var type = OptionTypes.OrWord(OptionTypes.DurationOrOff, ById, OffAsNever);
+        return type with { Format = FormatIdleTimeout };
+    }
+
+    // The word "by id" is read as null, so "off" needs a value of its own.
+    private static TimeSpan? OffAsNever(TimeSpan? timeout) => timeout ?? ExecutorRuleOptions.Never;
 
     private static string FormatIdleTimeout(TimeSpan? timeout)
     {

@@ -46,7 +46,7 @@ internal static class SettingsReader
         Hostname, "a list of host names or addresses without ports, such as [\"mock\"]");
 
     private static readonly OptionType<IReadOnlyList<string>> IgnoredRules = OptionTypes.List(
-        OptionTypes.Text("a rule", text => LintCatalogue.FindProblem(text.Split('@')[0])),
+        OptionTypes.Text("a rule", FindIgnoredRuleProblem),
         "a list of RULE or RULE@FRAMEWORK, such as [\"OFFER-HELD\", \"SUB-*@spark*\"]");
 
     private static readonly TextType<string> ThemeText = TextTypes.Text(
@@ -141,6 +141,12 @@ internal static class SettingsReader
         var console = ReadConsole(root.Section("console"), root.Section("keys"));
         root.Finish();
         return new() { Server = server, Log = log, Console = console };
+    }
+
+    private static string? FindIgnoredRuleProblem(string ruleAtFramework)
+    {
+        var rule = ruleAtFramework.Split('@')[0];
+        return LintCatalogue.FindProblem(rule);
     }
 
     private static string? FindTokenProblem(string token)

@@ -8,9 +8,11 @@ internal static class ZooKeeperReader
     private const string UrlKey = "zk";
     private const string TimeoutKey = "zk_session_timeout";
 
-    private static readonly OptionType<string?> Url = OptionTypes.OptionalText(
+    private static readonly OptionType<string?> PlainUrl = OptionTypes.OptionalText(
         "a URL such as \"zk://host:2181/mesos\", \"file://\" and a file that has one, or \"\"",
-        text => IsUrl(text) ? FindProblem(text) : null) with
+        text => IsUrl(text) ? FindProblem(text) : null);
+
+    private static readonly OptionType<string?> MaskedUrl = PlainUrl with
     {
         Format = value => TomlText.Quote(value is null ? "" : MaskPassword(value)),
     };
@@ -20,7 +22,7 @@ internal static class ZooKeeperReader
 
     public static MasterServerOptions Read(SectionReader section, MasterServerOptions server)
     {
-        var given = section.Read(UrlKey, server.ZooKeeper, Url);
+        var given = section.Read(UrlKey, server.ZooKeeper, MaskedUrl);
         var timeout = section.Read(
             TimeoutKey,
             server.ZooKeeperSessionTimeout,

@@ -177,7 +177,9 @@ internal static class ConfigurationExplanation
         var text = new StringBuilder();
 
         // The root keys must come first, because every header starts a new table.
-        var sections = rows.GroupBy(row => row.Section).OrderBy(section => section.Key.Length > 0);
+        var rootRows = rows.Where(row => row.Section.Length == 0);
+        var tableRows = rows.Where(row => row.Section.Length > 0);
+        var sections = rootRows.Concat(tableRows).GroupBy(row => row.Section);
         foreach (var section in sections)
         {
             if (section.Key.Length > 0)

@@ -41,12 +41,9 @@ internal static class OptionTypes
             : null);
 
     public static OptionType<IPAddress> IpAddress { get; } = new(
-        TextTypes.Text(
-            "an IPv4 or IPv6 address such as \"127.0.0.1\"",
-            text => IsIpAddress(text) ? null : $"\"{text}\" is not an IP address")
-            .To(IPAddress.Parse),
-        value => value is TomlString,
-        value => TomlText.Quote($"{value}"));
+        Text: IpAddressText().To(IPAddress.Parse),
+        Takes: value => value is TomlString,
+        Format: value => TomlText.Quote($"{value}"));
 
     public static OptionType<string> AnyText { get; } = Text("a text");
 
@@ -165,6 +162,10 @@ internal static class OptionTypes
 
     private static bool IsNumberOrText(TomlValue value) =>
         value is TomlInteger or TomlFloat or TomlString;
+
+    private static TextType<string> IpAddressText() => TextTypes.Text(
+        "an IPv4 or IPv6 address such as \"127.0.0.1\"",
+        text => IsIpAddress(text) ? null : $"\"{text}\" is not an IP address");
 
     private static bool IsIpAddress(string text)
     {

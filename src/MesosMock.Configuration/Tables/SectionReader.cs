@@ -102,9 +102,10 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
     /// <summary>Reports a problem with several keys at the position of the last one.</summary>
     public void Problem(IEnumerable<string> keys, string message)
     {
-        if (keys.Select(FlagOf).OfType<FlagValue>().LastOrDefault() is { } flag)
+        var lastFlag = keys.Select(FlagOf).LastOrDefault(flag => flag is not null);
+        if (lastFlag is not null)
         {
-            report.Problem(flag, message);
+            report.Problem(lastFlag, message);
             return;
         }
 

@@ -63,9 +63,10 @@ internal static class TomlEditor
         const string Before = "x = ";
         var probe = TomlDocument.Parse(Before + valueText);
         var span = probe.Root.Entries[0].Value.Span;
-        if (probe.Root.Entries.Count != 1 || span != new TomlSpan(Before.Length, probe.Text.Length))
+        var wholeValueText = new TomlSpan(Before.Length, probe.Text.Length);
+        if (probe.Root.Entries.Count != 1 || span != wholeValueText)
         {
-            throw new TomlSyntaxException("more than one value", (1, span.End));
+            throw new TomlSyntaxException("more than one value", (Line: 1, Column: span.End));
         }
     }
 

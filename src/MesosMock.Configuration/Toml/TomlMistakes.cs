@@ -17,14 +17,16 @@ internal static class TomlMistakes
     /// <summary>Detects JSON and YAML; null for other texts.</summary>
     public static TomlMistake? FindOtherFormat(string text)
     {
-        var start = text.Length - text.AsSpan().TrimStart("\uFEFF \t\r\n").Length;
-        if (start < text.Length && text[start] == '{')
+        var content = text.AsSpan().TrimStart("\uFEFF \t\r\n");
+        if (content is ['{', ..])
         {
+            var start = text.Length - content.Length;
             return new(start, $"this is JSON; {UseToml}");
         }
 
         // YAML has "key:" in the first line that is not blank, a comment or "---".
-        const string SkippedLines = @"^\uFEFF?(?:[ \t\r]*(?:#.*|---.*)?\n)*";
+        const string SkippedLine = @"[ \t\r]*(?:#.*|---.*)?\n";
+        const string SkippedLines = $@"^\uFEFF?(?:{SkippedLine})*";
         const string KeyWithColon = @"([\w.-]+):(?:\s|$)";
         var yaml = Regex.Match(text, SkippedLines + KeyWithColon);
         return yaml.Success ? new(yaml.Groups[1].Index, $"this is YAML; {UseToml}") : null;
@@ -196,8 +198,9 @@ internal static class TomlMistakes
         var (start, line) = LineAt(text, offset);
 
         // Matches a key such as token = or "secret":.
-        const string KeyOfSecret = """(?i)(token|\bzk|credentials?|secret\w*)["']?\s*[=:]""";
-        if (Regex.IsMatch(line, KeyOfSecret))
+        const string NameOfSecret = @"(?i)(token|\bzk|credentials?|secret\w*)";
+        const string EndOfKey = """["']?\s*[=:]""";
+        if (Regex.IsMatch(line, NameOfSecret + EndOfKey))
         {
             // The message may go into a log.
             return new(
