@@ -10,7 +10,11 @@ internal sealed class ConsoleCommands(
 
     // Matches the whole words selected and marked, as in: tasks kill marked. It also matches a
     // quoted text as a whole, so that such words inside quotes are not replaced.
-    private const string QuotedTextOrSelectorWord = @"""[^""]*""|(?<!\S)(selected|marked)(?!\S)";
+    private const string QuotedTextOrSelectorWord = $"{TextInQuotes}|{SelectorWord}";
+    private const string TextInQuotes = "\"[^\"]*\"";
+    private const string SelectorWord = $"{WordStart}(selected|marked){WordEnd}";
+    private const string WordStart = @"(?<!\S)";
+    private const string WordEnd = @"(?!\S)";
 
     // Common words for actions, so that users find them without knowing the names.
     private static readonly Dictionary<string, string> Synonyms = new(StringComparer.Ordinal)
@@ -211,13 +215,14 @@ internal sealed class ConsoleCommands(
         var keys = info.Key is { } key && info.Targets is not null ? $"x {key}" : "";
         var appliesToPane = info.Targets is not null && info.Targets == deck.Focused.Targets;
         var selected = appliesToPane ? selector : null;
-        return new(info.Name, info.Help, keys)
+        var targets = selected ?? "all";
+        return new PaletteEntry(info.Name, info.Help, keys)
         {
             Synonyms = Synonyms.GetValueOrDefault(info.Name, ""),
             NeedsMore = info.Targets is not null || info.TakesPairs
                 || info.Parameters.Any(parameter => parameter.IsRequired),
             Tail = selected is null ? "" : "selected ",
-            Check = info.Targets is null ? info.Name : $"{info.Name} {selected ?? "all"}",
+            Check = info.Targets is null ? info.Name : $"{info.Name} {targets}",
         };
     }
 
@@ -260,13 +265,15 @@ internal sealed class ConsoleCommands(
         TargetKind.Task, task.Id.Value, TaskRows.KeyOf(task), $"tasks /{task.Id.Value}");
 
     /// <summary>An agent, framework or task: Enter shows its row and its menu.</summary>
-    private PaletteEntry TargetEntryOf(TargetKind kind, string name, TargetKey key, string line) =>
-        new(name, $"{kind.ToString().ToLowerInvariant()}: menu of its actions")
+    private PaletteEntry TargetEntryOf(TargetKind kind, string name, TargetKey key, string line)
+    {
+        var help = $"{ChaosMenus.NounOf(kind)}: menu of its actions";
+        return new PaletteEntry(name, help) { Open = ShowRowAndMenu };
+
+        void ShowRowAndMenu()
         {
-            Open = () =>
-            {
-                GoInto(line);
-                context.Open(ChaosMenus.ForTargets(kind, [key], context));
-            },
-        };
+            GoInto(line);
+            context.Open(ChaosMenus.ForTargets(kind, [key], context));
+        }
+    }
 }

@@ -278,8 +278,9 @@ internal sealed class ConsoleContext(TimeProvider time)
     public void Act(string line)
     {
         var action = ActionCatalogue.Read(line, out var hitsMany);
-        if (action is { Danger: Danger.Final }
-            || (action is { Danger: Danger.Lasting } && hitsMany))
+        var harmsMany = action?.Danger == Danger.Lasting && hitsMany;
+        var needsQuestion = action?.Danger == Danger.Final || harmsMany;
+        if (action is not null && needsQuestion)
         {
             Ask(line, accept => CreateFinalQuestion(
                 action, action.Title, ShortId.Shorten(line), accept));
@@ -349,16 +350,18 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     /// <summary>Asks before a line runs, unless the cluster would refuse it.</summary>
     private void Ask(
-        string line, Func<Action, Question> questionOf, ChaosRequest? request = null)
+        string line, Func<Action, Question> createQuestion, ChaosRequest? request = null)
     {
         if (RefusesChanges())
         {
             return;
         }
 
-        var question = questionOf(() => SendAction(line, request));
+        var question = createQuestion(Accept);
         Open(question);
         Send(new Intent.Check([line], WithdrawIfRefused, ShowEffect));
+
+        void Accept() => SendAction(line, request);
 
         void WithdrawIfRefused(IReadOnlyList<string?> reasons)
         {

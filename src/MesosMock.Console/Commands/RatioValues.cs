@@ -114,7 +114,9 @@ internal sealed class RatioValues(TimeProvider time)
                 SetValue(row, new RatioValue.Switch(tenths > 0), context);
                 break;
             case RatioValue.Delay { Value: { IsConstant: true } delay }:
-                var ticks = delay.Sample(0).Ticks + (tenths * TimeSpan.TicksPerSecond / 10);
+                var current = delay.Sample(0);
+                var addedTicks = tenths * TimeSpan.TicksPerSecond / 10;
+                var ticks = current.Ticks + addedTicks;
                 SetValue(row, Constant(Math.Clamp(ticks, 0, DurationText.Max.Ticks)), context);
                 break;
             default:
@@ -124,15 +126,16 @@ internal sealed class RatioValues(TimeProvider time)
     }
 
     /// <summary>Sets a value to 0 or off.</summary>
-    public void Clear(RatioRow row, ConsoleContext context) => SetValue(
-        row,
-        _values[row.Key] switch
+    public void Clear(RatioRow row, ConsoleContext context)
+    {
+        RatioValue zero = _values[row.Key] switch
         {
             RatioValue.Share => new RatioValue.Share(0),
             RatioValue.Switch => new RatioValue.Switch(false),
             _ => Constant(0),
-        },
-        context);
+        };
+        SetValue(row, zero, context);
+    }
 
     /// <summary>Sets a ratio, limited to what the others leave of 100%.</summary>
     public void Set(RatioRow row, int value, ConsoleContext context)

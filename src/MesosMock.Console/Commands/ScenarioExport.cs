@@ -47,7 +47,7 @@ internal static class ScenarioExport
 
     private static string Unquote(string text)
     {
-        var isQuoted = text.Length >= 2 && (text[0] is '"' or '\'') && text[^1] == text[0];
+        var isQuoted = text is ['"', .., '"'] or ['\'', .., '\''];
         return isQuoted ? text[1..^1] : text;
     }
 

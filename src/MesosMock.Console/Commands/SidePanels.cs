@@ -7,6 +7,8 @@ namespace MesosMock.Console.Commands;
 internal sealed class SidePanels(
     ConsoleApp app, Func<string, int, IReadOnlyList<string>> wrap)
 {
+    private const int HeadLines = 1;
+
     private ConsoleContext Context => app.Context;
 
     public IReadOnlyList<ToneText> WriteStories(Size size)
@@ -82,7 +84,8 @@ internal sealed class SidePanels(
             var room = size with { Height = size.Height - lines.Count };
             var isOfCheck = Context.Checks.FindByStory(story.Sequence) is not null;
             const int HeadAndEndLines = 2;
-            var isShownWhole = room.Height > story.Steps.Count + HeadAndEndLines && !isOfCheck;
+            var fits = story.Steps.Count + HeadAndEndLines < room.Height;
+            var isShownWhole = fits && !isOfCheck;
             if (isNewest || isShownWhole)
             {
                 lines.AddRange(WriteStory(story, view.Now, room, isNewest));
@@ -113,10 +116,12 @@ internal sealed class SidePanels(
         return all;
     }
 
-    private static IEnumerable<ToneText> WriteBriefly(ActionStory story, Instant now, int height) =>
-        StoryText.Choose(story, height - 1).Select(StoryText.LineOf)
-            .Prepend(StoryText.HeadOf(story, now))
-            .Take(height);
+    private static IEnumerable<ToneText> WriteBriefly(ActionStory story, Instant now, int height)
+    {
+        var steps = StoryText.Choose(story, height - HeadLines).Select(StoryText.LineOf);
+        var head = StoryText.HeadOf(story, now);
+        return steps.Prepend(head).Take(height);
+    }
 
     /// <summary>The number of a story's entry; for a check, that of its failure.</summary>
     private long NumberOf(ActionStory story)
@@ -162,7 +167,7 @@ internal sealed class SidePanels(
             footer.AddRange(suggestion.Wrap(room.Width, wrap));
         }
 
-        var steps = StoryText.Choose(story, room.Height - 1 - footer.Count);
+        var steps = StoryText.Choose(story, room.Height - HeadLines - footer.Count);
         return [StoryText.HeadOf(story, now), .. steps.Select(StoryText.LineOf), .. footer];
     }
 

@@ -36,8 +36,9 @@ internal static class AgentFacts
     {
         { Text: { } text } => text.Value,
         { Scalar: { } scalar } => scalar.Value.ToString(CultureInfo.InvariantCulture),
-        { Ranges: { } ranges } =>
-            $"[{string.Join(',', ranges.Range.Select(range => $"{range.Begin}-{range.End}"))}]",
+        { Ranges: { } ranges } => "[" + string.Join(',', ranges.Range.Select(TextOfRange)) + "]",
         _ => "{" + string.Join(',', attribute.Set?.Item ?? []) + "}",
     };
+
+    private static string TextOfRange(ValueRange range) => $"{range.Begin}-{range.End}";
 }

@@ -60,9 +60,11 @@ internal sealed class AgentHistory
         }
 
         var room = Math.Min(line.Room, SecondsMax);
-        for (var i = _recordedSeconds - room; i < _recordedSeconds; i++)
+        var firstSecond = _recordedSeconds - room;
+        for (var second = firstSecond; second < _recordedSeconds; second++)
         {
-            WriteCell(i < 0 ? Unrecorded : cells[i % SecondsMax], line);
+            var tone = second < 0 ? Unrecorded : cells[second % SecondsMax];
+            WriteCell(tone, line);
         }
     }
 

@@ -14,15 +14,16 @@ internal static class ColumnLayout
         while (kept.Count > 1 && TotalWidth() > width)
         {
             // Narrow the columns before an important one is dropped.
-            var highest = kept.Max(place => columns[place].Priority);
+            var leastImportant = kept.Max(place => columns[place].Priority);
             var slack = kept.Sum(place => SlackOf(columns[place]));
-            var areAllImportant = highest == 0;
+            var areAllImportant = leastImportant == 0;
             if (areAllImportant && TotalWidth() - slack <= width)
             {
                 break;
             }
 
-            kept.RemoveAt(kept.FindLastIndex(place => columns[place].Priority == highest));
+            var dropped = kept.FindLastIndex(place => columns[place].Priority == leastImportant);
+            kept.RemoveAt(dropped);
         }
 
         var widths = new int[columns.Count];

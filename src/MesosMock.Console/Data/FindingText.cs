@@ -98,19 +98,21 @@ internal static class FindingText
         var framework = findings[0].Framework;
         var subjects = findings.Select(finding => finding.Subject);
         var shortest = subjects.MinBy(subject => subject.Length) ?? "";
-        var subject = "";
+        var subjectFilter = "";
         if (shortest.Length > 0 && subjects.All(text => text.Contains(shortest)))
         {
             var isWhole = subjects.All(text => text == shortest);
-            subject = WordsOf("subject", ShortId.Shorten(shortest), isWhole);
+            subjectFilter = WordsOf("subject", ShortId.Shorten(shortest), isWhole);
         }
 
-        if (subject.Length > 0 && lint.Findings.All(finding => finding.Framework == framework))
+        var isOnlyFramework = lint.Findings.All(finding => finding.Framework == framework);
+        if (subjectFilter.Length > 0 && isOnlyFramework)
         {
-            return subject;
+            return subjectFilter;
         }
 
-        return $"{subject} {WordsOf("framework", framework, isWhole: true)}".Trim();
+        var frameworkFilter = WordsOf("framework", framework, isWhole: true);
+        return $"{subjectFilter} {frameworkFilter}".Trim();
     }
 
     public static string MessageOf(Finding finding) =>

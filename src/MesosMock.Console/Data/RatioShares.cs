@@ -40,25 +40,26 @@ internal static class RatioShares
         raised[row] = target;
         int[] others = [.. Enumerable.Range(0, raised.Length)
             .Where(i => i != row && !isLocked[i])];
-        Subtract(raised, others, Math.Max(0, raised.Sum() - Whole));
+        var excess = Math.Max(0, raised.Sum() - Whole);
+        Subtract(raised, others, excess);
         return raised;
     }
 
     /// <summary>Takes a sum from several ratios in proportion. The largest rounding errors are
     /// corrected, so that the parts add up exactly.</summary>
-    private static void Subtract(int[] values, int[] others, int sum)
+    private static void Subtract(int[] values, int[] others, int excess)
     {
-        long all = others.Sum(i => values[i]);
-        if (sum == 0 || all == 0)
+        long total = others.Sum(i => values[i]);
+        if (excess == 0 || total == 0)
         {
             return;
         }
 
-        var left = sum;
+        var left = excess;
         List<(int Row, long Remainder)> parts = [];
         foreach (var row in others)
         {
-            var (taken, remainder) = Math.DivRem((long)values[row] * sum, all);
+            var (taken, remainder) = Math.DivRem((long)values[row] * excess, total);
             values[row] -= (int)taken;
             left -= (int)taken;
             parts.Add((row, remainder));

@@ -30,7 +30,8 @@ internal static class RefusedCall
         var stream = record.StreamId ?? FindStreamHeader(record);
         foreach (var framework in view.Frameworks)
         {
-            if (framework.Id.Value == id || (stream is not null && framework.StreamId == stream))
+            var ownsStream = stream is not null && framework.StreamId == stream;
+            if (framework.Id.Value == id || ownsStream)
             {
                 return framework.Info.Name;
             }

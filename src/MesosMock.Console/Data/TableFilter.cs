@@ -71,21 +71,22 @@ internal sealed class TableFilter<TRow>
             return new(text, isNegated, AllColumns);
         }
 
+        var columnName = text[..colon];
         for (var i = 0; i < _columns.Count; i++)
         {
-            if (_columns[i].Title.StartsWith(text[..colon], StringComparison.OrdinalIgnoreCase))
+            if (_columns[i].Title.StartsWith(columnName, StringComparison.OrdinalIgnoreCase))
             {
                 return ReadForColumn(text[(colon + 1)..], isNegated, i);
             }
         }
 
         // Addresses and IDs contain colons, too, so this is plain text.
-        if (text[..colon].All(char.IsAsciiLetterLower))
+        if (columnName.All(char.IsAsciiLetterLower))
         {
             var names = _columns.Select(NameOf).ToArray();
-            var nearest = NearestName.Suggest(text[..colon], names);
+            var nearest = NearestName.Suggest(columnName, names);
             var hint = nearest.Length > 0 ? nearest : $": {string.Join(", ", names)}";
-            Problem = $"unknown column {text[..colon]}{hint}";
+            Problem = $"unknown column {columnName}{hint}";
         }
 
         return new(text, isNegated, AllColumns);
@@ -124,7 +125,8 @@ internal sealed class TableFilter<TRow>
         if (word.Bound is { } bound)
         {
             // Only words for columns with numbers have a bound.
-            var number = _columns[word.Column].Number!.Invoke(row);
+            var readNumber = _columns[word.Column].Number!;
+            var number = readNumber(row);
             return word.Text[0] == '>' ? number > bound : number < bound;
         }
 

@@ -122,8 +122,11 @@ internal sealed class TableModel<TRow>(
 
     public Tone ProblemToneOf(int place) => FindProblemTone(_index[place]);
 
-    public void Write(int place, int column, TextLine line) =>
-        (OtherColumns ?? columns)[column].Write(_index[place], line);
+    public void Write(int place, int column, TextLine line)
+    {
+        var shown = OtherColumns ?? columns;
+        shown[column].Write(_index[place], line);
+    }
 
     public void ToggleHidden(int column)
     {
@@ -295,7 +298,7 @@ internal sealed class TableModel<TRow>(
         var key = _selectedKey;
         var place = Selected;
         var isNewFilter = query.Filter != _index.Query.Filter;
-        HashSet<TargetKey> marks = [.. _marks];
+        HashSet<TargetKey> unmatchedMarks = [.. _marks];
         if (rows.Count <= RowsAtOnceMax)
         {
             Accept(BuildIndex());
@@ -309,26 +312,23 @@ internal sealed class TableModel<TRow>(
         {
             var start = Stopwatch.GetTimestamp();
             var index = TableIndex<TRow>.Build(rows, columns, query);
-            var vanishedMarks = RemoveKeysOf(rows, marks);
+            RemoveKeysOf(rows, unmatchedMarks);
             var newPlace = PlaceOf(index, key, place);
             var exactMatch = isNewFilter ? index.FindExactMatch(columns) : null;
             var cost = Stopwatch.GetElapsedTime(start);
-            return new Outcome(index, key, newPlace, exactMatch, vanishedMarks, cost)
+            return new Outcome(index, key, newPlace, exactMatch, unmatchedMarks, cost)
             {
                 IsNewFilter = isNewFilter,
             };
         }
     }
 
-    /// <returns>The same set, with the keys that remain.</returns>
-    private HashSet<TargetKey> RemoveKeysOf(IReadOnlyList<TRow> rows, HashSet<TargetKey> keys)
+    private void RemoveKeysOf(IReadOnlyList<TRow> rows, HashSet<TargetKey> keys)
     {
         for (var i = 0; i < rows.Count && keys.Count > 0; i++)
         {
             keys.Remove(keyOf(rows[i]));
         }
-
-        return keys;
     }
 
     private void Accept(Outcome outcome)

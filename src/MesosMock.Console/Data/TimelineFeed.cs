@@ -138,8 +138,9 @@ internal sealed class TimelineFeed(int rowsMax)
     private void AddToSharedRow(in JournalEntry entry)
     {
         var isOfAgent = entry.Kind == JournalKind.Note;
-        var kind = (entry.Framework, entry.State ?? AgentChange.TextOf(entry), entry.Reason);
-        if (_sharedRows.TryGetValue(kind, out var row))
+        var change = entry.State ?? AgentChange.TextOf(entry);
+        var key = (entry.Framework, change, entry.Reason);
+        if (_sharedRows.TryGetValue(key, out var row))
         {
             var isLateNote = isOfAgent && entry.Time - row.Entry.Time >= NotesTimeMax;
             if (!isLateNote)
@@ -150,7 +151,7 @@ internal sealed class TimelineFeed(int rowsMax)
         }
 
         row = new TimelineRow(entry);
-        _sharedRows[kind] = row;
+        _sharedRows[key] = row;
         AppendRow(row);
     }
 

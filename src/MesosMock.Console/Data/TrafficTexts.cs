@@ -112,8 +112,14 @@ internal static class TrafficTexts
     {
         var piece = bytes.Slice(offset, Math.Min(16, bytes.Length - offset)).ToArray();
         var numbers = string.Join(' ', piece.Select(value => $"{value:x2}"));
-        var characters = piece.Select(value => value is >= 32 and < 127 ? (char)value : '.');
+        var characters = piece.Select(ToPrintable);
         return $"{offset:x6}  {numbers,-47}  {string.Concat(characters)}";
+    }
+
+    private static char ToPrintable(byte value)
+    {
+        var character = (char)value;
+        return char.IsBetween(character, ' ', '~') ? character : '.';
     }
 
     /// <summary>Quotes for a shell: <c>it's</c> becomes <c>'it'\''s'</c>.</summary>

@@ -96,7 +96,8 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
 
     protected override bool WriteDetail(Finding row, int index, TextLine line)
     {
-        var wanted = (row, sources.Journal?.Last ?? 0, _width);
+        var journalEnd = sources.Journal?.Last ?? 0;
+        var wanted = (row, journalEnd, _width);
         if (_detailMadeFor != wanted)
         {
             _detailMadeFor = wanted;
@@ -139,9 +140,11 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
         }
     }
 
-    private void Open(Finding row, ConsoleContext context) => context.Open(new TextPage(
-        FindingText.TitleOf(row),
-        string.Join('\n', FindingText.LinesOf(row, sources.Journal).Select(part => part.Text))));
+    private void Open(Finding row, ConsoleContext context)
+    {
+        var lines = FindingText.LinesOf(row, sources.Journal).Select(line => line.Text);
+        context.Open(new TextPage(FindingText.TitleOf(row), string.Join('\n', lines)));
+    }
 
     private void ShowEvidence(Finding row, ConsoleContext context)
     {

@@ -36,7 +36,7 @@ internal sealed class MessagePage(
     public static Menu CopyMenuOf(TrafficRow row, ConsoleContext context)
     {
         var url = context.Sources.Url;
-        return new($"copy {row.Type}", "the text is shown, too",
+        return new Menu($"copy {row.Type}", "the text is shown, too",
         [
             new('c', "curl", () => Copy(TrafficTexts.Curl(row.Record, url))),
             new('j', "JSON", () => Copy(TrafficTexts.Json(row.Record))),
@@ -61,14 +61,16 @@ internal sealed class MessagePage(
         KeyBinding.Rare("previous-view", "Shift-Tab Left", "shows the previous view",
             _ => Show((_view + Views.Length - 1) % Views.Length)),
         new("fold", "Enter Space", "folds", "folds or unfolds the JSON object", FoldOrOpenLine),
-        new("whole", "b", "full body", "shows all of a large message", _ =>
-        {
-            _isWhole = true;
-            Show(_view);
-        }),
+        new("whole", "b", "full body", "shows all of a large message", _ => ShowWhole()),
         new("copy", "y", "copies", "copies the row, in a format that you choose",
             context => context.Open(CopyMenuOf(row, context))),
     ];
+
+    private void ShowWhole()
+    {
+        _isWhole = true;
+        Show(_view);
+    }
 
     private void FoldOrOpenLine(ConsoleContext context)
     {

@@ -197,21 +197,14 @@ internal sealed class TrafficPane(ConsoleSources sources)
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
         new("open", "Enter", "open", "opens the message: JSON, headers, bytes, conversation, curl",
-            OnRow((row, context) =>
-                context.Open(new MessagePage(row, Conversation(row), context.Sources.Url)))),
+            OnRow(OpenMessage)),
         new("routine", "r", "routine", "hides or shows heartbeats, offers and declines",
-            context =>
-            {
-                _hidesRoutine = !_hidesRoutine;
-                ShowAgain();
-                var state = _hidesRoutine ? "hidden" : "shown";
-                context.Notify($"routine messages are {state}");
-            }),
+            ToggleRoutine),
         new("held", "h", "held", "lists the held messages", HeldPage.Open),
         new("next-of-task", "]", "", "goes to the next message of the same task",
-            OnRow((row, _) => SelectNextOfTask(row, 1))),
+            OnRow((row, _) => SelectNextOfTask(row, step: 1))),
         new("previous-of-task", "[", "", "goes to the previous message of the same task",
-            OnRow((row, _) => SelectNextOfTask(row, -1))),
+            OnRow((row, _) => SelectNextOfTask(row, step: -1))),
     ];
 
     /// <summary>Whether it is routine. A message that was refused or hit by a fault never is.
@@ -239,6 +232,17 @@ internal sealed class TrafficPane(ConsoleSources sources)
         return _shown;
     }
 
+    private void OpenMessage(TrafficRow row, ConsoleContext context) =>
+        context.Open(new MessagePage(row, Conversation(row), context.Sources.Url));
+
+    private void ToggleRoutine(ConsoleContext context)
+    {
+        _hidesRoutine = !_hidesRoutine;
+        ShowAgain();
+        var state = _hidesRoutine ? "hidden" : "shown";
+        context.Notify($"routine messages are {state}");
+    }
+
     private void ShowAgain()
     {
         Show(RefreshShown());
@@ -260,7 +264,12 @@ internal sealed class TrafficPane(ConsoleSources sources)
     {
         // A RECONCILE call may contain every task.
         var ids = row.TaskIds.ToHashSet(StringComparer.Ordinal);
-        return ids.Count > 0 ? [.. _rows.Where(other => other.TaskIds.Any(ids.Contains))] : [row];
+        if (ids.Count == 0)
+        {
+            return [row];
+        }
+
+        return [.. _rows.Where(other => other.TaskIds.Any(ids.Contains))];
     }
 
     private void SelectNextOfTask(TrafficRow from, int step)

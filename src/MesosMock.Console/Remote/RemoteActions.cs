@@ -75,12 +75,20 @@ internal sealed class RemoteActions(ControlClient control, RemoteAddress address
         where T : struct, Enum =>
         Enum.TryParse<T>(word, ignoreCase: true, out var value) ? value : default;
 
-    private ActionRefusal? RefusalOf(Exception error, CancellationToken cancellation) =>
-        error switch
+    private ActionRefusal? RefusalOf(Exception error, CancellationToken cancellation)
+    {
+        if (error is ControlException refused)
         {
-            ControlException refused => new(refused.Status, refused.Message, refused.Nearest),
-            HttpRequestException or JsonException or IOException or OperationCanceledException
-                when !cancellation.IsCancellationRequested => new(503, address.Explain(error), []),
-            _ => null,
-        };
+            return new ActionRefusal(refused.Status, refused.Message, refused.Nearest);
+        }
+
+        var isConnectionError = error
+            is HttpRequestException or JsonException or IOException or OperationCanceledException;
+        if (isConnectionError && !cancellation.IsCancellationRequested)
+        {
+            return new ActionRefusal(503, address.Explain(error), []);
+        }
+
+        return null;
+    }
 }

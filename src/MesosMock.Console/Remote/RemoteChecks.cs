@@ -79,7 +79,7 @@ internal sealed class RemoteChecks(
         var after = ended is [.., var last] ? last.Number : 0;
         try
         {
-            var listing = await snapshots.GetChecksAsync(null, after, timeout.Token)
+            var listing = await snapshots.GetChecksAsync(framework: null, after, timeout.Token)
                 .ConfigureAwait(false);
             var newer = listing.Runs?.Select(RunOf) ?? [];
             _runs = [.. ended.Concat(newer).TakeLast(CheckRun.KeptMax)];

@@ -156,7 +156,8 @@ internal sealed class RemoteCluster : IClusterConsole, ITaskOutputs, IAsyncDispo
                 ReportProblem($"{problem}; trying again in {pause.TotalSeconds:0} s");
                 await Task.Delay(pause, _time, _stop.Token)
                     .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-                pause = pause * 2 < PauseMax ? pause * 2 : PauseMax;
+                var doubled = pause * 2;
+                pause = doubled < PauseMax ? doubled : PauseMax;
             }
         }
     }

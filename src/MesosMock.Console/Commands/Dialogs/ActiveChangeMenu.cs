@@ -13,14 +13,13 @@ internal static class ActiveChangeMenu
     public static void Open(ConsoleContext context)
     {
         var view = context.View;
-        var all = view?.ActiveChanges ?? [];
-        FaultView[] faults =
-        [
-            .. (view?.Faults ?? [])
-                .Where(fault => fault.State is not (FaultState.Healed or FaultState.Expired))
-                .TakeLast(Digits.Length),
-        ];
-        if (all.Count + faults.Length == 0)
+        var changes = view?.ActiveChanges ?? [];
+        var allFaults = view?.Faults ?? [];
+        var faults = allFaults
+            .Where(fault => fault.State is not (FaultState.Healed or FaultState.Expired))
+            .TakeLast(Digits.Length)
+            .ToArray();
+        if (changes.Count + faults.Length == 0)
         {
             context.Notify("nothing is in force: no agent is away, no fault or ratio is set");
             return;
@@ -32,7 +31,7 @@ internal static class ActiveChangeMenu
         {
             var title = $"fault {fault.Number} {fault.FaultId}";
             var entry = new MenuEntry(digit, title, () => OpenFault(fault, context));
-            if (all.Any(item => item.Rule == fault.Number))
+            if (changes.Any(item => item.Rule == fault.Number))
             {
                 armed.Add(entry);
             }
@@ -43,8 +42,9 @@ internal static class ActiveChangeMenu
         }
 
         MenuEntry[] ends =
-            [.. all.Zip(Letters, (item, letter) => EntryOf(item, letter, faults, context))];
-        var more = all.Count > ends.Length ? $"the first {ends.Length} of {all.Count} · " : "";
+            [.. changes.Zip(Letters, (item, letter) => EntryOf(item, letter, faults, context))];
+        var isCut = changes.Count > ends.Length;
+        var more = isCut ? $"the first {ends.Length} of {changes.Count} · " : "";
         context.Open(new Menu(
             "in force", $"{more}a letter ends it · Esc closes", [.. ends, .. disarmed])
         {

@@ -61,7 +61,7 @@ internal static class ChaosMenus
         MenuEntry[] entries = [.. infos.Select(info => EntryOf(info, noun, ids, context))];
         context.Check(entries);
         var title = $"chaos · {Describe(noun, ids)}";
-        return Fold(title, note, entries, shown: usual.Count(), first: 0, context);
+        return Fold(title, note, entries, shown: usual.Count(), selected: 0, context);
     }
 
     public static Menu ForStates(IReadOnlyList<TargetKey> ids, ConsoleContext context)
@@ -79,10 +79,10 @@ internal static class ChaosMenus
 
         MenuEntry[] entries = [.. States.Select(state => CreateEntry(state.Letter, state.State))];
         context.Check(entries);
-        var first = Array.FindIndex(entries, entry => entry.Title == lastState);
+        var selected = Array.FindIndex(entries, entry => entry.Title == lastState);
         return Fold(
             $"force state · {Describe("task", ids)}",
-            Note(ids), entries, UsualStates, first, context);
+            Note(ids), entries, UsualStates, selected, context);
 
         MenuEntry CreateEntry(char letter, string state)
         {
@@ -117,14 +117,14 @@ internal static class ChaosMenus
 
     /// <summary>A menu that shows its first entries, and the others on request.</summary>
     private static Menu Fold(
-        string title, string note, MenuEntry[] entries, int shown, int first,
+        string title, string note, MenuEntry[] entries, int shown, int selected,
         ConsoleContext context)
     {
         var foldedCount = entries.Length - shown;
-        var wouldHideSelection = first >= shown;
+        var wouldHideSelection = selected >= shown;
         if (foldedCount < 2 || wouldHideSelection)
         {
-            return new(title, note, entries) { First = first };
+            return new(title, note, entries) { First = selected };
         }
 
         var whole = new Menu(title, note, entries) { First = shown };
@@ -135,7 +135,7 @@ internal static class ChaosMenus
         return new(title, note, [.. entries[..shown], more])
         {
             Unlisted = entries[shown..],
-            First = first,
+            First = selected,
         };
     }
 

@@ -33,7 +33,8 @@ internal abstract class Chooser : ListDialog
         }
 
         // Characters go into the text, not to the list; so do Home and End once there is text.
-        var movesTextCursor = Text.Length > 0 && key is "Home" or "End";
+        var isHomeOrEnd = key is "Home" or "End";
+        var movesTextCursor = isHomeOrEnd && Text.Length > 0;
         if (KeyNames.IsCharacter(key) || movesTextCursor)
         {
             return false;
@@ -107,7 +108,7 @@ internal sealed class Palette(
         line.Add(isPossible ? Tone.Text : Tone.Dim, entry.Name).Add("  ");
         var keysColumn = line.Room - entry.Keys.Length;
         var text = isPossible ? entry.Help : entry.Reason;
-        var room = Math.Max(0, keysColumn - line.Span.Length - 2);
+        var room = Math.Max(0, keysColumn - line.Span.Length - "… ".Length);
         if (entry.Keys.Length > 0 && text.Length > room)
         {
             text = $"{text[..room]}…";
@@ -324,7 +325,10 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all) : Chooser
         _found.ElementAtOrDefault(Selected)?.Run?.Invoke();
     }
 
-    protected override void Search() => _found = Text.Length == 0 ? _all : [.. _all.Where(Matches)];
+    protected override void Search()
+    {
+        _found = Text.Length == 0 ? _all : [.. _all.Where(Matches)];
+    }
 
     private bool Matches(HelpLine line) =>
         !line.IsTitle && (HasSearchText(line.Keys) || HasSearchText(line.Text));

@@ -34,7 +34,9 @@ internal static class Explanations
         Finding[] findings = [.. found];
         context.Open(new TextPage(page.Title, FindingText.ListOf(findings) + page.Text)
         {
-            ShowFindings = findings.Length > 0 ? () => ShowFindings(findings, view, context) : null,
+            ShowFindings = findings.Length > 0 ? OpenLintPane : null,
         });
+
+        void OpenLintPane() => ShowFindings(findings, view, context);
     }
 }

@@ -42,7 +42,8 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
         }
 
         _lines.Clear();
-        foreach (var section in sections.OrderBy(section => section.Sequence).Reverse())
+        var newestFirst = sections.OrderBy(section => section.Sequence).Reverse();
+        foreach (var section in newestFirst)
         {
             _lines.AddRange(section.Lines.SelectMany(line => line.Wrap(width, wrap)));
             _lines.Add(ToneText.Of(Tone.Text, ""));

@@ -59,6 +59,9 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
 
     private bool IsFollowing => Follows && Model.IsAtEnd;
 
+    // The key bar offers marks only where an action can use them.
+    private string MarkWord => Targets is null ? "" : "mark";
+
     private string Noun => Targets is { } kind ? ChaosMenus.NounOf(kind) : "";
 
     public override void Update(ClusterView view)
@@ -242,17 +245,24 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     }
 
     /// <summary>Runs with the selected row; does nothing in an empty list.</summary>
-    protected Action<ConsoleContext> OnRow(Action<TRow, ConsoleContext> run) => context =>
+    protected Action<ConsoleContext> OnRow(Action<TRow, ConsoleContext> run) =>
+        context => RunOnRow(run, context);
+
+    private void RunOnRow(Action<TRow, ConsoleContext> run, ConsoleContext context)
     {
         if (Model.TrySelected(out var row))
         {
             run(row, context);
         }
-    };
+    }
 
     /// <summary>Runs with the marked rows, or else with the selected one.</summary>
     protected Action<ConsoleContext> OnTargets(
-        Action<IReadOnlyList<TargetKey>, ConsoleContext> run) => context =>
+        Action<IReadOnlyList<TargetKey>, ConsoleContext> run) =>
+        context => RunOnTargets(run, context);
+
+    private void RunOnTargets(
+        Action<IReadOnlyList<TargetKey>, ConsoleContext> run, ConsoleContext context)
     {
         if (Model.HasLostMarks)
         {
@@ -268,7 +278,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         {
             context.Notify($"no {Noun} selected", Tone.Lost);
         }
-    };
+    }
 
     protected virtual TargetKey KeyOf(TRow row) => new(IdOf(row));
 
@@ -312,11 +322,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     [
         new("filter", "/", "filter", "filters the rows: words, !word, column:word",
             context => context.IsFiltering = true),
-        new("mark", "Space", Targets is null ? "" : "mark", "marks the row", _ =>
-        {
-            Model.ToggleMark();
-            Model.Select(Model.Selected + 1);
-        }),
+        new("mark", "Space", MarkWord, "marks the row", _ => ToggleMarkAndMoveDown()),
         new("mark-all", "*", "", "marks all rows that are shown", _ => Model.MarkShown()),
         new("sort", "s", "", "sorts by the next column", _ => SortByNextColumn()),
         new("detail", "d Enter", "", "enlarges or shrinks the detail view",
@@ -342,6 +348,12 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         KeyBinding.Rare("previous-match", "N", "goes to the previous match",
             context => FindNext(step: -1, context)),
     ];
+
+    private void ToggleMarkAndMoveDown()
+    {
+        Model.ToggleMark();
+        Model.Select(Model.Selected + 1);
+    }
 
     private void SortByNextColumn()
     {

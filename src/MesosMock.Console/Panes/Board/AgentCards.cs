@@ -168,7 +168,8 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
             var state = $"{name} {countdown}".TrimEnd();
             var withSign = $"{ActiveChangeText.SignOf(condition)} {state}";
             var words = withSign.Length <= inner.Width ? withSign : state;
-            var centred = words.PadLeft((inner.Width + words.Length) / 2);
+            var endColumn = (inner.Width + words.Length) / 2;
+            var centred = words.PadLeft(endColumn);
             picture.Put(
                 inner.X,
                 inner.Y,
@@ -251,9 +252,9 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
 
     private void DrawTask(TaskView task, AgentView agent, BoardSpot spot)
     {
-        var isOnDead = ActiveChangeText.ToneOf(agent.Condition) == Tone.Failed;
-        var own = ToneOf(task);
-        var tone = isOnDead ? Tone.Failed : own;
+        var isAgentDead = ActiveChangeText.ToneOf(agent.Condition) == Tone.Failed;
+        var taskTone = ToneOf(task);
+        var tone = isAgentDead ? Tone.Failed : taskTone;
         var hasCursor = spot.Target == picture.Cursor;
         var isAlarm = tone switch
         {
@@ -261,7 +262,7 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
             Tone.Unreachable => hasCursor,
             _ => false,
         };
-        var line = new TextLine().Add(tone, TaskStateText.SignOf(own)).Add(' ')
+        var line = new TextLine().Add(tone, TaskStateText.SignOf(taskTone)).Add(' ')
             .Add(Tone.Accent, task.Process is null ? "" : RealMark)
             .Add(tone == Tone.Running ? Tone.Text : tone, LabelOf(task));
 

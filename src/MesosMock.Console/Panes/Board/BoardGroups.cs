@@ -73,12 +73,20 @@ internal sealed class BoardGroups
         }
 
         var values = sample.Select(agent => ValueOf(agent, key)).Distinct().Count();
-        return values is > 1 and <= GroupsMax ? 0 : 2;
+        var hasFewValues = values is > 1 and <= GroupsMax;
+        return hasFewValues ? 0 : 2;
     }
 
-    private static string ValueOf(AgentView agent, string key) => key == ByState
-        ? AgentConditions.WordOf(agent.Condition)
-        : Array.Find(AgentFacts.PairsOf(agent), pair => pair.Key == key).Value ?? "none";
+    private static string ValueOf(AgentView agent, string key)
+    {
+        if (key == ByState)
+        {
+            return AgentConditions.WordOf(agent.Condition);
+        }
+
+        var attribute = Array.Find(AgentFacts.PairsOf(agent), pair => pair.Key == key);
+        return attribute.Value ?? "none";
+    }
 
     private BoardGroup CreateGroup(IGrouping<string, AgentView> agents)
     {
