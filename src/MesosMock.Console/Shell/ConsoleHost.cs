@@ -414,8 +414,9 @@ internal sealed class ConsoleHost : IDisposable
                 case Intent.Check check:
                     Check(check);
                     break;
-                case Intent.ReadOutput(var task, var take):
-                    (_cluster as ITaskOutputs)?.ReadOutput(task, OnConsoleThread(take));
+                case Intent.ReadOutput(var task, var onOutput)
+                    when _cluster is ITaskOutputs outputs:
+                    outputs.ReadOutput(task, OnConsoleThread(onOutput));
                     break;
                 case Intent.Quit:
                     _isStopped = true;
@@ -559,10 +560,12 @@ internal sealed class ConsoleHost : IDisposable
             return;
         }
 
-        _cluster.Act(line, OnConsoleThread<CallReply>(reply =>
+        _cluster.Act(line, OnConsoleThread<CallReply>(ShowReply));
+
+        void ShowReply(CallReply reply)
         {
             _app.Complete(line, reply);
             _views?.EndPause();
-        }));
+        }
     }
 }

@@ -136,9 +136,11 @@ internal sealed class DataTable : View
             return true;
         }
 
-        var left = TakesFirstClick ? MouseFlags.LeftButtonClicked : MouseFlags.LeftButtonPressed;
+        var leftClick = TakesFirstClick
+            ? MouseFlags.LeftButtonClicked
+            : MouseFlags.LeftButtonPressed;
         var isRight = mouse.Flags.HasFlag(MouseFlags.RightButtonClicked);
-        var isClick = isRight || mouse.Flags.HasFlag(left);
+        var isClick = isRight || mouse.Flags.HasFlag(leftClick);
         if (!isClick)
         {
             return false;
@@ -200,14 +202,14 @@ internal sealed class DataTable : View
     /// slower than writing its text.</summary>
     private void UpdateChangedRows(int rows)
     {
-        var all = default(HashCode);
-        all.Add(_look());
-        all.Add(_model.Top);
-        all.Add(_model.Count);
-        all.Add(_model.Query);
-        all.Add(Viewport.Size);
-        all.AddBytes(MemoryMarshal.AsBytes(_widths.AsSpan()));
-        var hash = all.ToHashCode();
+        var layout = default(HashCode);
+        layout.Add(_look());
+        layout.Add(_model.Top);
+        layout.Add(_model.Count);
+        layout.Add(_model.Query);
+        layout.Add(Viewport.Size);
+        layout.AddBytes(MemoryMarshal.AsBytes(_widths.AsSpan()));
+        var hash = layout.ToHashCode();
         var isLayoutChanged = hash != _layoutHash || _rows.Length != rows;
         var redrawsAll = isLayoutChanged || NeedsDraw;
         _layoutHash = hash;
@@ -225,7 +227,7 @@ internal sealed class DataTable : View
             if (isLayoutChanged || _rowHashes[i] != rowHash)
             {
                 _rowHashes[i] = rowHash;
-                _rows[i] = place < _model.Count ? Write(place) : null;
+                _rows[i] = place < _model.Count ? BuildRow(place) : null;
                 _changedRows.Add(i);
             }
         }
@@ -260,7 +262,7 @@ internal sealed class DataTable : View
         return hash.ToHashCode();
     }
 
-    private Row Write(int place)
+    private Row BuildRow(int place)
     {
         var look = LookOf(place);
         var sign = " ";
@@ -296,17 +298,17 @@ internal sealed class DataTable : View
             return runs;
         }
 
-        return Array.ConvertAll(
-            runs, run => run.RowLook is null ? run with { Tone = problemTone } : run);
+        static bool IsBar(TextRun run) => run.RowLook is not null;
+        return Array.ConvertAll(runs, run => IsBar(run) ? run : run with { Tone = problemTone });
     }
 
     private void DrawTitles()
     {
-        var titles = _look()[Tone.Dim];
+        var titleStyle = _look()[Tone.Dim];
         foreach (var (column, x, width, gap) in ColumnPositions())
         {
             Move(x, 0);
-            SetAttribute(titles);
+            SetAttribute(titleStyle);
             var title = ToneDrawing.Fit(TitleOf(column), width);
             AddStr(Pad(title, column, width, gap).Text);
         }

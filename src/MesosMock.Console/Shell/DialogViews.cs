@@ -70,8 +70,11 @@ internal abstract class DialogView : Dialog
     }
 
     /// <summary>Height with the frame, limited by the terminal.</summary>
-    protected Dim Rows(Func<int> wanted) =>
-        Dim.Func(_ => Math.Min(wanted(), (App?.Screen.Height ?? int.MaxValue) - RowsAbove));
+    protected Dim Rows(Func<int> wanted)
+    {
+        int RowsAvailable() => (App?.Screen.Height ?? int.MaxValue) - RowsAbove;
+        return Dim.Func(_ => Math.Min(wanted(), RowsAvailable()));
+    }
 
     /// <summary>All rows between the tabs and the line of the last action.</summary>
     protected Dim AllRows => Dim.Func(_ => (App?.Screen.Height ?? 24) - RowsAbove - RowsBelow);
@@ -118,8 +121,8 @@ internal sealed class MenuView : DialogView
         };
         var help = TextOf(
             () => (HelpOf(menu.Entries[menu.Selected]), Tone.Text),
-            Pos.Func(_ => Viewport.Height - HelpRows - 1),
-            Dim.Func(_ => HelpRows));
+            y: Pos.Func(_ => Viewport.Height - HelpRows - 1),
+            height: Dim.Func(_ => HelpRows));
         const int FrameAndNoteRows = 3;
         Height = Rows(() => menu.Count + HelpRows + FrameAndNoteRows);
         Add(list, help, TextOf(() => (menu.Note, Tone.Dim), Pos.AnchorEnd(1)));
@@ -250,8 +253,9 @@ internal sealed class FormView : DialogView
         var help = TextOf(CurrentHelp, _fields.Length + 1, Dim.Fill(1));
         const int FrameAndHelpRows = 7;
         Height = Rows(() => _fields.Length + FrameAndHelpRows);
-        Add(help, TextOf(
-            () => ("Enter sends · Tab next field · Esc cancels", Tone.Dim), Pos.AnchorEnd(1)));
+        var keys = TextOf(
+            () => ("Enter sends · Tab next field · Esc cancels", Tone.Dim), Pos.AnchorEnd(1));
+        Add(help, keys);
     }
 
     protected override void OnIsRunningChanged(bool newIsRunning)
@@ -326,8 +330,9 @@ internal sealed class ChooserView : DialogView
             Height = Dim.Fill(DetailRows),
         };
         Height = AllRows;
-        Add(prompt, _field, list, TextOf(
-            () => (chooser.Detail, Tone.Text), Pos.AnchorEnd(DetailRows), DetailRows));
+        var detail = TextOf(
+            () => (chooser.Detail, Tone.Text), y: Pos.AnchorEnd(DetailRows), height: DetailRows);
+        Add(prompt, _field, list, detail);
     }
 
     protected override int WidthWanted => 110;

@@ -60,7 +60,7 @@ internal sealed class PanelView : FramedView
     public PanelView(Func<Look> look, Action click)
         : base(look)
     {
-        _text = new(look, WriteLine, (_, _) => click())
+        _text = new LineView(look, WriteLine, (_, _) => click())
         {
             X = 1,
             Width = Dim.Fill(1),
@@ -76,7 +76,8 @@ internal sealed class PanelView : FramedView
         if (Visible)
         {
             Arrange(area, isFocused: false);
-            _lines = write(new(area.Width - 4, area.Height - 2));
+            var sizeInsideFrame = new System.Drawing.Size(area.Width - 4, area.Height - 2);
+            _lines = write(sizeInsideFrame);
             _text.Refresh();
             Title = title;
         }

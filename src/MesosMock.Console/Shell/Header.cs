@@ -2,7 +2,7 @@ namespace MesosMock.Console.Shell;
 
 /// <summary>The lines around the panes: the cluster, the tabs, the last action, and the most
 /// important keys.</summary>
-internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
+internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
 {
     // The shortest titles that still differ.
     private const int TitleShort = 3;
@@ -60,7 +60,7 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
         return true;
     }
 
-    public void ClickTab(int x) => _tabs.Find(tab => x < tab.End).Click?.Invoke();
+    public void ClickTab(int x) => ClickAt(x, _tabs);
 
     /// <summary>Writes the keys that fit, with the help at the end.</summary>
     public bool WriteKeys(TextLine line)
@@ -97,7 +97,7 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
         return true;
     }
 
-    public void ClickKey(int x) => _keys.Find(key => x < key.End).Click?.Invoke();
+    public void ClickKey(int x) => ClickAt(x, _keys);
 
     public int EchoRows(int width)
     {
@@ -137,7 +137,7 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
         }
         else if (app.ShowsFrameTimes)
         {
-            figures(line);
+            writeFrameTimes(line);
         }
         else if (app.Pane.FilterProblem.Length > 0)
         {
@@ -156,6 +156,15 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> figures)
         if (x >= _undoStart)
         {
             app.Run(GlobalKeys.Undo);
+        }
+    }
+
+    private static void ClickAt(int x, List<(int End, Action Click)> targets)
+    {
+        var index = targets.FindIndex(target => x < target.End);
+        if (index >= 0)
+        {
+            targets[index].Click();
         }
     }
 

@@ -37,10 +37,10 @@ internal sealed class LineView : View
             _line.AddTo(ref hash);
         }
 
-        var now = hash.ToHashCode();
-        if (now != _hash)
+        var newHash = hash.ToHashCode();
+        if (newHash != _hash)
         {
-            _hash = now;
+            _hash = newHash;
             SetNeedsDraw();
         }
     }

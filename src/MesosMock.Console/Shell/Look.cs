@@ -26,8 +26,7 @@ internal sealed class Look
             }
         }
 
-        _gradient = [.. theme.Gradient.Select(color =>
-            AttributeOf(new ThemeStyle(color).Over(Plain(Tone.Text))))];
+        _gradient = [.. theme.Gradient.Select(OnTextBackground)];
         var text = this[Tone.Text];
         var key = this[Tone.Key];
         var selected = this[Tone.Text, RowLook.Selected];
@@ -88,17 +87,23 @@ internal sealed class Look
             Disabled = normal with { Style = normal.Style | TextStyle.Faint },
         };
 
-    private ThemeStyle Plain(Tone tone) => _depth == ColorDepth.Mono
+    private ThemeStyle StyleOf(Tone tone) => _depth == ColorDepth.Mono
         ? new ThemeStyle(Attributes: Theme.Mono[(int)tone])
         : Theme.StyleOf(tone);
 
+    private Attribute OnTextBackground(ThemeColor foreground)
+    {
+        var style = new ThemeStyle(foreground).Over(StyleOf(Tone.Text));
+        return AttributeOf(style);
+    }
+
     private ThemeStyle Mix(Tone tone, RowLook look)
     {
-        var own = Plain(tone).Over(Plain(Tone.Text));
+        var own = StyleOf(tone).Over(StyleOf(Tone.Text));
         switch (look)
         {
             case RowLook.Selected:
-                var selected = Plain(Tone.Selected);
+                var selected = StyleOf(Tone.Selected);
                 return selected with { Attributes = selected.Attributes | own.Attributes };
             case RowLook.Alarm or RowLook.SelectedAlarm:
                 var cursor = look == RowLook.Alarm ? TextAttributes.None : TextAttributes.Underline;
@@ -107,7 +112,7 @@ internal sealed class Look
                     Attributes = TextAttributes.Reverse | TextAttributes.Bold | cursor,
                 };
             case RowLook.Marked when tone == Tone.Text:
-                return Plain(Tone.Marked).Over(Plain(Tone.Text));
+                return StyleOf(Tone.Marked).Over(StyleOf(Tone.Text));
             default:
                 return own;
         }

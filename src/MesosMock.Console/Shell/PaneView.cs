@@ -31,7 +31,7 @@ internal sealed class PaneView : FramedView
             MenuWanted = OnMenuWanted,
         };
         _placeholder = new LineView(look, WritePlaceholder) { X = 3, Y = 2 };
-        _detail = new LineView(look, (index, line) => pane.WriteDetail(index, line.Add(' ')))
+        _detail = new LineView(look, WriteIndentedDetail)
         {
             BorderStyle = LineStyle.Single,
         };
@@ -101,6 +101,9 @@ internal sealed class PaneView : FramedView
     }
 
     public void RedrawAll() => _table.RedrawAll();
+
+    private bool WriteIndentedDetail(int index, TextLine line) =>
+        _pane.WriteDetail(index, line.Add(' '));
 
     private bool WritePlaceholder(int index, TextLine line)
     {

@@ -16,7 +16,7 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
 
     private readonly StringBuilder _frame = new();
     private readonly Dictionary<Attribute, string> _sequences = [];
-    private HashSet<int> _ownColors = [];
+    private HashSet<int> _themeAnsiIndexes = [];
     private (int Column, int Row)? _pendingCursorMove;
     private bool _isFrameLost;
     private bool _isAscii;
@@ -28,7 +28,7 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
         var colors = look.Theme.Styles
             .SelectMany(style => new[] { style.Foreground, style.Background })
             .Concat(look.Theme.Gradient);
-        _ownColors = [.. colors.Where(color => color.IsAnsi).Select(color => (int)color.Red)];
+        _themeAnsiIndexes = [.. colors.Where(color => color.IsAnsi).Select(ColorSpace.ToAnsi16)];
         _sequences.Clear();
     }
 
@@ -174,11 +174,11 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
 
         // The codes 30 to 37 are the colours 0 to 7, and 90 to 97 are the bright ones, 8 to 15.
         var code = (int)color.GetAnsiColorCode();
-        var own = code < 90 ? code - 30 : code - 90 + 8;
+        var ansiIndex = code < 90 ? code - 30 : code - 90 + 8;
         var isNamedColor = color == new Color(color.GetClosestNamedColor16());
-        if (isNamedColor && _ownColors.Contains(own))
+        if (isNamedColor && _themeAnsiIndexes.Contains(ansiIndex))
         {
-            return own;
+            return ansiIndex;
         }
 
         return depth == ColorDepth.Indexed256
