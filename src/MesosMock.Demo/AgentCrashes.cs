@@ -16,6 +16,9 @@ internal sealed class AgentCrashes
         && crashes.Count >= CrashesMax
         && now < crashes.Last + AvoidTime;
 
-    public void Add(string agentId, TimeSpan now) =>
-        _crashes[agentId] = (_crashes.GetValueOrDefault(agentId).Count + 1, now);
+    public void Add(string agentId, TimeSpan now)
+    {
+        var earlier = _crashes.GetValueOrDefault(agentId);
+        _crashes[agentId] = (Count: earlier.Count + 1, Last: now);
+    }
 }

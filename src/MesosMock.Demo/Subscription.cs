@@ -20,7 +20,7 @@ internal sealed class Subscription : IDisposable
     private readonly MasterClient _master;
     private readonly LeaderWatch _leader;
     private readonly EventLoop _loop;
-    private readonly Action<string, JsonElement, Outbox> _received;
+    private readonly Action<string, JsonElement, Outbox> _onEvent;
     private readonly Action<string> _log;
     private readonly Backoff _pauses = new(PauseMin, PauseMax);
     private Connection? _connection;
@@ -47,7 +47,7 @@ internal sealed class Subscription : IDisposable
     {
         _options = options;
         _loop = loop;
-        _received = received;
+        _onEvent = received;
         _log = log;
         _master = new MasterClient(http, options);
         _leader = new LeaderWatch(_master, loop, options.Pace);
@@ -152,7 +152,7 @@ internal sealed class Subscription : IDisposable
 
         if (Outbox is { } outbox)
         {
-            _received(type, message, outbox);
+            _onEvent(type, message, outbox);
         }
     }
 

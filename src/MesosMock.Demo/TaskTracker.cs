@@ -69,9 +69,9 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
                 job => new SavedJob(job.Name, job.IsService, job.Attempts));
             var tasks = _tasks.Values.Select(task =>
                 new SavedTask(task.Id, task.Job.Name, task.AgentId, task.Job.Current == task));
-            var json = new SavedFramework(
-                FrameworkId, workload.Batches, [.. jobs], [.. tasks], _kills.ToDictionary())
-                .ToJson();
+            var saved = new SavedFramework(
+                FrameworkId, workload.Batches, [.. jobs], [.. tasks], _kills.ToDictionary());
+            var json = saved.ToJson();
 
             // Most updates change nothing, and a disk is slow.
             if (json != _savedJson)

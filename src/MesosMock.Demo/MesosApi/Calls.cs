@@ -78,14 +78,13 @@ internal static class Calls
         });
 
     public static JsonObject Kill(string taskId, string? agentId) =>
-        Call("KILL", "kill", WithAgent(new() { ["task_id"] = Value(taskId) }, agentId));
+        Call("KILL", "kill", TaskReference(taskId, agentId));
 
     /// <summary>Asks for the state of the given tasks, or of all tasks if there are none.</summary>
     public static JsonObject Reconcile(IEnumerable<(string TaskId, string? AgentId)> tasks) =>
         Call("RECONCILE", "reconcile", new()
         {
-            ["tasks"] = ArrayOf(tasks.Select(task =>
-                WithAgent(new() { ["task_id"] = Value(task.TaskId) }, task.AgentId))),
+            ["tasks"] = ArrayOf(tasks.Select(task => TaskReference(task.TaskId, task.AgentId))),
         });
 
     public static JsonObject Revive() => new() { ["type"] = "REVIVE" };
@@ -95,8 +94,9 @@ internal static class Calls
     private static JsonObject Call(string type, string key, JsonObject body) =>
         new() { ["type"] = type, [key] = body };
 
-    private static JsonObject WithAgent(JsonObject task, string? agentId)
+    private static JsonObject TaskReference(string taskId, string? agentId)
     {
+        var task = new JsonObject { ["task_id"] = Value(taskId) };
         if (agentId is not null)
         {
             task["agent_id"] = Value(agentId);

@@ -13,10 +13,12 @@ internal static class EventFields
         foreach (var name in path)
         {
             if (element.ValueKind != JsonValueKind.Object
-                || !element.TryGetProperty(name, out element))
+                || !element.TryGetProperty(name, out var child))
             {
                 return default;
             }
+
+            element = child;
         }
 
         return element;

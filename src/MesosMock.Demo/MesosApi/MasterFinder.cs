@@ -73,7 +73,7 @@ internal sealed class MasterFinder(DemoOptions options)
         // Mesos says //host:port/path. Our own scheme stays in any case, so that no redirect can
         // send the credentials over a plain connection.
         var parts = values.ToString().Split("//", 2);
-        var isHttpAddress = parts.Length == 2 && parts[0] is "" or "http:" or "https:";
+        var isHttpAddress = parts.Length == 2 && parts[0] is ("" or "http:" or "https:");
         if (!isHttpAddress)
         {
             return null;

@@ -20,10 +20,10 @@ internal sealed class Outbox : IDisposable
     private static readonly TimeSpan FirstPause = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(10);
 
-    private readonly Func<JsonObject, CancellationToken, Task<CallResult>> _call;
+    private readonly Func<JsonObject, CancellationToken, Task<CallResult>> _callAsync;
     private readonly Action<Action> _post;
     private readonly Func<TimeSpan> _clock;
-    private readonly Action<CallResult, string> _failed;
+    private readonly Action<CallResult, string> _onFailed;
     private readonly CancellationTokenSource _stop = new();
     private readonly Queue<Item> _waiting = [];
     private readonly List<Item> _retries = [];
@@ -42,10 +42,10 @@ internal sealed class Outbox : IDisposable
         Func<TimeSpan> clock,
         Action<CallResult, string> failed)
     {
-        _call = call;
+        _callAsync = call;
         _post = post;
         _clock = clock;
-        _failed = failed;
+        _onFailed = failed;
         _stopToken = _stop.Token;
     }
 
@@ -99,7 +99,7 @@ internal sealed class Outbox : IDisposable
     {
         try
         {
-            var result = await _call(item.Call, stop).ConfigureAwait(false);
+            var result = await _callAsync(item.Call, stop).ConfigureAwait(false);
             _post(() => OnAnswered(item, result));
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
@@ -119,7 +119,7 @@ internal sealed class Outbox : IDisposable
 
         if (result.Outcome != CallOutcome.Accepted)
         {
-            _failed(result, $"{item.Call["type"]}");
+            _onFailed(result, $"{item.Call["type"]}");
             var mayRetryHelp = result.Outcome is CallOutcome.Busy or CallOutcome.Unknown;
             if (mayRetryHelp && item.RetryPauses is { } pauses)
             {
