@@ -92,9 +92,9 @@ internal static class Naming
         }
 
         // Each name keeps at least one character.
-        var prefixMax = names.Min(name => name.Length) - 1;
-        var prefix = 0;
-        for (var i = 0; i < prefixMax; i++)
+        var lengthMax = names.Min(name => name.Length) - 1;
+        var prefixLength = 0;
+        for (var i = 0; i < lengthMax; i++)
         {
             var character = names[0][i];
             if (names.Any(name => name[i] != character))
@@ -104,11 +104,11 @@ internal static class Naming
 
             if (character == '_')
             {
-                prefix = i + 1;
+                prefixLength = i + 1;
             }
         }
 
-        return prefix;
+        return prefixLength;
     }
 
     /// <summary>

@@ -111,16 +111,17 @@ internal static class WriteEmitter
     }
 
     /// <summary>Writes a required field always, and an optional one if it is set.</summary>
-    private static void EmitIfSet(CodeWriter code, WireField field, Func<string, string[]> write)
+    private static void EmitIfSet(
+        CodeWriter code, WireField field, Func<string, string[]> linesForValue)
     {
         var property = "message." + field.GivenName;
         if (field.Label == FieldLabel.Required)
         {
-            code.Lines(write(property));
+            code.Lines(linesForValue(property));
         }
         else
         {
-            code.Block($"if ({property} is {{ }} {field.Local})", write(field.Local));
+            code.Block($"if ({property} is {{ }} {field.Local})", linesForValue(field.Local));
         }
     }
 

@@ -52,8 +52,9 @@ internal static class JsonDouble
             return used + Copy(".0"u8, output[used..]);
         }
 
-        var millionths = (long)((value * Million) + 0.5);
-        var hasSixDecimalsAtMost = value < MillionthsMax && millionths / (double)Million == value;
+        var millionths = (long)((value * Million) + 0.5); // rounds to the nearest
+        var rounded = millionths / (double)Million;
+        var hasSixDecimalsAtMost = value < MillionthsMax && rounded == value;
         if (hasSixDecimalsAtMost)
         {
             return used + FormatMillionths(millionths, output[used..]);

@@ -111,22 +111,10 @@ internal static class JsonInput
 
     public static bool TryReadItems(
         ref Utf8JsonReader reader, out RepeatedBuilder<string> items) =>
-        TryReadItems(
-            ref reader,
-            static (ref reader, [MaybeNullWhen(false)] out item) =>
-                TryRead(ref reader, out item) && item is not null,
-            out items);
+        TryReadItems(ref reader, TryReadStringItem, out items);
 
     public static bool TryReadItems(ref Utf8JsonReader reader, out RepeatedBuilder<uint> items) =>
-        TryReadItems(
-            ref reader,
-            static (ref reader, out item) =>
-            {
-                var isRead = TryRead(ref reader, out uint? value);
-                item = value.GetValueOrDefault();
-                return isRead && value is not null;
-            },
-            out items);
+        TryReadItems(ref reader, TryReadNumberItem, out items);
 
     public static bool TryReadItems<T>(ref Utf8JsonReader reader, out RepeatedBuilder<T> items)
         where T : IWireMessage<T> =>
@@ -181,6 +169,17 @@ internal static class JsonInput
         }
 
         return false;
+    }
+
+    private static bool TryReadStringItem(
+        ref Utf8JsonReader reader, [MaybeNullWhen(false)] out string item) =>
+        TryRead(ref reader, out item) && item is not null;
+
+    private static bool TryReadNumberItem(ref Utf8JsonReader reader, out uint item)
+    {
+        var isRead = TryRead(ref reader, out uint? value);
+        item = value.GetValueOrDefault();
+        return isRead && value is not null;
     }
 
     private static bool IsNegativeZero(double number) => number == 0 && double.IsNegative(number);

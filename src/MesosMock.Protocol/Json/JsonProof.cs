@@ -21,15 +21,15 @@ public static class JsonProof
         try
         {
             reader.Read();
-            var found = ReadObject(ref reader, T.Descriptor, "the message");
-            if (found is null)
+            var problem = FindProblemInObject(ref reader, T.Descriptor, "the message");
+            if (problem is null)
             {
                 // Throws if anything follows the object.
                 reader.Read();
                 return null;
             }
 
-            return WithPosition(json, (int)reader.TokenStartIndex, found);
+            return WithPosition(json, (int)reader.TokenStartIndex, problem);
         }
         catch (JsonException error)
         {
@@ -42,7 +42,7 @@ public static class JsonProof
         }
     }
 
-    private static JsonProblem? ReadObject(
+    private static JsonProblem? FindProblemInObject(
         ref Utf8JsonReader reader, MessageDescriptor message, string name)
     {
         if (reader.TokenType != JsonTokenType.StartObject)
@@ -63,7 +63,7 @@ public static class JsonProof
             }
 
             reader.Read();
-            if (ReadField(ref reader, field) is { } problem)
+            if (FindProblemInField(ref reader, field) is { } problem)
             {
                 return problem;
             }
@@ -72,7 +72,7 @@ public static class JsonProof
         return null;
     }
 
-    private static JsonProblem? ReadField(ref Utf8JsonReader reader, FieldDescriptor field)
+    private static JsonProblem? FindProblemInField(ref Utf8JsonReader reader, FieldDescriptor field)
     {
         if (reader.TokenType == JsonTokenType.Null)
         {
@@ -88,7 +88,7 @@ public static class JsonProof
 
         if (reader.TokenType != JsonTokenType.StartArray)
         {
-            return ReadValue(ref reader, field);
+            return FindProblemInValue(ref reader, field);
         }
 
         if (!field.IsRepeated)
@@ -98,7 +98,7 @@ public static class JsonProof
 
         while (reader.Read() && reader.TokenType != JsonTokenType.EndArray)
         {
-            if (ReadValue(ref reader, field) is { } problem)
+            if (FindProblemInValue(ref reader, field) is { } problem)
             {
                 return problem;
             }
@@ -107,14 +107,14 @@ public static class JsonProof
         return null;
     }
 
-    private static JsonProblem? ReadValue(ref Utf8JsonReader reader, FieldDescriptor field)
+    private static JsonProblem? FindProblemInValue(ref Utf8JsonReader reader, FieldDescriptor field)
     {
         var isText = reader.TokenType == JsonTokenType.String;
         switch (field.Kind)
         {
             case FieldKind.Message:
                 var message = field.Message!.Invoke(); // every message field has a descriptor
-                return ReadObject(ref reader, message, field.Name);
+                return FindProblemInObject(ref reader, message, field.Name);
             case FieldKind.Enum:
                 var members = field.Enum!.Invoke(); // every enum field has a descriptor
                 var given = isText ? reader.GetString() : null;
@@ -154,11 +154,12 @@ public static class JsonProof
     /// <summary>Creates a problem that has no position yet.</summary>
     private static JsonProblem Problem(string message) => new(Line: 0, Column: 0, message);
 
-    private static JsonProblem WithPosition(ReadOnlySpan<byte> json, int offset, JsonProblem found)
+    private static JsonProblem WithPosition(
+        ReadOnlySpan<byte> json, int offset, JsonProblem problem)
     {
         var before = json[..offset];
         var lineStart = before.LastIndexOf((byte)'\n') + 1;
-        return found with
+        return problem with
         {
             Line = before.Count((byte)'\n') + 1,
             Column = Encoding.UTF8.GetCharCount(before[lineStart..]) + 1,
