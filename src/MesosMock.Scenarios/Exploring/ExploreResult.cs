@@ -33,14 +33,26 @@ internal sealed record ExploreResult(
         }
     }
 
-    /// <param name="again">The words of the command that runs the file of a finding.</param>
-    public IEnumerable<string> Summarize(Func<ExploreFinding, IEnumerable<string>> again) =>
-    [
-        "",
-        $"{Counts.Of(Findings.Count, "finding")} in {Counts.Of(Sequences, "burst")}",
-        .. Findings.SelectMany(finding => finding.Explain().Concat(Again(Indent, again(finding)))),
-        .. Notes().SelectMany(note => Wrap("", note).Prepend("")),
-    ];
+    /// <param name="commandFor">The words of the command that runs the file of a finding.</param>
+    public IEnumerable<string> Summarize(Func<ExploreFinding, IEnumerable<string>> commandFor)
+    {
+        List<string> lines =
+            ["", $"{Counts.Of(Findings.Count, "finding")} in {Counts.Of(Sequences, "burst")}"];
+        foreach (var finding in Findings)
+        {
+            lines.AddRange(finding.Explain());
+            var command = commandFor(finding);
+            lines.AddRange(Again(Indent, command));
+        }
+
+        foreach (var note in Notes())
+        {
+            lines.Add("");
+            lines.AddRange(Wrap("", note));
+        }
+
+        return lines;
+    }
 
     private List<string> Notes()
     {

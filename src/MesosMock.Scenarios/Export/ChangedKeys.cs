@@ -22,7 +22,7 @@ internal static class ChangedKeys
         ["tls.cert_file", "tls.key_file", "tls.ca_file", "tls.ca_dir"];
 
     // The options alone decide these: a reload changes them, or other keys stand for them.
-    private static readonly string[] OfOptions =
+    private static readonly string[] DecidedByOptions =
         ["emulation.", "mesos.", "master.agent_ping_timeout", "master.max_agent_ping_timeouts"];
 
     /// <summary>Finds the changed keys. One that a scenario must not have gets an empty value.
@@ -32,7 +32,7 @@ internal static class ChangedKeys
         var defaultRows = ConfigurationLoader.Load(path: null, []).Rows;
         var defaults = defaultRows.Select(row => (row.Path, row.Value)).ToHashSet();
         var changed = rows
-            .Where(row => !IsInArrayOfTables(row) && !IsAmong(row.Path, Unrelated))
+            .Where(row => !IsInArrayOfTables(row) && !HasPrefix(row.Path, Unrelated))
             .Where(row => !defaults.Contains((row.Path, row.Value)))
             .ToList();
 
@@ -58,6 +58,7 @@ internal static class ChangedKeys
     {
         var options = view.Options;
         var usual = new ClusterOptions();
+        var ignoredRules = options.ChangedKeys is null ? FindIgnoredRules(view.Lint) : [];
 
         // Reading an empty file with these options as its defaults gives a row for each key.
         var report = new ConfigurationReport(fileName: null, document: null, flags: []);
@@ -65,20 +66,20 @@ internal static class ChangedKeys
         {
             Cluster = options with { Hostname = usual.Hostname, Agents = usual.Agents },
             Speed = options.Speed,
-            Lint = new()
-            {
-                IsEnabled = view.Lint.IsEnabled,
-                Ignore = options.ChangedKeys is null ? FindIgnoredRules(view.Lint) : [],
-            },
+            Lint = new() { IsEnabled = view.Lint.IsEnabled, Ignore = ignoredRules },
         });
-        var configured = (options.ChangedKeys ?? []).Where(key => !IsAmong(key.Key, OfOptions));
-        return [.. Of(report.Rows).Concat(configured).DistinctBy(key => key.Key)];
+        var configured = (options.ChangedKeys ?? [])
+            .Where(key => !HasPrefix(key.Key, DecidedByOptions));
+        var fromOptions = Of(report.Rows);
+        return [.. fromOptions.Concat(configured).DistinctBy(key => key.Key)];
     }
 
     private static bool IsInArrayOfTables(ConfigurationRow row) => row.Section.Contains('[');
 
     private static bool IsPrivate(string path) =>
-        ScenarioReader.IgnoredKeys.Contains(path) || Secrets.Contains(path) || IsAmong(path, Local);
+        ScenarioReader.IgnoredKeys.Contains(path)
+        || Secrets.Contains(path)
+        || HasPrefix(path, Local);
 
     private static string[] FindIgnoredRules(LintView lint) =>
     [
@@ -88,6 +89,6 @@ internal static class ChangedKeys
             .Distinct(),
     ];
 
-    private static bool IsAmong(string path, string[] starts) =>
+    private static bool HasPrefix(string path, string[] starts) =>
         starts.Any(start => path.StartsWith(start, StringComparison.Ordinal));
 }

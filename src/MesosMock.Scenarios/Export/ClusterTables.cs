@@ -111,13 +111,14 @@ internal static class ClusterTables
     }
 
     private static IEnumerable<string> TableOf(AgentGroupOptions group) => Table(
-        $"[[{Root}.agents]]", Changed(AgentGroupReader.ReadKeys, group, new() { Count = 0 }));
+        $"[[{Root}.agents]]",
+        Changed(AgentGroupReader.ReadKeys, group, usual: new() { Count = 0 }));
 
     private static IEnumerable<string> TableOf(FaultOptions fault) => Table(
         $"[[{Root}.fault]]",
         [
             ("fault", ScenarioWriter.Quote(fault.Fault)),
-            .. Changed(FaultReader.ReadKeys, fault, new() { Fault = "" }),
+            .. Changed(FaultReader.ReadKeys, fault, usual: new() { Fault = "" }),
             ("parameters", Inline(fault.Parameters, ScenarioWriter.Quote)),
         ]);
 
@@ -125,7 +126,7 @@ internal static class ClusterTables
         $"[[{Root}.task_rule]]",
         [
             ("match", ScenarioWriter.Quote(rule.Match)),
-            .. Changed(TaskRuleReader.ReadKeys, rule, new() { Match = "" }),
+            .. Changed(TaskRuleReader.ReadKeys, rule, usual: new() { Match = "" }),
             ("end", Inline(rule.End, TomlText.Format)),
             ("reason", Inline(rule.Reason, ScenarioWriter.Quote)),
         ]);
@@ -134,7 +135,7 @@ internal static class ClusterTables
         $"[[{Root}.executor_rule]]",
         [
             ("match", ScenarioWriter.Quote(rule.Match)),
-            .. Changed(ExecutorRuleReader.ReadKeys, rule, new() { Match = "" }),
+            .. Changed(ExecutorRuleReader.ReadKeys, rule, usual: new() { Match = "" }),
             ("message", Inline(rule.Message, ScenarioWriter.Quote)),
             ("data", Inline(rule.Data, ScenarioWriter.Quote)),
             ("labels", Inline(rule.Labels, ScenarioWriter.Quote)),
@@ -142,10 +143,12 @@ internal static class ClusterTables
 
     /// <summary>The keys of a table's reader in which options differ from the usual ones.</summary>
     private static IEnumerable<(string, string?)> Changed<T>(
-        Func<SectionReader, T, T> read, T options, T usual) =>
-        ConfigurationReport.RowsOf(section => read(section, options))
-            .Except(ConfigurationReport.RowsOf(section => read(section, usual)))
-            .Select(row => (row.Key, (string?)row.Value));
+        Func<SectionReader, T, T> read, T options, T usual)
+    {
+        var rows = ConfigurationReport.RowsOf(section => read(section, options));
+        var usualRows = ConfigurationReport.RowsOf(section => read(section, usual));
+        return rows.Except(usualRows).Select(row => (row.Key, (string?)row.Value));
+    }
 
     private static IEnumerable<string> Table(
         string header, IEnumerable<(string Key, string? Value)> keys) =>

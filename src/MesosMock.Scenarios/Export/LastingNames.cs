@@ -77,7 +77,9 @@ internal sealed partial class LastingNames
             var value = parsed.Arguments.Required(name);
             if (name == Target && Selector.TryParse(value, out var target, out _))
             {
-                value = $"{RenameSelector(target!, new Targets(step))}"; // valid, so parsed
+                var uncounted = new Targets(step);
+                var renamed = RenameSelector(target!, uncounted); // valid, so parsed
+                value = $"{renamed}";
             }
 
             Set(name, value);
@@ -130,7 +132,7 @@ internal sealed partial class LastingNames
         var actsOnAgents = action.Parsed.Action.Info.Targets == TargetKind.Agent;
         if (namesOffer && actsOnAgents && action.Facts.Agent is { } agent)
         {
-            return new(TargetKind.Agent, [new(AgentOf(agent))], []);
+            return new Selector(TargetKind.Agent, [new Glob(AgentOf(agent))], []);
         }
 
         if (kind == TargetKind.Offer && !selector.Names.Any())
@@ -139,25 +141,25 @@ internal sealed partial class LastingNames
             found.Awaited = TextOf(selector);
         }
 
-        return new(
-            kind,
-            [.. RenameGlobs(selector.Names, name => RenameTarget(kind, name, found))],
-            [.. selector.Fields.Select(field => RenameField(field, kind, found))]);
+        var names = RenameGlobs(selector.Names, name => RenameTarget(kind, name, found));
+        var fields = selector.Fields.Select(field => RenameField(field, kind, found));
+        return new Selector(kind, [.. names], [.. fields]);
     }
 
     private FieldCondition RenameField(FieldCondition field, TargetKind kind, Targets found)
     {
-        Func<string, string> rename = field.Field switch
+        return field with { Globs = [.. RenameGlobs(field.Globs, Rename)] };
+
+        string Rename(string text) => field.Field switch
         {
-            TargetField.Id when kind == TargetKind.Task =>
-                id => RenameTask(id, found, isIdField: true),
-            TargetField.Id when kind is TargetKind.Agent or TargetKind.Framework => ShortId.Shorten,
-            TargetField.Id => id => RenameTarget(kind, id, found),
-            TargetField.Agent => AgentOf,
-            TargetField.Framework => name => RenameFramework(name, found.Step),
-            _ => text => text,
+            TargetField.Id when kind == TargetKind.Task => RenameTask(text, found, isIdField: true),
+            TargetField.Id when kind is TargetKind.Agent or TargetKind.Framework =>
+                ShortId.Shorten(text),
+            TargetField.Id => RenameTarget(kind, text, found),
+            TargetField.Agent => AgentOf(text),
+            TargetField.Framework => RenameFramework(text, found.Step),
+            _ => text,
         };
-        return field with { Globs = [.. RenameGlobs(field.Globs, rename)] };
     }
 
     private static IEnumerable<Glob> RenameGlobs(
@@ -303,7 +305,8 @@ internal sealed partial class LastingNames
             task,
             state => state is not (TaskState.Staging or TaskState.Starting or TaskState.Running));
         var losses = _losses[task.Id.Value].Where(time => time >= task.LaunchedAt);
-        return ends.Concat(losses).Min(time => (Instant?)time);
+        var times = ends.Concat(losses).ToList();
+        return times.Count > 0 ? times.Min() : null;
     }
 
     private bool RanAt(TaskView task, Instant time)

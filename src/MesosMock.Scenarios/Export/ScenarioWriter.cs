@@ -177,7 +177,8 @@ internal static class ScenarioWriter
         {
             if (step is { Line: not null, Story.Lapse: { } lapse })
             {
-                var nextId = AssignIdToNextStep(step.Action.Entry.Time + lapse.After, steps, ids);
+                var mistakeAt = step.Action.Entry.Time + lapse.After;
+                var nextId = AssignIdToNextStep(mistakeAt, steps, ids);
                 yield return Table(("never", lapse.Never), ("until", nextId));
             }
 

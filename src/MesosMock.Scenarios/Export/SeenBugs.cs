@@ -101,8 +101,15 @@ internal sealed class SeenBugs
     public TimeSpan LastPause { get; }
 
     /// <summary>How long its pauses and looks may take.</summary>
-    public TimeSpan RealTime => ((FirstPause + LastPause) / _steps.Speed)
-        + (RecoveryTime * _written.Count(step => FindUnrecovered(step) is not null));
+    public TimeSpan RealTime
+    {
+        get
+        {
+            var pauses = (FirstPause + LastPause) / _steps.Speed;
+            var unrecoveredSteps = _written.Count(step => FindUnrecovered(step) is not null);
+            return pauses + (RecoveryTime * unrecoveredSteps);
+        }
+    }
 
     /// <summary>Says what the file should fail on, for its head.</summary>
     public IEnumerable<string> Describe()

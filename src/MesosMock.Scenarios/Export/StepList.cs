@@ -3,7 +3,8 @@ namespace MesosMock.Scenarios.Export;
 /// <summary>Turns the actions of a run into steps.</summary>
 internal sealed class StepList
 {
-    private static readonly string[] Lengths = ["for", "return-after", "down", "gap", "detect"];
+    private static readonly string[] DurationOptions =
+        ["for", "return-after", "down", "gap", "detect"];
 
     private readonly LastingNames _names;
     private readonly List<WrittenStep> _steps = [];
@@ -96,7 +97,7 @@ internal sealed class StepList
 
         var step = new WrittenStep(action);
         _steps.Add(step);
-        var whyNot = SetLine(step, undone);
+        var whyNot = SetLineOrExplain(step, undone);
         if (whyNot is not null)
         {
             step.Notes.Add($"left out, since {whyNot}: {ShortId.Shorten(action.Line)}");
@@ -113,7 +114,7 @@ internal sealed class StepList
     }
 
     /// <returns>Why the action cannot be a step; null if it is one now.</returns>
-    private string? SetLine(WrittenStep step, DoneAction? undone)
+    private string? SetLineOrExplain(WrittenStep step, DoneAction? undone)
     {
         var action = step.Action;
         if (ActionLines.FindDanger(action.Line) is not null)
@@ -124,7 +125,7 @@ internal sealed class StepList
         switch (action.Name)
         {
             case "time pause" or "time resume":
-                return "after needs the time to run";
+                return "after needs the time to run"; // "after" is the key of a step
             case "messages send" or "messages drop":
                 return "the message has another number next time";
             case "time next":
@@ -228,7 +229,7 @@ internal sealed class StepList
             : TimeSpan.Zero;
 
     private static IEnumerable<TimeSpan> LengthsOf(DoneAction action) =>
-        Lengths.Select(action.Parsed.Arguments.Text).OfType<string>().Select(SpanOf);
+        DurationOptions.Select(action.Parsed.Arguments.Text).OfType<string>().Select(SpanOf);
 }
 
 /// <summary>An action as a step of a scenario.</summary>

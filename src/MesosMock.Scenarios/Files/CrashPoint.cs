@@ -5,9 +5,12 @@ namespace MesosMock.Scenarios.Files;
 /// <summary>The expression of a step <c>crash</c>.</summary>
 internal static partial class CrashPoint
 {
+    private const string CallOrEvent = @"(call|event)\s*\([^()]*\)";
+    private const string OptionalCount = @"(>=?\s*\S+\s*)?";
+
     public static bool IsValid(string expression) => Form().IsMatch(expression);
 
     // Matches one call or event with an optional count: call(ACCEPT), or event(UPDATE) >= 2.
-    [GeneratedRegex(@"^\s*(call|event)\s*\([^()]*\)\s*(>=?\s*\S+\s*)?\z")]
+    [GeneratedRegex($@"^\s*{CallOrEvent}\s*{OptionalCount}\z")]
     private static partial Regex Form();
 }

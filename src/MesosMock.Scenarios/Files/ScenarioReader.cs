@@ -98,7 +98,9 @@ internal static class ScenarioReader
                 Variables = file.Variables,
                 Steps = steps,
                 NeedsProcess = stepReader.NeedsProcess || job?.ExitCode is not null,
-                Assumptions = job is null ? new() : new() { Kind = FrameworkKind.Batch, Job = job },
+                Assumptions = job is null
+                    ? new Assumptions()
+                    : new Assumptions { Kind = FrameworkKind.Batch, Job = job },
             };
         }
 
@@ -205,14 +207,16 @@ internal static class ScenarioReader
             seed ??= own;
         }
 
-        FlagValue[] flags =
-        [
-            new(SeedKey, "--seed", $"{seed ?? 1}", IsNumber: true) { IsFallback = seed is null },
-            new("emulation.task_state.follow_capabilities", path, "true", IsNumber: false)
-            {
-                IsFallback = true,
-            },
-        ];
+        var seedFlag = new FlagValue(SeedKey, "--seed", $"{seed ?? 1}", IsNumber: true)
+        {
+            IsFallback = seed is null,
+        };
+        const string CapabilitiesKey = "emulation.task_state.follow_capabilities";
+        var capabilitiesFlag = new FlagValue(CapabilitiesKey, path, "true", IsNumber: false)
+        {
+            IsFallback = true,
+        };
+        FlagValue[] flags = [seedFlag, capabilitiesFlag];
         var table = root.Table("cluster");
         if (root.TryRead("config", OptionTypes.File, out var config) && config is not null)
         {

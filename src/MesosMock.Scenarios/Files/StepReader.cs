@@ -138,7 +138,7 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
         Within = table.ReadDuration("within") ?? Step.WithinDefault,
         Late = table.ReadDuration("late"),
         Down = table.ReadDuration("down") ?? TimeSpan.Zero,
-        IsOptional = table.TryRead("optional", OptionTypes.Boolean, out var isSet) && isSet,
+        IsOptional = table.TryRead("optional", OptionTypes.Boolean, out var optional) && optional,
         Hold = table.ReadDuration("hold") ?? TimeSpan.Zero,
         Every = ReadInterval(table),
         Times = ReadRounds(table, step.Verb),
@@ -208,14 +208,15 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
     private static void CheckKeys(ScenarioTable table, Step step)
     {
         var (verb, own) = Verbs[(int)step.Verb];
-        foreach (var key in table.Keys.Intersect(AllKeys).Except([verb, .. ForAll]))
+        var verbSpecificKeys = table.Keys.Intersect(AllKeys).Except([verb, .. ForAll]);
+        var isDoWithoutWhen = step.Verb == Verb.Do && table.Find("when") is null;
+        foreach (var key in verbSpecificKeys)
         {
             var problem = key switch
             {
                 _ when !own.Contains(key) =>
                     $"{key} does not go with {verb}; it is for {ListVerbsWith(key)}",
-                "within" or "since" or "because"
-                    when step.Verb == Verb.Do && table.Find("when") is null =>
+                "within" or "since" or "because" when isDoWithoutWhen =>
                     $"{key} needs a when in a step with do",
                 "times" when table.Find("every") is null => "times needs every",
                 "late" when step.Late <= step.Within =>
@@ -290,15 +291,26 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
     private Step ReadLines(ScenarioTable table, Step step, string key)
     {
         var given = table.Find(key);
-        TomlValue?[] values = given is TomlArray { Items: [_, ..] items } ? [.. items] : [given];
+        TomlValue?[] values = [given];
+        if (given is TomlArray array && array.Items.Count > 0)
+        {
+            values = [.. array.Items];
+        }
+
         var needsFramework = step.Expression is not null;
-        string[] lines =
-            [.. values.Select(value => ReadText(table, key, value, RecordLine)).OfType<string>()];
+        List<string> lines = [];
+        foreach (var item in values)
+        {
+            if (ReadText(table, key, item, RecordNeedsAndFindProblem) is { } text)
+            {
+                lines.Add(text);
+            }
+        }
+
         _isDisturbed |= lines.Any(line => line != Step.Work);
         return step with { Lines = lines, NeedsFramework = needsFramework };
 
-        // Records what a line needs, and returns its mistake; null for none.
-        string? RecordLine(string line)
+        string? RecordNeedsAndFindProblem(string line)
         {
             if (line is Step.Work or Step.Restart or Step.Pause)
             {
@@ -352,7 +364,7 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
             return "steady cannot be used in a never: each do makes it false";
         }
 
-        return MarkAsLearned(SteadyCondition.Word);
+        return LearnAndFindProblem(SteadyCondition.Word);
     }
 
     private IEnumerable<KeyValuePair<string, string>> ReadCounts(ScenarioTable table)
@@ -417,7 +429,7 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
         var problem = check(filled);
         if (problem is null && Template.NamesIn(text.Value).Contains(Template.Replicas))
         {
-            problem = MarkAsLearned("{level}");
+            problem = LearnAndFindProblem("{level}");
         }
 
         if (problem is not null)
@@ -430,7 +442,7 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
     }
 
     /// <returns>The mistake, if it is too late to learn what is healthy.</returns>
-    private string? MarkAsLearned(string word)
+    private string? LearnAndFindProblem(string word)
     {
         var isLate = _isDisturbed && !_isLearned;
         _isLearned = true;

@@ -22,7 +22,7 @@ internal static partial class Template
     public static bool IsName(string text) => Name().IsMatch(text);
 
     /// <summary>The names in a text, each once.</summary>
-    public static IEnumerable<string> NamesIn(string text) => Place().Matches(text)
+    public static IEnumerable<string> NamesIn(string text) => Placeholder().Matches(text)
         .Select(match => match.Groups["name"])
         .Where(name => name.Success)
         .Select(name => name.Value)
@@ -31,7 +31,7 @@ internal static partial class Template
     /// <summary>Whether the values stay within <see cref="FilledLengthMax"/>.</summary>
     public static bool Fits(string text, Func<string, string?> valueOf)
     {
-        var values = Place().Matches(text)
+        var values = Placeholder().Matches(text)
             .Select(match => valueOf(match.Groups["name"].Value) ?? "");
         return values.Sum(value => (long)value.Length) <= FilledLengthMax;
     }
@@ -40,7 +40,7 @@ internal static partial class Template
     /// <param name="text">The text.</param>
     /// <param name="valueOf">The value of a name; null leaves the name as it is.</param>
     public static string Fill(string text, Func<string, string?> valueOf) =>
-        Place().Replace(text, match =>
+        Placeholder().Replace(text, match =>
         {
             var name = match.Groups["name"];
             if (!name.Success)
@@ -54,7 +54,7 @@ internal static partial class Template
 
     // Matches a doubled brace, or a name in braces such as {task}.
     [GeneratedRegex("""\{\{|\}\}|\{(?<name>[^{}]*)\}""")]
-    private static partial Regex Place();
+    private static partial Regex Placeholder();
 
     [GeneratedRegex("""^[A-Za-z_][A-Za-z0-9_-]*\z""")]
     private static partial Regex Name();

@@ -114,9 +114,8 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
             table.Report("because", $"because is {because.TypeName}; allowed: a text");
         }
 
-        return table.TryRead("verdict", Word, out var word)
-            ? new(word, (because as TomlString)?.Value ?? "")
-            : null;
+        var reason = because is TomlString text ? text.Value : "";
+        return table.TryRead("verdict", Word, out var word) ? new KnownFailure(word, reason) : null;
     }
 
     /// <returns>Null for a result that needs no excuse.</returns>

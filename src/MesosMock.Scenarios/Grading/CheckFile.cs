@@ -201,8 +201,11 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     }
 
     /// <summary>A step that only lets time pass.</summary>
-    public static CheckStep Pause(TimeSpan time) =>
-        new($"after = '{DurationText.Format(time)}', need = 'count(agent(*)) >= 0'");
+    public static CheckStep Pause(TimeSpan time)
+    {
+        const string AlwaysTrue = "count(agent(*)) >= 0";
+        return new CheckStep($"after = '{DurationText.Format(time)}', need = '{AlwaysTrue}'");
+    }
 
     /// <summary>The text of a scenario file, with those variables that its steps use.</summary>
     public static string Write(
@@ -223,8 +226,9 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     {
         CheckStep[] lint =
             [new("never = 'lint(error)'"), new("never = 'lint(warning)', otherwise = 'weak'")];
+        var afterOpening = Steps.Skip(Opening.Count);
         return $"# {check.Description}\nname = '{check.Id}'\n"
-            + Write([.. Opening, .. lint, .. Steps.Skip(Opening.Count)], Variables)
+            + Write([.. Opening, .. lint, .. afterOpening], Variables)
             + string.Concat(GradeCluster.LinesOf(plan.Server).Select(line => $"{line}\n"));
     }
 

@@ -12,6 +12,8 @@ internal sealed class GradeReports(GradeResult grade) : IReports
 
     private FrameworkFacts Facts => grade.Facts;
 
+    private IEnumerable<CheckResult> NoteworthyFirst => grade.Noteworthy.Union(grade.Checks);
+
     private string Kind => Facts.AbortReason is null ? TextTypes.WordOf(Facts.Kind) : "";
 
     public void WriteJson(Stream stream) => JsonParts.WriteReport(stream, json =>
@@ -34,22 +36,21 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         json.Write(grade.LateFindings);
     });
 
-    public void WriteJUnit(Stream stream) => JUnitFile.Write(
-        stream,
-        Title,
-        [
-            new JUnitSuite(
-                Title,
-                grade.Duration,
-                [
-                    ("framework", Facts.Seen.Name ?? ""),
-                    ("seed", $"{grade.Plan.Server.Cluster.Seed}"),
-                    ("kind", Kind),
-                    ("level", $"{Facts.Seen.Replicas}"),
-                ],
-                [.. grade.Checks.Select(CaseOf), .. CasesOfRun()],
-                GradeText.Summary(grade)),
-        ]);
+    public void WriteJUnit(Stream stream)
+    {
+        var suite = new JUnitSuite(
+            Title,
+            grade.Duration,
+            [
+                ("framework", Facts.Seen.Name ?? ""),
+                ("seed", $"{grade.Plan.Server.Cluster.Seed}"),
+                ("kind", Kind),
+                ("level", $"{Facts.Seen.Replicas}"),
+            ],
+            [.. grade.Checks.Select(CaseOf), .. CasesOfRun()],
+            GradeText.Summary(grade));
+        JUnitFile.Write(stream, Title, [suite]);
+    }
 
     public void WriteHtml(Stream stream) => HtmlPage.Write(
         stream,
@@ -60,7 +61,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
             GradeText.Settings(grade),
             .. GradeText.Rest(grade),
         ],
-        [.. grade.Noteworthy.Union(grade.Checks).Select(SectionOf)]);
+        [.. NoteworthyFirst.Select(SectionOf)]);
 
     /// <summary>The workflow commands that make GitHub show what failed or was weak.</summary>
     public IEnumerable<string> Annotations()

@@ -188,7 +188,7 @@ internal static class GradeText
             var idsByReason = grade.Checks
                 .Where(check => check.Verdict == verdict)
                 .GroupBy(check => check.Sentence, check => check.Check.Id);
-            var groups = idsByReason.Select(ids => $"{JudgementText.List([.. ids])} ({ids.Key})");
+            var groups = idsByReason.Select(ids => ListWithReason([.. ids], reason: ids.Key));
             yield return $"{title}: {string.Join("; ", groups)}";
         }
 
@@ -210,6 +210,9 @@ internal static class GradeText
                 + string.Join(", ", grade.NowPassing.Select(check => check.Check.Id));
         }
     }
+
+    private static string ListWithReason(string[] ids, string reason) =>
+        $"{JudgementText.List(ids)} ({reason})";
 
     private static string Parts(params (int Count, string What)[] parts) => string.Join(
         ", ", parts.Where(part => part.Count > 0).Select(part => $"{part.Count} {part.What}"));

@@ -136,19 +136,17 @@ internal sealed class Grader(
             .ToHashSet();
         var checks = plan.Checks.Select(check =>
             results.GetValueOrDefault(check) ?? new CheckResult(check, verdictOfRest, why));
-        return new(plan, _facts, [.. checks])
+        var unplanned = Results
+            .Where(result => !plan.Checks.Contains(result.Check))
+            .Where(result => result.Verdict is Verdict.Weak or Verdict.Fail or Verdict.Unclear);
+        var lateFindings = findings
+            .Where(proven => proven.Finding.Severity > Severity.Hint)
+            .Where(proven => !countedRules.Contains(proven.Finding.Rule));
+        return new GradeResult(plan, _facts, [.. checks])
         {
             HasNoFramework = _baseline is not null && _facts.Seen.Info is null,
-            Unplanned =
-            [
-                .. Results.Where(result => !plan.Checks.Contains(result.Check)
-                    && result.Verdict is Verdict.Weak or Verdict.Fail or Verdict.Unclear),
-            ],
-            LateFindings =
-            [
-                .. findings.Where(proven => proven.Finding.Severity > Severity.Hint
-                    && !countedRules.Contains(proven.Finding.Rule)),
-            ],
+            Unplanned = [.. unplanned],
+            LateFindings = [.. lateFindings],
         };
     }
 

@@ -111,8 +111,8 @@ internal sealed class LivePlay(
 
         // The bed owns the runner, and ends it.
         var runner = live.CreateRunner(_framework, OnAction);
-        var started = Task.FromResult<IScenarioRunner>(runner);
-        await using var bed = new TestBed(plan, (_, _, _) => started, check.Id, cancellationToken);
+        MockStarter useRunner = (_, _, _) => Task.FromResult<IScenarioRunner>(runner);
+        await using var bed = new TestBed(plan, useRunner, check.Id, cancellationToken);
         await bed.StartAsync(_framework.Facts.Kind);
 
         // The framework may have no service, which only shows when it is steady.
@@ -264,7 +264,8 @@ internal sealed class LivePlay(
             item.Kind is ActiveChangeKind.Fault or ActiveChangeKind.Framework
             || item.Condition is AgentCondition.CutOff or AgentCondition.Deactivated);
         var linesBefore = before.ActiveChanges.Select(item => item.EndLine);
-        foreach (var line in healable.Select(item => item.EndLine).Except(linesBefore))
+        var newLines = healable.Select(item => item.EndLine).Except(linesBefore);
+        foreach (var line in newLines)
         {
             var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
             Server.Console.Act(line, _ => done.SetResult());

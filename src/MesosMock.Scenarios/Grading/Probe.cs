@@ -180,8 +180,9 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             new Assumptions(),
             new CheckStep("do = 'tasks force task({task}) FINISHED'"),
             new CheckStep("need = 'steady', within = '35s'"));
-        var finished = LastRun.Timeline.Lanes.FirstOrDefault(
-            lane => lane.Kind == LaneKind.Task && lane.HasEnded)?.Work;
+        var endedTask = LastRun.Timeline.Lanes.FirstOrDefault(
+            lane => lane.Kind == LaneKind.Task && lane.HasEnded);
+        var finished = endedTask?.Work;
         var hasRunAgain = LastRun.Framework.Naming != WorkCensus.NumbersOnly
             && LastRun.Timeline.Launches.Any(lane => lane.Work == finished);
         if (isAsBefore && hasRunAgain)

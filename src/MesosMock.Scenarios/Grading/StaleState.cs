@@ -11,6 +11,9 @@ internal static partial class StaleState
     public const string Advice =
         $"it subscribed with the id from an earlier mock, so it has old state. {Remedy}";
 
+    private const string Uuid = "[0-9a-f]{8}(-[0-9a-f]{4,12}){4}";
+    private const string Counter = "[0-9]{4,}";
+
     public static bool IsShownBy(SeenFramework framework) =>
         framework.FirstId is { } id && IdOfMaster().IsMatch(id);
 
@@ -55,6 +58,6 @@ internal static partial class StaleState
 
     // Matches an id that a master gives out: a UUID and a counter such as -0001. An id that the
     // framework has chosen itself does not show old state.
-    [GeneratedRegex(@"^[0-9a-f]{8}(-[0-9a-f]{4,12}){4}-[0-9]{4,}\z")]
+    [GeneratedRegex($@"^{Uuid}-{Counter}\z")]
     private static partial Regex IdOfMaster();
 }

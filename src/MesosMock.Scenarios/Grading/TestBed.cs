@@ -77,8 +77,9 @@ internal sealed class TestBed(
             ?? throw new InvalidOperationException(string.Join("; ", loaded.Problems));
         assumptions ??= scenario.Assumptions with { IsSupervised = plan.IsSupervised };
         assumptions = assumptions with { Name = plan.Framework, EndsAtFailure = true };
-        var result = await _runner!.PlayAsync( // all callers start one first
-            scenario with { Assumptions = assumptions }, cancellationToken);
+        scenario = scenario with { Assumptions = assumptions };
+        var runner = _runner!; // all callers start one first
+        var result = await runner.PlayAsync(scenario, cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
         foreach (var proven in CheckVerdict.FindingsOf(result))
         {

@@ -61,7 +61,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         [PosixSignal.SIGQUIT, PosixSignal.SIGINT, PosixSignal.SIGTERM];
 
     // .NET cannot give a child a process group, by which its orphans could be found.
-    private static readonly string? NewSession = OperatingSystem.IsWindows()
+    private static readonly string? SetsidPath = OperatingSystem.IsWindows()
         ? null
         : Array.Find(["/usr/bin/setsid", "/bin/setsid"], File.Exists);
 
@@ -104,11 +104,11 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         var program = start.FileName;
 
         // Arguments in one text cannot be combined with a list, and then it gets no group.
-        if (options.MayHaveGroup && NewSession is not null && start.Arguments.Length == 0)
+        if (options.MayHaveGroup && SetsidPath is not null && start.Arguments.Length == 0)
         {
             start.ArgumentList.Insert(0, "--");
             start.ArgumentList.Insert(1, program);
-            start.FileName = NewSession;
+            start.FileName = SetsidPath;
             _hasGroup = true;
         }
 
@@ -271,12 +271,12 @@ internal sealed partial class ChildProcess : IFrameworkProcess
 
     private static Process? StartGuard(int group)
     {
-        if (NewSession is null)
+        if (SetsidPath is null)
         {
             return null;
         }
 
-        var start = new ProcessStartInfo(NewSession, ["--", "/bin/sh", "-c", Guard, $"{group}"])
+        var start = new ProcessStartInfo(SetsidPath, ["--", "/bin/sh", "-c", Guard, $"{group}"])
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,

@@ -59,8 +59,13 @@ internal sealed class StarvationMeter(string root = "/proc")
                 var waited = File.ReadAllText($"{thread}/schedstat").Split(' ')[1];
                 var nanoseconds = long.Parse(waited, CultureInfo.InvariantCulture);
                 waits[thread] = nanoseconds / TimeSpan.NanosecondsPerTick;
-                foreach (var child in ChildrenOf(thread).TakeWhile(_ => waits.Count < ThreadsMax))
+                foreach (var child in ChildrenOf(thread))
                 {
+                    if (waits.Count >= ThreadsMax)
+                    {
+                        break;
+                    }
+
                     CollectWaits(child, waits);
                 }
             }

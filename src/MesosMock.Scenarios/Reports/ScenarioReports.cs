@@ -4,27 +4,18 @@ namespace MesosMock.Scenarios.Reports;
 
 /// <summary>The reports of scenarios for files.</summary>
 /// <param name="results">What came of the scenarios.</param>
-/// <param name="again">The words of the command that repeats one.</param>
+/// <param name="commandFor">The words of the command that repeats one.</param>
 internal sealed class ScenarioReports(
-    IReadOnlyList<ScenarioResult> results, Func<Scenario, IReadOnlyList<string>> again) : IReports
+    IReadOnlyList<ScenarioResult> results, Func<Scenario, IReadOnlyList<string>> commandFor)
+    : IReports
 {
     private const string Title = "mesosmock scenario";
 
     public void WriteJson(Stream stream) => JsonParts.WriteReport(stream, WriteScenarios);
 
     /// <summary>A file is a suite, and its claims are the cases.</summary>
-    public void WriteJUnit(Stream stream) => JUnitFile.Write(
-        stream,
-        Title,
-        results.Select(result => new JUnitSuite(
-            NameOf(result.Scenario),
-            result.Duration,
-            [
-                ("seed", $"{result.Scenario.Server.Cluster.Seed}"),
-                ("level", $"{result.Framework.Replicas}"),
-            ],
-            [.. CasesOf(result)],
-            TextReport.End(result, again(result.Scenario)))));
+    public void WriteJUnit(Stream stream) =>
+        JUnitFile.Write(stream, Title, results.Select(SuiteOf));
 
     public void WriteHtml(Stream stream) => HtmlPage.Write(
         stream, Title, [.. results.Select(TextReport.Summarize)], [.. results.Select(SectionOf)]);
@@ -37,7 +28,7 @@ internal sealed class ScenarioReports(
         json.WriteString("name", result.Scenario.Name);
         json.WriteString("file", result.Scenario.File);
         json.WriteNumber("seed", result.Scenario.Server.Cluster.Seed);
-        json.WriteString("again", TerminalLines.Join(again(result.Scenario)));
+        json.WriteString("again", TerminalLines.Join(commandFor(result.Scenario)));
         json.WriteString("verdict", ScenarioResult.WordOf(result.Verdict));
         json.WriteSeconds("seconds", result.Duration.TotalSeconds);
         json.WriteString("trouble", result.AbortReason);
@@ -63,6 +54,17 @@ internal sealed class ScenarioReports(
         json.Write(result.Findings);
         json.Write(result.Timeline);
     }
+
+    private JUnitSuite SuiteOf(ScenarioResult result) => new(
+        Name: NameOf(result.Scenario),
+        Duration: result.Duration,
+        Properties:
+        [
+            ("seed", $"{result.Scenario.Server.Cluster.Seed}"),
+            ("level", $"{result.Framework.Replicas}"),
+        ],
+        Cases: [.. CasesOf(result)],
+        Output: TextReport.End(result, commandFor(result.Scenario)));
 
     /// <summary>GitLab keeps only one of two cases with the same names.</summary>
     private string NameOf(Scenario scenario)
@@ -125,6 +127,12 @@ internal sealed class ScenarioReports(
         return step.Because ?? details;
     }
 
+    private static string NoteOf(StepResult step)
+    {
+        var outcome = string.Join("; ", [ScenarioResult.WordOf(step.Verdict), .. step.Details]);
+        return $"{step.Step.Number}. {step.Text}: {outcome}";
+    }
+
     private HtmlSection SectionOf(ScenarioResult result)
     {
         var notPassed = result.Steps.Where(step => step.Verdict > Verdict.Pass).ToList();
@@ -138,16 +146,12 @@ internal sealed class ScenarioReports(
         {
             Description = $"{result.Scenario.File}, seed {result.Scenario.Server.Cluster.Seed}",
             Duration = result.Duration,
-            Notes =
-            [
-                .. result.Steps.Select(step => $"{step.Step.Number}. {step.Text}: "
-                    + string.Join("; ", [ScenarioResult.WordOf(step.Verdict), .. step.Details])),
-            ],
+            Notes = [.. result.Steps.Select(NoteOf)],
             Timeline = result.Timeline,
             Evidence = worst?.Evidence ?? result.Evidence,
             Findings = result.Findings,
             Output = result.Verdict == Verdict.Pass ? [] : result.Output,
-            Again = again(result.Scenario),
+            Again = commandFor(result.Scenario),
         };
     }
 }

@@ -141,11 +141,11 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
     }
 
     /// <summary>A task that only ran is of interest if another one did the same work.</summary>
-    private static IEnumerable<Lane> ShownOf(IGrouping<string, Lane> work)
+    private static IEnumerable<Lane> ShownOf(IGrouping<string, Lane> tasksOfWork)
     {
-        var disturbed = work.Where(lane => !IsCalm(lane));
-        var hasOneCalmTask = work.Count(IsCalm) == 1;
-        return hasOneCalmTask && disturbed.Any() ? work : disturbed;
+        var disturbed = tasksOfWork.Where(lane => !IsCalm(lane));
+        var showsCalmTaskToo = tasksOfWork.Count(IsCalm) == 1 && disturbed.Any();
+        return showsCalmTaskToo ? tasksOfWork : disturbed;
     }
 
     private static bool IsCalm(Lane lane) =>

@@ -5,9 +5,9 @@ namespace MesosMock.Scenarios.Running;
 /// the reply leaves, so a process that is stopped in that turn never learns that its call arrived.
 /// </summary>
 /// <param name="step">The step.</param>
-/// <param name="start">Starts to watch an expression from now on; null if it is invalid.</param>
+/// <param name="startWatch">Watches an expression from now on; null if it is invalid.</param>
 /// <param name="act">Runs a line that may have variables.</param>
-internal sealed class CrashWatch(Step step, Func<string, Watch?> start, Action<string> act)
+internal sealed class CrashWatch(Step step, Func<string, Watch?> startWatch, Action<string> act)
 {
     // After an event the framework may store something and then call. That call is not applied.
     private const string DropNextCall =
@@ -15,7 +15,7 @@ internal sealed class CrashWatch(Step step, Func<string, Watch?> start, Action<s
 
     private static readonly TimeSpan ReactionTime = TimeSpan.FromSeconds(1);
 
-    private Watch? _watch = start(step.Following ?? step.Expression ?? "");
+    private Watch? _watch = startWatch(step.Following ?? step.Expression ?? "");
     private bool _awaitsPrecondition = step.Following is not null;
     private Instant? _reactionEnd;
 
@@ -43,7 +43,7 @@ internal sealed class CrashWatch(Step step, Func<string, Watch?> start, Action<s
 
         if (_awaitsPrecondition)
         {
-            _watch = start(step.Expression ?? "");
+            _watch = startWatch(step.Expression ?? "");
             _awaitsPrecondition = false;
             return false;
         }
@@ -54,7 +54,7 @@ internal sealed class CrashWatch(Step step, Func<string, Watch?> start, Action<s
             return true;
         }
 
-        _watch = start("fault(call.hang)");
+        _watch = startWatch("fault(call.hang)");
         _reactionEnd = now + ReactionTime;
         act(DropNextCall);
         return false;

@@ -74,7 +74,11 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     public bool IsStarted => host.IsStarted;
 
     /// <summary>Null while it runs, and if its supervisor starts it again.</summary>
-    public int? ExitCode => host.ExitCode is { } code && !IsRestartedAfter(code) ? code : null;
+    public int? ExitCode => host.ExitCode switch
+    {
+        { } code when !IsRestartedAfter(code) => code,
+        _ => null,
+    };
 
     public bool IsRestartDue => host.ExitCode is { } code && IsRestartedAfter(code);
 
@@ -285,9 +289,9 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     /// <summary>The value of a built-in variable now; null if it has none yet.</summary>
     public string? Find(string variable) => variable switch
     {
-        Template.Framework => _judge is { Framework.Id: var id }
-            ? SelectorWriter.Quote(id.Value)
-            : null,
+        Template.Framework => _judge is null
+            ? null
+            : SelectorWriter.Quote(_judge.Framework.Id.Value),
         Template.Agent => FindBusiestAgent(),
         Template.Task =>
             Running.Select(task => SelectorWriter.Quote(task.Id.Value)).FirstOrDefault(),

@@ -132,7 +132,7 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
     private static Evidence EvidenceOf(JournalEntry entry)
     {
         var time = DateTime.UnixEpoch.AddTicks(entry.Time.Ticks);
-        var text = PrefixOf(entry.Kind) + ShortId.Shorten(Shorten(entry).Text);
+        var text = PrefixOf(entry.Kind) + ShortId.Shorten(WithShortIds(entry).Text);
         return new Evidence(entry.Sequence, time, text, LeftOut: 0);
     }
 
@@ -163,7 +163,7 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
     };
 
     /// <summary>Ids of agents and offers lose the master's id, as in selectors.</summary>
-    private static JournalEntry Shorten(JournalEntry entry)
+    private static JournalEntry WithShortIds(JournalEntry entry)
     {
         if (entry.Agent is { } agent)
         {

@@ -68,13 +68,13 @@ internal sealed class StepResults(
             timeline.Lanes.Where(lane => lane is { Kind: LaneKind.Task, Damage: not null });
         var steps =
             scenario.AllSteps.Select(step => _results.GetValueOrDefault(step.Number) ?? skip(step));
-        return new(scenario, [.. steps])
+        var cursor = new JournalCursor(journal, after: firstEntry);
+        return new ScenarioResult(scenario, [.. steps])
         {
             Framework = subject.Describe(),
             Standstill = subject.Standstill,
             Timeline = timeline,
-            Evidence = new JournalCursor(journal, firstEntry)
-                .ReadEvidence([.. damaged.Select(lane => lane.Name)]),
+            Evidence = cursor.ReadEvidence([.. damaged.Select(lane => lane.Name)]),
         };
     }
 }

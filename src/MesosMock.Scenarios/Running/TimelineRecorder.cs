@@ -110,12 +110,14 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
         _now,
         [
             _stream,
-            .. _agents.Values.Where(lane => lane.Stretches.Count > 1).Take(LanesMax),
+            .. _agents.Values.Where(HasChangedState).Take(LanesMax),
             .. _tasks,
         ],
         _marks,
         _messages,
         _isIncomplete);
+
+    private static bool HasChangedState(Lane lane) => lane.Stretches.Count > 1;
 
     private static bool IsCallOrOffers(in JournalEntry entry) =>
         entry.Kind == JournalKind.Call || entry.Type == Timeline.Offers;

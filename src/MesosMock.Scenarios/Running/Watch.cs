@@ -13,7 +13,8 @@ internal sealed class Watch(
     Step step, WaitExpression expression, IClusterJournal journal, long since, TimeSpan began)
 {
     // These conditions cannot change once the framework has exited.
-    private static readonly string[] OfFramework = [SteadyCondition.Word, ProcessCondition.Word];
+    private static readonly string[] SettledByExit =
+        [SteadyCondition.Word, ProcessCondition.Word];
 
     private readonly JournalCursor _cursor = new(journal, since);
     private TimeSpan? _heldFrom;
@@ -147,7 +148,7 @@ internal sealed class Watch(
     }
 
     private bool EndsAtExit(FrameworkUnderTest subject) =>
-        subject.Assumptions.EndsAtFailure || expression.Words.IsSubsetOf(OfFramework);
+        subject.Assumptions.EndsAtFailure || expression.Words.IsSubsetOf(SettledByExit);
 
     private string ExplainUnmet(Deadline deadline)
     {
