@@ -170,7 +170,8 @@ internal sealed class LineFile : IDisposable
         if (mode == FileMode.Append && OperatingSystem.IsLinux())
         {
             // Without O_APPEND, .NET would overwrite what another process has just appended.
-            _ = Fcntl((int)file.SafeFileHandle.DangerousGetHandle(), SetFlags, AppendFlag);
+            var descriptor = (int)file.SafeFileHandle.DangerousGetHandle();
+            _ = Fcntl(descriptor, SetFlags, AppendFlag);
         }
 
         if (mode == FileMode.Create)
