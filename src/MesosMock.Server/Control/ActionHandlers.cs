@@ -73,7 +73,9 @@ internal sealed class ActionHandlers(EndpointServices services)
         string[] given = [.. lines.EnumerateArray().Select(line => line.GetString() ?? "")];
         var reasons = await services.Loop.ReadAsync(cluster => cluster.FindRefusals(given));
         var forecasts = await services.Loop.ReadAsync(cluster => cluster.Predict(given));
-        var refusals = reasons.Zip(given, (reason, line) => FindForbidden(line) ?? reason).ToList();
+        var refusals = given
+            .Zip(reasons, (line, reason) => RefuseIfForbidden(line) ?? reason)
+            .ToList();
         return ControlAnswer.Create(json =>
         {
             json.WriteStrings("reasons", refusals.Select(refusal => refusal?.Message));
@@ -82,7 +84,7 @@ internal sealed class ActionHandlers(EndpointServices services)
         });
     }
 
-    private ActionRefusal? FindForbidden(string line)
+    private ActionRefusal? RefuseIfForbidden(string line)
     {
         var reason = services.ForbidAction(line);
         return reason is null

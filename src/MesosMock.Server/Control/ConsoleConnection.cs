@@ -8,7 +8,7 @@ namespace MesosMock.Server.Control;
 /// events it already has. Lives as long as its connection. Snapshots are only made on request, so a
 /// slow console gets fewer.
 /// </summary>
-internal sealed class ConsoleConnection(EndpointServices services, int number)
+internal sealed class ConsoleConnection(EndpointServices services, int connectionNumber)
 {
     // The size of a part of a large snapshot, so that not much more waits to be sent.
     private const int AnswerSize = 512 * 1024;
@@ -34,7 +34,8 @@ internal sealed class ConsoleConnection(EndpointServices services, int number)
     private int _partNumber;
 
     /// <summary>Identifies the last answer: <see cref="SnapshotHeaders.Part"/>.</summary>
-    public string Part => string.Create(CultureInfo.InvariantCulture, $"{number}.{_partNumber}");
+    public string Part =>
+        string.Create(CultureInfo.InvariantCulture, $"{connectionNumber}.{_partNumber}");
 
     /// <summary>The next part of a snapshot, or the first one of the next snapshot.</summary>
     public async Task<ReadOnlyMemory<byte>> NextAsync(CancellationToken cancellation)

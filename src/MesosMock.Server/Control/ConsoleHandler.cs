@@ -64,8 +64,7 @@ internal sealed class ConsoleHandler(EndpointServices services)
         }
 
         // A proxy may send requests of several consoles over one connection.
-        if (found is ConsoleConnection connection
-            && connection.Part == RequestQuery.Of(context)["after"])
+        if (found is ConsoleConnection connection && connection.Part == LastPartReceived(context))
         {
             return connection;
         }
@@ -75,6 +74,9 @@ internal sealed class ConsoleHandler(EndpointServices services)
         items[Key] = newConnection;
         return newConnection;
     }
+
+    private static string? LastPartReceived(HttpContext context) =>
+        RequestQuery.Of(context)["after"];
 
     /// <summary>Counts a console until its connection closes, unless there are too many.</summary>
     private bool TryAttach(HttpContext context)

@@ -94,10 +94,10 @@ internal sealed class JournalHandlers(EndpointServices services)
     private async Task<bool> WaitForEntryAsync(long after, CancellationToken stop)
     {
         using var both = CancellationTokenSource.CreateLinkedTokenSource(stop, services.Stopping);
-        var next = services.Journal.WaitAsync(after);
-        await next.WaitAsync(KeepAlive, services.Streams.Time, both.Token)
-            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return next.IsCompleted;
+        var nextEntry = services.Journal.WaitAsync(after);
+        var entryOrTimeout = nextEntry.WaitAsync(KeepAlive, services.Streams.Time, both.Token);
+        await entryOrTimeout.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return nextEntry.IsCompleted;
     }
 
     /// <returns>Whether the client is still connected.</returns>

@@ -8,10 +8,11 @@ namespace MesosMock.Server.Control;
 internal static class OpenApiDocument
 {
     private const string ResourceName = "MesosMock.Server.Control.openapi.json";
-    private const string Server = "\"servers\": [{ \"url\": \"";
+    private const string UrlStart = "\"servers\": [{ \"url\": \"";
 
-    // The document before and after the start of the server's URL.
-    private static readonly string[] Halves = Read().Split(Server, 2);
+    private static readonly string[] Halves = Read().Split(UrlStart, count: 2);
+    private static readonly string BeforeOrigin = Halves[0] + UrlStart;
+    private static readonly string AfterOrigin = Halves[1];
 
     /// <summary>
     /// Sends the document. Its server is the address that the client used, since most
@@ -22,7 +23,7 @@ internal static class OpenApiDocument
         var host = context.Request.Host;
         var url = host.HasValue ? $"{context.Request.Scheme}://{host}" : "";
         var origin = JsonEncodedText.Encode(url, JournalJson.Options.Encoder);
-        var body = Encoding.UTF8.GetBytes($"{Halves[0]}{Server}{origin}{Halves[1]}");
+        var body = Encoding.UTF8.GetBytes($"{BeforeOrigin}{origin}{AfterOrigin}");
         await PlainResponse.SendAsync(context, StatusCodes.Status200OK, MediaType.Json, body);
         return null;
     }

@@ -47,8 +47,7 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         WriteAgents();
         WriteTasks();
         WriteList("frameworks", view.Frameworks.Take(RowsMax), view.Frameworks.Count, Write);
-        var faults = view.Faults
-            .Where(fault => fault.State is not (FaultState.Healed or FaultState.Expired)).ToArray();
+        var faults = view.Faults.Where(fault => !IsOver(fault)).ToArray();
         WriteList("faults", faults.Take(RowsMax), faults.Length, state.Write);
         var findings = view.Lint.Findings;
         WriteList("findings", findings.Take(FindingsMax), findings.Count, Write);
@@ -60,6 +59,9 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         WriteEvents(services.Journal);
         json.WriteEndObject();
     }
+
+    private static bool IsOver(FaultView fault) =>
+        fault.State is FaultState.Healed or FaultState.Expired;
 
     private static bool IsReachable(AgentView agent) => agent.IsConnected && !agent.IsPartitioned;
 

@@ -31,13 +31,14 @@ internal sealed class WaitHandler(EndpointServices services)
             return ControlAnswer.BadRequest(problem);
         }
 
-        if (expression!.NeedsLinter && services.Loop.Lint is null) // Read has set the expression
+        var isLinterOff = services.Loop.Lint is null;
+        if (expression!.NeedsLinter && isLinterOff) // Read has set the expression
         {
             return LintHandlers.Off;
         }
 
-        var isFromEntry = request.Find("after")?.ValueKind == JsonValueKind.Number;
-        var wait = services.Waits.Add(expression, after, countsAllFindings: !isFromEntry);
+        var namesEntryNumber = request.Find("after")?.ValueKind == JsonValueKind.Number;
+        var wait = services.Waits.Add(expression, after, countsAllFindings: !namesEntryNumber);
         if (wait is null)
         {
             return ControlAnswer.Refuse(
@@ -58,8 +59,8 @@ internal sealed class WaitHandler(EndpointServices services)
             await services.Loop.ReadAsync(static _ => true);
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(
                 context.RequestAborted, services.Stopping);
-            var met = await wait.Met.WaitAsync(timeout, services.Streams.Time, stop.Token);
-            return ControlAnswer.Create(json => json.WriteNumber("seq"u8, met));
+            var sequence = await wait.Met.WaitAsync(timeout, services.Streams.Time, stop.Token);
+            return ControlAnswer.Create(json => json.WriteNumber("seq"u8, sequence));
         }
         catch (TimeoutException)
         {

@@ -26,7 +26,8 @@ internal sealed class AccessGuard(EndpointServices services)
             return true;
         }
 
-        if (_authorizer.Refuse(Principal.Of(context), action, value) is not { } refusal)
+        var refusal = _authorizer.Refuse(Principal.Of(context), action, value);
+        if (refusal is null)
         {
             return true;
         }
@@ -44,7 +45,8 @@ internal sealed class AccessGuard(EndpointServices services)
             return true;
         }
 
-        var isLog = $"{path}/".StartsWith($"{VirtualFiles.MasterLog}/", StringComparison.Ordinal);
+        var isLog = path == VirtualFiles.MasterLog
+            || path.StartsWith($"{VirtualFiles.MasterLog}/", StringComparison.Ordinal);
         return !isLog || Allows(context, AclAction.AccessMesosLogs);
     }
 

@@ -25,7 +25,8 @@ internal readonly struct AdvertisedAddresses(ClusterOptions options)
             return null;
         }
 
-        var isOutside = !IPAddress.IsLoopback(context.Connection.RemoteIpAddress ?? IPAddress.None);
+        var peer = context.Connection.RemoteIpAddress;
+        var isOutside = peer is null || !IPAddress.IsLoopback(peer);
         var port = ChoosePort(hostHeader, isOutside);
         var host = hostHeader.Host.Trim('[', ']');
 

@@ -56,8 +56,7 @@ internal static class EndpointTable
         View("/master/roles", "The roles that somebody uses.", RolesEndpoint.WriteAsync),
         View(WireNames.AgentsPath, "All agents, with their resources one by one.",
             AgentsEndpoint.WriteAsync),
-        new("/master/state", Any, "The whole cluster.", services =>
-            new ViewEndpoint(services, new StateEndpoint(services.Options).WriteAsync).HandleAsync),
+        new("/master/state", Any, "The whole cluster.", CreateStateHandler),
         View("/master/state-summary", "The cluster with counts instead of tasks.",
             StateSummaryEndpoint.WriteAsync),
         View("/master/tasks", "Tasks: parameters limit, offset, order, framework_id, task_id.",
@@ -138,6 +137,12 @@ internal static class EndpointTable
             var relay = new OperatorRelay(services);
             return context => relay.RelayBodyAsync(context, read);
         }
+    }
+
+    private static RequestDelegate CreateStateHandler(EndpointServices services)
+    {
+        var state = new StateEndpoint(services.Options);
+        return new ViewEndpoint(services, state.WriteAsync).HandleAsync;
     }
 
     private static EndpointRow View(string path, string help, ViewWriter write) =>

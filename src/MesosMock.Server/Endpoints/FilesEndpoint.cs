@@ -11,8 +11,8 @@ namespace MesosMock.Server.Endpoints;
 /// <c>/files/browse</c>, <c>read</c>, <c>download</c> and <c>debug</c> (src/files/files.cpp). If a
 /// path is not found, the body is empty, except for <c>download</c>.
 /// </summary>
-/// <param name="find">Finds the files that a request is about.</param>
-internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
+/// <param name="findFiles">Finds the files that a request is about.</param>
+internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> findFiles)
 {
     private const string NoPath = "Expecting 'path=value' in query.\n";
 
@@ -43,7 +43,7 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
             return;
         }
 
-        var files = await find(context);
+        var files = await findFiles(context);
         if (files.Browse(path) is not { } entries)
         {
             await PlainResponse.SendEmpty(context, StatusCodes.Status404NotFound);
@@ -55,8 +55,8 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
 
     public async Task ReadAsync(HttpContext context)
     {
-        var files = await find(context);
-        await Read(context, files);
+        var files = await findFiles(context);
+        await SendRequestedPartAsync(context, files);
     }
 
     public async Task DownloadAsync(HttpContext context)
@@ -73,7 +73,7 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
             return;
         }
 
-        var files = await find(context);
+        var files = await findFiles(context);
         var answer = files.Find(name) switch
         {
             null => PlainResponse.SendNotFound(context),
@@ -91,14 +91,14 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> find)
             return;
         }
 
-        var files = await find(context);
+        var files = await findFiles(context);
         await JsonResponse.SendAsync(context, (ref json) => Json.Texts(files.Attached, ref json));
     }
 
     private bool IsForbidden(HttpContext context, string path) =>
         _access is not null && !_access.AllowsFile(context, path);
 
-    private Task Read(HttpContext context, IFiles files)
+    private Task SendRequestedPartAsync(HttpContext context, IFiles files)
     {
         var query = RequestQuery.Of(context);
         if (query["path"] is not { Length: > 0 } name)

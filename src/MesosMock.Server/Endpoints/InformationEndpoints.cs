@@ -90,22 +90,23 @@ internal sealed class LoggingEndpoint(EndpointServices services)
             var currentLevel = await LevelAsync();
             var text = currentLevel.ToString(CultureInfo.InvariantCulture) + "\n";
             await PlainResponse.SendText(context, StatusCodes.Status200OK, text);
+            return;
         }
-        else if (Read(level, duration, out var call) is { } problem)
+
+        if (Read(level, duration, out var call) is { } problem)
         {
             await PlainResponse.SendText(context, StatusCodes.Status400BadRequest, problem + ".\n");
+            return;
         }
-        else
-        {
-            var reply = await services.OperateAsync(call);
-            if (reply.Status == StatusCodes.Status403Forbidden)
-            {
-                await PlainResponse.SendReply(context, reply);
-                return;
-            }
 
-            await PlainResponse.SendEmpty(context, StatusCodes.Status200OK);
+        var reply = await services.OperateAsync(call);
+        if (reply.Status == StatusCodes.Status403Forbidden)
+        {
+            await PlainResponse.SendReply(context, reply);
+            return;
         }
+
+        await PlainResponse.SendEmpty(context, StatusCodes.Status200OK);
     }
 
     private async ValueTask<uint> LevelAsync()

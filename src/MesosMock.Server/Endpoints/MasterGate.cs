@@ -41,8 +41,8 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
 
         var hasRedirectLoop =
             faults.Redirects.Count > 0 && faults.Redirects[^1].Location == BadLocation.Loop;
-        var redirects = self.State == MasterState.Following || hasRedirectLoop;
-        if (redirects && IsLeaderPath(path))
+        var mustRedirect = self.State == MasterState.Following || hasRedirectLoop;
+        if (mustRedirect && IsLeaderPath(path))
         {
             var reply = _redirects.Redirect(context);
             return MayBeSubscribe(context, path) && IsLinted(self, faults)
@@ -78,12 +78,12 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
             return false;
         }
 
-        if (self.Leader is not { } leader)
+        if (self.Leader is not { } leaderNumber)
         {
             return true;
         }
 
-        var leaderState = services.Loop.Masters.All[leader - 1].State;
+        var leaderState = services.Loop.Masters.All[leaderNumber - 1].State;
         return leaderState is MasterState.Leading or MasterState.Recovering or MasterState.Down;
     }
 
@@ -129,7 +129,8 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
     private Task RefuseAsync(
         HttpContext context, ServedEndpoint endpoint, Realm realm, AuthenticationFailure failure)
     {
-        if (_logged.TryAdd((realm, failure.Why), true))
+        var isNewCause = _logged.TryAdd((realm, failure.Why), true);
+        if (isNewCause)
         {
             services.Logger.AuthenticationFailed(realm.Name, failure.Reply.Status, failure.Why);
         }

@@ -50,9 +50,14 @@ internal sealed class OperatorEndpoint(EndpointServices services)
     {
         var head = new Response { Type = Enum.Parse<ResponseType>(asked.ToString()) };
         return ChunkedResponse.SendAsync(context, MediaType.Of(format), pieces =>
-            format == WireFormat.Json
-                ? LargeJsonWriter.WriteAsync(head, body, pieces)
-                : new LargeProtobufWriter().WriteAsync(head, body, pieces));
+        {
+            if (format == WireFormat.Json)
+            {
+                return LargeJsonWriter.WriteAsync(head, body, pieces);
+            }
+
+            return new LargeProtobufWriter().WriteAsync(head, body, pieces);
+        });
     }
 
     private async Task SubscribeAsync(HttpContext context, Call call, WireFormat format)
@@ -77,7 +82,7 @@ internal sealed class OperatorEndpoint(EndpointServices services)
             services.Logger.OperatorCalled(WireText.Of(call));
         }
 
-        var reply = Refuse(context, call)
+        var reply = RefuseIfForbidden(context, call)
             ?? _files.Answer(call)
             ?? await AskAsync(context, call);
         if (services.Logger.IsEnabled(LogLevel.Debug))
@@ -99,7 +104,7 @@ internal sealed class OperatorEndpoint(EndpointServices services)
     /// Authorizes the calls that the simulator cannot: it has no files, and it gets
     /// SET_LOGGING_LEVEL also from endpoints with other rules.
     /// </summary>
-    private CallReply? Refuse(HttpContext context, Call call)
+    private CallReply? RefuseIfForbidden(HttpContext context, Call call)
     {
         if (call.Type == CallType.SetLoggingLevel)
         {

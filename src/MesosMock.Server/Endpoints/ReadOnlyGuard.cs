@@ -17,8 +17,8 @@ internal static class ReadOnlyGuard
             return null;
         }
 
-        var isQuestion = ActionCatalogue.Read(line, out _) is { IsQuestion: true };
-        return isQuestion ? null : Refusal;
+        var action = ActionCatalogue.Read(line, out _);
+        return action is { IsQuestion: true } ? null : Refusal;
     }
 
     /// <summary>Passes an operator's call to the simulator, unless it is a forbidden change.
@@ -34,8 +34,8 @@ internal static class ReadOnlyGuard
         }
 
         // What a deposed master changes is lost with it.
-        var isLost = services.OwnStatus.State == MasterState.Deposed
-            && !isRead && call.Type != CallType.SetLoggingLevel;
+        var changesCluster = !isRead && call.Type != CallType.SetLoggingLevel;
+        var isLost = services.OwnStatus.State == MasterState.Deposed && changesCluster;
         return isLost
             ? CallReply.Done
             : await services.Loop.PostAsync(new Command.Operator(call) { Principal = principal });

@@ -31,9 +31,9 @@ internal sealed class RedirectEndpoint(EndpointServices services)
         var fault = services.Loop.Masters.Faults.Redirects.LastOrDefault();
         var isLastMaster = services.Master == masters.Count;
         var nextMaster = isLastMaster ? 1 : services.Master + 1;
-        var target = fault?.Location == BadLocation.Loop
-            ? nextMaster
-            : masters[services.Master - 1].Leader;
+        var self = masters[services.Master - 1];
+        var isLoop = fault?.Location == BadLocation.Loop;
+        var target = isLoop ? nextMaster : self.Leader;
         if (target is not { } number)
         {
             return NoLeader;
@@ -54,14 +54,16 @@ internal sealed class RedirectEndpoint(EndpointServices services)
 
         // /redirect leads to the leader's root. Other requests keep their path and query.
         var rest = "";
-        if (path != Path)
+        var asksForLeader = path == Path;
+        if (!asksForLeader)
         {
             rest = new PathString(path).ToUriComponent() + QueryOf(context);
         }
 
         var leader = AddressOf(masters[number - 1], context);
         context.Response.Headers.Location = LocationOf(leader, rest, fault?.Location);
-        return new(fault?.Status ?? StatusCodes.Status307TemporaryRedirect, "");
+        var status = fault?.Status ?? StatusCodes.Status307TemporaryRedirect;
+        return new CallReply(status, "");
     }
 
     /// <summary>The query as it was sent, but for characters that a header cannot hold.</summary>

@@ -147,8 +147,8 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
     /// </summary>
     private async Task ReportIfLateAsync(Task answer, string? streamId, CallType type)
     {
-        await answer.WaitAsync(SeenRequest.Unanswered.Limit, services.Streams.Time)
-            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var answerOrTimeout = answer.WaitAsync(SeenRequest.Unanswered.Limit, services.Streams.Time);
+        await answerOrTimeout.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (!answer.IsCompleted)
         {
             await ObserveAsync(new SeenRequest.Unanswered(streamId, type));

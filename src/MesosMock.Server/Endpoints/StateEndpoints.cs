@@ -61,9 +61,9 @@ internal sealed class StateEndpoint(MasterServerOptions options)
         Json.Member("hostname"u8, info.Hostname, ref json);
         Json.List("capabilities"u8, info.Capabilities, WriteCapability, ref json);
         var active = view.Agents.Count(agent => agent.IsActive);
+        var inactive = view.Agents.Count - active;
         Json.Member(WireNames.ActivatedAgents, (double)active, ref json);
-        Json.Member(
-            WireNames.DeactivatedAgents, (double)(view.Agents.Count - active), ref json);
+        Json.Member(WireNames.DeactivatedAgents, (double)inactive, ref json);
         Json.Member(
             WireNames.UnreachableAgents, (double)view.UnreachableAgents.Count, ref json);
         Json.Message("domain"u8, info.Domain, ref json);
@@ -222,15 +222,22 @@ internal static class TasksEndpoint
             .Where(task => taskId is null || task.Id.Value == taskId)
             .ToList();
         var sorted = query["order"] == "asc"
-            ? tasks.OrderBy(FirstTime)
-            : tasks.OrderByDescending(FirstTime);
+            ? tasks.OrderBy(FirstStatusTime)
+            : tasks.OrderByDescending(FirstStatusTime);
         var (start, end) = RangeOf(query, tasks.Count);
         await stream.WriteViewsAsync("tasks", sorted.Take(start..end), TaskModel.Write);
     }
 
     /// <summary>A task without a status comes before all others.</summary>
-    private static double FirstTime(TaskView task) =>
-        task.Statuses.IsEmpty ? double.MinValue : task.Statuses[0].Timestamp ?? 0;
+    private static double FirstStatusTime(TaskView task)
+    {
+        if (task.Statuses.IsEmpty)
+        {
+            return double.MinValue;
+        }
+
+        return task.Statuses[0].Timestamp ?? 0;
+    }
 
     /// <summary>
     /// Numbers are parsed as signed and used as unsigned. So -1 means all, and overflows if there

@@ -110,9 +110,14 @@ internal sealed class SubscriptionHandler(EndpointServices services)
     {
         // Kestrel also cancels this if the client only closes its sending side, which ends a stream
         // at a master, too (3rdparty/libprocess/src/process.cpp).
-        using var whenGone = context.RequestAborted.UnsafeRegister(
-            static stream => ((EventStream)stream!).Finish(StreamEnd.ByClient), stream);
+        using var whenGone = context.RequestAborted.UnsafeRegister(FinishByClient, stream);
         return await stream.Ended;
+
+        static void FinishByClient(object? state)
+        {
+            var abandoned = (EventStream)state!;
+            abandoned.Finish(StreamEnd.ByClient);
+        }
     }
 
     private async Task CloseAsync(
@@ -139,7 +144,8 @@ internal sealed class SubscriptionHandler(EndpointServices services)
         }
 
         // The simulator knows the streams that it ended; all others are reported to it.
-        if (end is not (StreamEnd.ByMaster or StreamEnd.ByFault))
+        var isEndedBySimulator = end is StreamEnd.ByMaster or StreamEnd.ByFault;
+        if (!isEndedBySimulator)
         {
             Command closed = stream is ExecutorStream
                 ? new Command.ExecutorStreamClosed(stream.Id)

@@ -132,7 +132,9 @@ internal sealed class VirtualFiles : IFiles
         // The pattern matches names such as mock20260131_001.log.
         var stem = Regex.Escape(Path.GetFileNameWithoutExtension(path));
         var extension = Regex.Escape(Path.GetExtension(path));
-        var pattern = $@"\A{stem}\d{{8}}(_\d+)?{extension}\z";
+        const string Date = @"\d{8}";
+        const string OptionalNumber = @"(_\d+)?";
+        var pattern = $@"\A{stem}{Date}{OptionalNumber}{extension}\z";
         return Directory.EnumerateFiles(directory)
             .Where(file => Regex.IsMatch(Path.GetFileName(file), pattern))
             .Max(StringComparer.Ordinal);

@@ -120,7 +120,11 @@ internal static class RequestHeader
     /// A header's value; empty if it is missing. Of several lines the last one counts
     /// (3rdparty/libprocess/src/decoder.hpp, on_header_field).
     /// </summary>
-    public static string ValueOf(StringValues header) => header is [.., { } last] ? last : "";
+    public static string ValueOf(StringValues header)
+    {
+        var last = header.Count > 0 ? header[^1] : null;
+        return last ?? "";
+    }
 }
 
 /// <summary>The two media types of the v1 API (include/mesos/http.hpp).</summary>

@@ -42,7 +42,8 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType) :
 
     public ValueTask FlushAsync()
     {
-        var threshold = _output is null ? WholeMax : PieceMax;
+        var isChunked = _output is not null;
+        var threshold = isChunked ? PieceMax : WholeMax;
         if (_buffer.WrittenCount < threshold)
         {
             return ValueTask.CompletedTask;

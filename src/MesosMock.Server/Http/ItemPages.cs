@@ -14,12 +14,13 @@ internal delegate void ItemWriter(object item, IBufferWriter<byte> output);
 internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
 {
     private const int ItemsPerPage = 64;
+    private const int PagesPerProcessor = 2;
+    private const int ProcessorsMax = 8;
 
-    private static readonly int PagesAhead = 2 * Math.Min(Environment.ProcessorCount, 8);
+    private static readonly int PagesAhead =
+        PagesPerProcessor * Math.Min(Environment.ProcessorCount, ProcessorsMax);
 
-    private readonly Queue<(ItemPage Page, ArrayBufferWriter<byte> Bytes, Task<int> Count)> _ahead =
-        [];
-
+    private readonly Queue<StartedPage> _ahead = [];
     private readonly Stack<ArrayBufferWriter<byte>> _spare = [];
 
     /// <summary>Writes one list.</summary>
@@ -56,7 +57,7 @@ internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
             CancellationToken.None,
             TaskCreationOptions.PreferFairness,
             TaskScheduler.Default);
-        _ahead.Enqueue((page, bytes, encoding));
+        _ahead.Enqueue(new StartedPage(page, bytes, encoding));
     }
 
     private async ValueTask SendOldestAsync()
@@ -81,6 +82,9 @@ internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
             await pieces.FlushAsync();
         }
     }
+
+    private readonly record struct StartedPage(
+        ItemPage Page, ArrayBufferWriter<byte> Bytes, Task<int> EncodedCount);
 }
 
 /// <summary>Some items of a list, and how they are written.</summary>

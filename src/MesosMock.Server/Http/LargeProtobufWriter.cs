@@ -45,7 +45,8 @@ internal sealed class LargeProtobufWriter
         switch (part)
         {
             case AnswerPart.Items items:
-                await new ItemPages(pieces, separator: []).WriteAsync(
+                var pages = new ItemPages(pieces, separator: []);
+                await pages.WriteAsync(
                     items.Sources,
                     (source, output) => WriteItem(items, source, field.Number, output));
                 break;
@@ -54,14 +55,14 @@ internal sealed class LargeProtobufWriter
                 output.Double(field.Number, number.Value);
                 output.Flush();
                 break;
-            case AnswerPart.Message fields:
-                var message = field.Message!.Invoke(); // a part with fields is a message
-                var length = await MeasureContentAsync(fields, message);
+            case AnswerPart.Message nested:
+                var schema = field.Message!.Invoke(); // a part with fields is a message
+                var length = await MeasureContentAsync(nested, schema);
                 WriteHead(field.Number, length, pieces.Buffer);
-                var children = fields.Fields.OrderBy(child => message.Find(child.Name)!.Number);
+                var children = nested.Fields.OrderBy(child => schema.Find(child.Name)!.Number);
                 foreach (var child in children)
                 {
-                    await WritePartAsync(child, message, pieces);
+                    await WritePartAsync(child, schema, pieces);
                 }
 
                 break;
@@ -71,11 +72,11 @@ internal sealed class LargeProtobufWriter
     /// <summary>The length of a part with its tags.</summary>
     private async Task<long> MeasurePartAsync(AnswerPart part, MessageDescriptor parent)
     {
-        if (part is AnswerPart.Message fields)
+        if (part is AnswerPart.Message nested)
         {
             var field = parent.Find(part.Name)!; // the names are those of the schema
-            var message = field.Message!.Invoke(); // a part with fields is a message
-            var length = await MeasureContentAsync(fields, message);
+            var schema = field.Message!.Invoke(); // a part with fields is a message
+            var length = await MeasureContentAsync(nested, schema);
             return HeadLength(field.Number, length) + length;
         }
 
@@ -84,7 +85,7 @@ internal sealed class LargeProtobufWriter
         return measured.Length;
     }
 
-    private async Task<long> MeasureContentAsync(AnswerPart.Message part, MessageDescriptor message)
+    private async Task<long> MeasureContentAsync(AnswerPart.Message part, MessageDescriptor schema)
     {
         if (_lengths.TryGetValue(part, out var knownLength))
         {
@@ -94,7 +95,7 @@ internal sealed class LargeProtobufWriter
         var length = 0L;
         foreach (var child in part.Fields)
         {
-            length += await MeasurePartAsync(child, message);
+            length += await MeasurePartAsync(child, schema);
         }
 
         _lengths[part] = length;

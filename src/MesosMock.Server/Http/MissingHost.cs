@@ -14,7 +14,7 @@ namespace MesosMock.Server.Http;
 /// </summary>
 internal static partial class MissingHost
 {
-    public static async Task ServeAsync(ConnectionContext connection, ConnectionDelegate http)
+    public static async Task ServeAsync(ConnectionContext connection, ConnectionDelegate next)
     {
         var transport = connection.Transport;
         var lifetime = connection.Features.Get<IConnectionLifetimeNotificationFeature>();
@@ -22,7 +22,7 @@ internal static partial class MissingHost
         var head = await PeekHeadAsync(transport.Input, stopping);
         if (head is null || HasHost(head))
         {
-            await http(connection);
+            await next(connection);
             return;
         }
 
@@ -32,7 +32,7 @@ internal static partial class MissingHost
         try
         {
             connection.Transport = new Duplex(pipe.Reader, transport.Output);
-            await http(connection);
+            await next(connection);
         }
         finally
         {
@@ -147,7 +147,8 @@ internal static partial class MissingHost
         while (count > 0 && !isAtEnd)
         {
             var result = await input.ReadAsync(cancellationToken);
-            var bytes = result.Buffer.Slice(0, Math.Min(count, result.Buffer.Length)).ToArray();
+            var length = Math.Min(count, result.Buffer.Length);
+            var bytes = result.Buffer.Slice(0, length).ToArray();
             input.AdvanceTo(result.Buffer.GetPosition(bytes.Length));
             count -= bytes.Length;
             isAtEnd = result.IsCompleted;

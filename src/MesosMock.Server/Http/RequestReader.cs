@@ -60,7 +60,8 @@ internal sealed class RequestBodyReader(long bytesMax, ILogger logger)
     private async ValueTask<RecordBuffer> CollectAsync(HttpContext context)
     {
         var announced = context.Request.ContentLength ?? 0;
-        if (announced > bytesMax && context.Request.Headers.Expect.Count > 0)
+        var awaitsContinue = context.Request.Headers.Expect.Count > 0;
+        if (announced > bytesMax && awaitsContinue)
         {
             // The client waits for "100 Continue" before it sends the body.
             throw TooLarge(context);
@@ -270,7 +271,8 @@ internal static class QueryText
             {
                 var escape = unread[..Math.Min(EscapeLength, unread.Length)];
                 var isCutOff = escape.Length < EscapeLength;
-                if (isCutOff || !TryDecodeHex(digits: escape[1..], output.AsSpan(length)))
+                var digits = escape[1..];
+                if (isCutOff || !TryDecodeHex(digits, output.AsSpan(length)))
                 {
                     return $"Malformed % escape in '{text}': '{Encoding.UTF8.GetString(escape)}'";
                 }

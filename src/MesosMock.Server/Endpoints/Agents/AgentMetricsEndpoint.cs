@@ -57,8 +57,12 @@ internal static class AgentMetrics
     {
         var executors = agent.Frameworks.SelectMany(framework => framework.Executors)
             .Where(executor => !executor.IsCompleted).ToArray();
-        var states = executors.SelectMany(executor => executor.Tasks)
+        var liveTasks = executors.SelectMany(executor => executor.Tasks)
             .Where(task => task.IsLive).ToLookup(task => task.State);
+        var livingCounts = LivingStates.Select(
+            metric => (metric.Name, (double)liveTasks[metric.State].Count()));
+        var endCounts = EndStates.Select(
+            metric => (metric.Name, (double)agent.Ends.GetValueOrDefault(metric.State)));
         var total = agent.Agent.Total;
         var used = agent.Used;
         (string Name, double Value)[] values =
@@ -73,9 +77,8 @@ internal static class AgentMetrics
             ("executors_terminated", agent.ExecutorsEnded),
             ("executors_preempted", agent.ExecutorsPreempted),
             ("executor_directory_max_allowed_age_secs", TimeSpan.FromDays(7).TotalSeconds),
-            .. LivingStates.Select(metric => (metric.Name, (double)states[metric.State].Count())),
-            .. EndStates.Select(
-                metric => (metric.Name, (double)agent.Ends.GetValueOrDefault(metric.State))),
+            .. livingCounts,
+            .. endCounts,
             .. Zeros.Select(name => (name, 0.0)),
             .. ResourceMetrics("", total.NonRevocable, used.NonRevocable),
             .. ResourceMetrics("_revocable", total.Revocable, used.Revocable),

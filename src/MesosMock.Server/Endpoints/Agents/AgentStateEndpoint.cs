@@ -128,10 +128,13 @@ internal static class AgentSideModel
     }
 
     /// <summary>What an executor and its tasks hold, without tasks that ended.</summary>
-    public static IEnumerable<Resource> AllocatedTo(AgentExecutorView executor) =>
-        executor.Info.Resources.Concat(
-            executor.Tasks.Where(task => task.IsLive)
-                .SelectMany(task => task.Task.Resources.ToWire()));
+    public static IEnumerable<Resource> AllocatedTo(AgentExecutorView executor)
+    {
+        var taskResources = executor.Tasks
+            .Where(task => task.IsLive)
+            .SelectMany(task => task.Task.Resources.ToWire());
+        return executor.Info.Resources.Concat(taskResources);
+    }
 
     private static void Write(AgentExecutorView executor, ref JsonOutput json)
     {
@@ -149,14 +152,12 @@ internal static class AgentSideModel
 
         ExecutorModel.WriteLabelsAndType(executor.Info, ref json);
         var tasks = executor.Tasks;
-        Json.List(
-            "tasks"u8, [.. tasks.Where(task => task is { IsQueued: false, IsLive: true })],
-            WriteTask, ref json);
-        Json.List(
-            "queued_tasks"u8, [.. tasks.Where(task => task is { IsQueued: true, IsLive: true })],
-            WriteQueued, ref json);
-        Json.List(
-            "completed_tasks"u8, [.. tasks.Where(task => !task.IsLive)], WriteTask, ref json);
+        var launched = tasks.Where(task => task.IsLive && !task.IsQueued);
+        var queued = tasks.Where(task => task.IsLive && task.IsQueued);
+        var completed = tasks.Where(task => !task.IsLive);
+        Json.List("tasks"u8, [.. launched], WriteTask, ref json);
+        Json.List("queued_tasks"u8, [.. queued], WriteQueued, ref json);
+        Json.List("completed_tasks"u8, [.. completed], WriteTask, ref json);
         json.EndObject();
     }
 

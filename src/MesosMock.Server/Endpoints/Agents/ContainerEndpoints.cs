@@ -62,6 +62,7 @@ internal sealed class StatisticsEndpoint(EndpointServices services)
 internal static class ExecutorUsage
 {
     private const long Megabyte = 1 << 20;
+    private const uint ExecutorProcesses = 1;
 
     // The share of the processors' time that the system takes.
     private const double SystemShare = 0.2;
@@ -127,7 +128,7 @@ internal static class ExecutorUsage
         return new()
         {
             Timestamp = now.UnixSeconds,
-            Processes = 1 + (uint)executor.Tasks.Count(task => task.IsLive),
+            Processes = ExecutorProcesses + (uint)executor.Tasks.Count(task => task.IsLive),
             CpusUserTimeSecs = Math.Round(seconds * (1 - SystemShare), 2),
             CpusSystemTimeSecs = Math.Round(seconds * SystemShare, 2),
             CpusLimit = cpus,

@@ -28,9 +28,14 @@ internal sealed class ExecutorEndpoint(EndpointServices services)
         var agent = new AgentId(context.Features.GetRequiredFeature<AgentConnection>().AgentId);
         var (call, refusal) = await _calls.ReadAsync<Call>(
             context, ExecutorCalls.Validate, "Failed to validate Executor::Call: ");
-        var answer = call?.Type switch
+        if (call?.Type is null)
         {
-            null => _calls.RefuseAsync(context, refusal),
+            await _calls.RefuseAsync(context, refusal);
+            return;
+        }
+
+        var answer = call.Type switch
+        {
             CallType.Heartbeat => PlainResponse.SendReply(context, CallReply.Accepted),
             CallType.Subscribe => SubscribeAsync(context, agent, call),
             _ => CallAsync(context, agent, call),

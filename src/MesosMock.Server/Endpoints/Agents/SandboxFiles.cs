@@ -79,9 +79,9 @@ internal sealed class SandboxFiles : IFiles
         }
 
         var name = rest.Split('/')[^1];
-        if (sandbox.Entries.TryGetValue(rest, out var write))
+        if (sandbox.Entries.TryGetValue(rest, out var makeText))
         {
-            return new GeneratedFile(name, write);
+            return new GeneratedFile(name, makeText);
         }
 
         return sandbox.IsDirectory(rest) ? GeneratedFile.ForDirectory(name) : null;
@@ -104,13 +104,16 @@ internal sealed class SandboxFiles : IFiles
         return false;
     }
 
-    private sealed record GeneratedFile(string Name, Func<string>? Write)
-        : FoundFile(Name, IsDirectory: Write is null)
+    private sealed record GeneratedFile(string Name, Func<string>? MakeText)
+        : FoundFile(Name, IsDirectory: MakeText is null)
     {
-        public static GeneratedFile ForDirectory(string name) => new(name, Write: null);
+        public static GeneratedFile ForDirectory(string name) => new(name, MakeText: null);
 
-        public override Stream Open() =>
-            new MemoryStream(Encoding.UTF8.GetBytes(Write!.Invoke()));
+        public override Stream Open()
+        {
+            var text = MakeText!.Invoke(); // callers never open a directory
+            return new MemoryStream(Encoding.UTF8.GetBytes(text));
+        }
     }
 }
 
@@ -170,16 +173,17 @@ internal sealed class Sandbox
         var prefix = path.Length == 0 ? "" : $"{path}/";
         var childNames = Entries.Keys
             .Where(file => file.StartsWith(prefix, StringComparison.Ordinal))
-            .Select(file => file[prefix.Length..].Split('/')[0])
+            .Select(file => file[prefix.Length..])
+            .Select(relativePath => relativePath.Split('/')[0])
             .Distinct();
         var sinceEpoch = SandboxText.LastChange(_executor.Tasks) - Instant.Epoch;
         var modified = DateTimeOffset.UnixEpoch + sinceEpoch;
         foreach (var name in childNames)
         {
             var childPath = $"{shown}/{name}";
-            if (Entries.TryGetValue(prefix + name, out var write))
+            if (Entries.TryGetValue(prefix + name, out var makeText))
             {
-                var size = Encoding.UTF8.GetByteCount(write());
+                var size = Encoding.UTF8.GetByteCount(makeText());
                 yield return new FileEntry(childPath, size, modified, "-rw-r--r--");
             }
             else

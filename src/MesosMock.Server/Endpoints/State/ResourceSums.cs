@@ -82,8 +82,7 @@ internal sealed class ResourceSums
             var thousandths = resource.Type switch
             {
                 ValueKind.Scalar => Thousandths(resource),
-                ValueKind.Ranges => RangesOf(resource)
-                    .Sum(range => (long)(range.End - range.Begin + 1) * 1000),
+                ValueKind.Ranges => RangesOf(resource).Sum(range => LengthOf(range) * 1000),
                 ValueKind.Set => (resource.Set?.Item.Count ?? 0) * 1000L,
                 _ => 0,
             };
@@ -152,6 +151,8 @@ internal sealed class ResourceSums
 
     private static long Thousandths(Resource resource) =>
         (long)Math.Round((resource.Scalar?.Value ?? 0) * 1000);
+
+    private static long LengthOf(ValueRange range) => (long)(range.End - range.Begin + 1);
 
     private static Repeated<ValueRange> RangesOf(Resource resource) =>
         resource.Ranges?.Range ?? default;
