@@ -191,7 +191,13 @@ public sealed class MasterServer : IAsyncDisposable
     internal ValueTask<ClusterView> TakeViewAsync() => _services.Loop.TakeViewAsync();
 
     /// <summary>Stops or resumes the linter's clock. Call it within a turn.</summary>
-    internal void PauseLinter(bool isPaused) => _services.Loop.Lint?.IsPaused = isPaused;
+    internal void PauseLinter(bool isPaused)
+    {
+        if (_services.Loop.Lint is { } linter)
+        {
+            linter.IsPaused = isPaused;
+        }
+    }
 
     /// <summary>Ends all streams properly and closes all connections.</summary>
     public async Task StopAsync()
@@ -292,8 +298,8 @@ public sealed class MasterServer : IAsyncDisposable
         var logger = loggers.CreateLogger("MesosMock.Server");
         var fault = new TaskCompletionSource<Exception>(
             TaskCreationOptions.RunContinuationsAsynchronously);
-        var processes = opened.Add(
-            options.Cluster.RunsTasks ? new ProcessHost(options, fault, logger) : null);
+        var processes = options.Cluster.RunsTasks ? new ProcessHost(options, fault, logger) : null;
+        opened.Add(processes);
         var hub = new StreamHub(logger);
         var clock = new SimulationClock(time, start, options.Speed);
         var log = opened.Add(CommandLog.Create(options, start, logger));
@@ -301,33 +307,31 @@ public sealed class MasterServer : IAsyncDisposable
             options.JournalEntriesMax, options.JournalFile, time, logger.JournalFileEnded));
         var waits = new PendingWaits(journal);
         var cluster = new Cluster(options.Cluster, start, journal);
-        var agents = opened.Add(
-            options.Cluster.AgentPort is null ? null : new AgentListeners(logger));
+        var agents = options.Cluster.AgentPort is null ? null : new AgentListeners(logger);
+        opened.Add(agents);
         var realTime = cluster.Simulator.Observers.RealTime;
-        var loop = opened.Add(new ClusterLoop(cluster, clock, hub, fault, log, waits)
+        var isSystemClock = time == TimeProvider.System;
+        var loop = new ClusterLoop(cluster, clock, hub, fault, log, waits)
         {
             Agents = agents,
             Processes = processes,
-            RealTime = new RealTimeDriver(
-                realTime, time, detectsStalls: time == TimeProvider.System),
+            RealTime = new RealTimeDriver(realTime, time, detectsStalls: isSystemClock),
             Lint = options.Lint.IsEnabled
                 ? new LintDriver(cluster.StartLinter(options.Lint), hub, realTime, logger)
                 : null,
             Files = new FileEffects(options.SaveRatios, journal),
-        });
+        };
+        opened.Add(loop);
+        var streams = new StreamContext(
+            options.Cluster.HeartbeatInterval, options.StreamBacklogBytesMax, time, fault, logger)
+        {
+            Traffic = new TrafficLog(time),
+        };
         var services = new EndpointServices
         {
             Loop = loop,
             Hub = hub,
-            Streams = new StreamContext(
-                options.Cluster.HeartbeatInterval,
-                options.StreamBacklogBytesMax,
-                time,
-                fault,
-                logger)
-            {
-                Traffic = new(time),
-            },
+            Streams = streams,
             Hosts = new HostCheck([options.Cluster.Hostname, .. options.ControlHosts]),
             Bodies = new RequestBodyReader(options.BodyBytesMax, logger),
             Journal = journal,

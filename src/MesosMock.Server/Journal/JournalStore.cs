@@ -48,7 +48,7 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
 
         try
         {
-            _file = new(path, FileMode.Append, _warn);
+            _file = new LineFile(path, FileMode.Append, _warn);
         }
         catch (Exception error) when (error is UnauthorizedAccessException or IOException)
         {
@@ -162,7 +162,7 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
             }
 
             // The name may come over the network, so an existing file is never overwritten.
-            _record = new(path, FileMode.CreateNew, _warn);
+            _record = new LineFile(path, FileMode.CreateNew, _warn);
             return true;
         }
     }
@@ -246,7 +246,8 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
 
     private void WriteToFiles(in JournalEntry entry)
     {
-        if (_isClosed || (_file is null && _record is null))
+        var hasFile = _file is not null || _record is not null;
+        if (_isClosed || !hasFile)
         {
             return;
         }

@@ -17,26 +17,30 @@ internal sealed class ClusterConsole(ClusterLoop loop) : IClusterConsole, ITaskO
     public void Act(string line, Action<CallReply> take) =>
         Post(() => loop.PostAsync(new Command.Act(line)), take);
 
-    public void ReadOutput(TaskView task, Action<TaskOutput?> take) => Post(
-        async () => await TaskOutputs.ReadAsync(loop, task.FrameworkId.Value, task.Id.Value)
-            .ConfigureAwait(false),
-        take);
+    public void ReadOutput(TaskView task, Action<TaskOutput?> take) =>
+        Post(() => ReadOutputAsync(task), take);
+
+    private async ValueTask<TaskOutput?> ReadOutputAsync(TaskView task) =>
+        await TaskOutputs.ReadAsync(loop, task.FrameworkId.Value, task.Id.Value)
+            .ConfigureAwait(false);
 
     // One command at a time, so that two quick keys keep their order.
     private void Post<T>(Func<ValueTask<T>> post, Action<T> take)
     {
         lock (_lock)
         {
-            _lastPost = PostAsync(_lastPost, post, take);
+            _lastPost = PostAfterAsync(_lastPost, post, take);
         }
     }
 
     // The thread that posts to an idle loop runs it, so this must not be the thread that draws. A
     // simulator that fails reports that itself and ends the run.
-    private static async Task PostAsync<T>(Task before, Func<ValueTask<T>> post, Action<T> take)
+    private static async Task PostAfterAsync<T>(
+        Task previous, Func<ValueTask<T>> post, Action<T> onResult)
     {
-        await before.ConfigureAwait(
+        await previous.ConfigureAwait(
             ConfigureAwaitOptions.ForceYielding | ConfigureAwaitOptions.SuppressThrowing);
-        take(await post().ConfigureAwait(false));
+        var result = await post().ConfigureAwait(false);
+        onResult(result);
     }
 }

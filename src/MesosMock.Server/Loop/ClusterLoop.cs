@@ -104,16 +104,20 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     /// <summary>Posts a command to the simulator.</summary>
     /// <returns>The reply; the command's effects have left the loop or are about to.</returns>
     public ValueTask<CallReply> PostAsync(Command command) =>
-        EnterAsync(new() { Command = command });
+        EnterAsync(new MailboxEntry { Command = command });
 
     /// <summary>Reads the cluster in a turn of its own, after the timers that are due.</summary>
     /// <param name="read">Must be quick, change nothing and return an immutable value.</param>
     public async ValueTask<T> ReadAsync<T>(Func<Cluster, T> read)
     {
         T result = default!; // set in the turn, unless the await throws
-        var entry = new MailboxEntry { Read = cluster => result = read(cluster) };
-        await EnterAsync(entry).ConfigureAwait(false);
+        await EnterAsync(new MailboxEntry { Read = StoreResult }).ConfigureAwait(false);
         return result;
+
+        void StoreResult(Cluster cluster)
+        {
+            result = read(cluster);
+        }
     }
 
     /// <summary>Makes most of the next snapshot in short turns, with others between them.</summary>
@@ -383,7 +387,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         _cluster.TakeEffects(_effects);
         if (_log is not null)
         {
-            foreach (var effect in CollectionsMarshal.AsSpan(_effects)[firstNewIndex..])
+            var newEffects = CollectionsMarshal.AsSpan(_effects)[firstNewIndex..];
+            foreach (var effect in newEffects)
             {
                 _log.Digest(effect);
             }

@@ -9,20 +9,20 @@ internal sealed class MasterWatch(Cluster cluster)
     private readonly Lock _gate = new();
     private volatile MasterView _master = cluster.Master;
     private volatile HttpFaults _faults = cluster.HttpFaults;
-    private Action<IReadOnlyList<MasterStatus>, HttpFaults>? _changed;
+    private Action<IReadOnlyList<MasterStatus>, HttpFaults>? _listener;
 
     public IReadOnlyList<MasterStatus> All => _master.All;
 
     public HttpFaults Faults => _faults;
 
     /// <summary>Tells one listener how it is now, and then each change.</summary>
-    /// <param name="changed">Called within a turn of the loop, so it must be quick.</param>
-    public void Subscribe(Action<IReadOnlyList<MasterStatus>, HttpFaults> changed)
+    /// <param name="listener">Called within a turn of the loop, so it must be quick.</param>
+    public void Subscribe(Action<IReadOnlyList<MasterStatus>, HttpFaults> listener)
     {
         lock (_gate)
         {
-            _changed = changed;
-            changed(All, Faults);
+            _listener = listener;
+            listener(All, Faults);
         }
     }
 
@@ -39,7 +39,7 @@ internal sealed class MasterWatch(Cluster cluster)
         {
             _master = cluster.Master;
             _faults = cluster.HttpFaults;
-            _changed?.Invoke(All, Faults);
+            _listener?.Invoke(All, Faults);
         }
     }
 }

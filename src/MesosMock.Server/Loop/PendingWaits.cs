@@ -15,7 +15,10 @@ internal sealed class PendingWaits(JournalStore journal)
     /// <summary>Is called with the cluster after each turn; null for no observer.</summary>
     public Action<Cluster>? Observer { get; set; }
 
-    public bool IsWatching => Observer is not null || journal.Watcher is not null;
+    public bool IsWatching => Observer is not null || HasWaits;
+
+    // The journal is watched only while there are waits. Unlike the list, this needs no lock.
+    private bool HasWaits => journal.Watcher is not null;
 
     /// <summary>Adds a wait; null if there are too many.</summary>
     public PendingWait? Add(WaitExpression expression, long? after, bool countsAllFindings = false)
@@ -27,7 +30,8 @@ internal sealed class PendingWaits(JournalStore journal)
                 return null;
             }
 
-            var wait = new PendingWait(expression, Math.Max(0, after ?? journal.Last))
+            var lastIgnoredEntry = Math.Max(0, after ?? journal.Last);
+            var wait = new PendingWait(expression, lastIgnoredEntry)
             {
                 NeedsFindings = countsAllFindings && expression.NeedsLinter,
             };
@@ -60,8 +64,7 @@ internal sealed class PendingWaits(JournalStore journal)
     public void AfterTurn(Cluster cluster)
     {
         Observer?.Invoke(cluster);
-        var hasWaits = journal.Watcher is not null;
-        if (!hasWaits)
+        if (!HasWaits)
         {
             return;
         }

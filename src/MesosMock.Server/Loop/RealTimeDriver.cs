@@ -42,8 +42,8 @@ internal sealed class RealTimeDriver(RealTime real, TimeProvider time, bool dete
         if (needsTurns && !isWakeUpPending)
         {
             _hasFired = false;
-            _timer ??= time.CreateTimer(Fire, wake, never, never);
-            _timer.Change(WakeInterval, never);
+            _timer ??= time.CreateTimer(Fire, state: wake, dueTime: never, period: never);
+            _timer.Change(WakeInterval, period: never);
         }
 
         _isArmed = needsTurns;

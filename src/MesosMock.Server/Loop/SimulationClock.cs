@@ -11,7 +11,7 @@ internal sealed class SimulationClock(TimeProvider time, Instant start, double s
 {
     // Replaced as a whole, since other threads than the loop's runner read the time.
     private volatile Reading _reading =
-        new(start, time.GetTimestamp(), new(speed, IsPaused: false));
+        new(start, time.GetTimestamp(), new ClockState(speed, IsPaused: false));
 
     public Instant Now => NowBy(_reading);
 

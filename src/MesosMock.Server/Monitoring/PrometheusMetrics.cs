@@ -148,7 +148,7 @@ internal sealed class PrometheusText
 
     /// <summary>Writes a value of the current metric with a label.</summary>
     public void Sample(string label, string labelValue, double value) =>
-        Write(_name, $"{{{label}=\"{Escape(labelValue)}\"}}", value);
+        Write(_name, FormatLabel(label, labelValue), value);
 
     /// <summary>Writes values of the current metric, labelled with an enum's names.</summary>
     public void Samples<T>(string label, IReadOnlyList<KeyValuePair<T, long>> values)
@@ -187,11 +187,11 @@ internal sealed class PrometheusText
         for (var i = 0; i < bounds.Count; i++)
         {
             count += counts[i];
-            Write(name + "_bucket", $"{{le=\"{Number(bounds[i])}\"}}", count);
+            Write(name + "_bucket", FormatLabel("le", Number(bounds[i])), count);
         }
 
         count += counts[^1];
-        Write(name + "_bucket", "{le=\"+Inf\"}", count);
+        Write(name + "_bucket", FormatLabel("le", "+Inf"), count);
         Write(name + "_sum", "", sum);
         Write(name + "_count", "", count);
     }
@@ -207,6 +207,12 @@ internal sealed class PrometheusText
 
     private void Write(string name, string labels, double value) =>
         _text.Append(name).Append(labels).Append(' ').Append(Number(value)).Append('\n');
+
+    private static string FormatLabel(string name, string value)
+    {
+        var pair = $"{name}=\"{Escape(value)}\"";
+        return "{" + pair + "}";
+    }
 
     private static string Number(double value) =>
         value.ToString("R", CultureInfo.InvariantCulture);

@@ -25,13 +25,17 @@ internal static partial class PageFiles
 
     /// <summary>Writes the page, in one pass: values are never searched for placeholders.</summary>
     /// <param name="values">The HTML for each <c>{{name}}</c> in it.</param>
-    public static string Fill(IReadOnlyDictionary<string, string> values) =>
-        Placeholder().Replace(Html, match => match.Groups[1].Value switch
+    public static string Fill(IReadOnlyDictionary<string, string> values)
+    {
+        return Placeholder().Replace(Html, match => ValueOf(match.Groups[1].Value));
+
+        string ValueOf(string name) => name switch
         {
             "style" => Style,
             "script" => Script,
-            var name => values[name],
-        });
+            _ => values[name],
+        };
+    }
 
     private static string Read(string name)
     {

@@ -103,13 +103,10 @@ internal static class FolderRemoval
         }
 
         var escaped = $"{Escape(folder)}/";
-        return
-        [
-            .. File.ReadAllText("/proc/self/mountinfo")
-                .Split('\n', StringSplitOptions.RemoveEmptyEntries)
-                .Select(line => $"{line.Split(' ')[MountPointField]}/")
-                .Where(mount => Encloses(escaped, mount)),
-        ];
+        var lines = File.ReadAllText("/proc/self/mountinfo")
+            .Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        var mounts = lines.Select(line => line.Split(' ')[MountPointField] + "/");
+        return [.. mounts.Where(mount => Encloses(escaped, mount))];
     }
 
     private static bool Encloses(string folder, string path) =>

@@ -1,4 +1,5 @@
 using System.IO.Pipes;
+using System.Runtime.CompilerServices;
 using System.Text;
 using Microsoft.Win32.SafeHandles;
 
@@ -43,6 +44,9 @@ internal sealed class OutputFile : IAsyncDisposable
         _drainTimeout.Dispose();
     }
 
+    private static ConfiguredTaskAwaitable SwitchToThreadPool() =>
+        Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+
     private async Task CopyAsync(long bytesLeft)
     {
         var buffer = new byte[16 * 1024];
@@ -56,7 +60,7 @@ internal sealed class OutputFile : IAsyncDisposable
             }
 
             // The read may complete on the thread of the sockets, which a disk must not block.
-            await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+            await SwitchToThreadPool();
             if (isOverLimit)
             {
                 continue;

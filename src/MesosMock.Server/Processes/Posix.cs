@@ -86,17 +86,7 @@ internal static partial class Posix
     /// <see cref="Reap"/>, so that its id is not given to another process.
     /// </summary>
     public static Task WaitAsync(int id) => Task.Factory.StartNew(
-        () =>
-        {
-            var info = new byte[StructureSize];
-            bool isInterruptedBySignal;
-            do
-            {
-                var hasFailed = WaitWithoutReaping(ById, id, info, ExitedAndKept) < 0;
-                isInterruptedBySignal = hasFailed && Marshal.GetLastPInvokeError() == Interrupted;
-            }
-            while (isInterruptedBySignal);
-        },
+        () => WaitForExit(id),
         CancellationToken.None,
         TaskCreationOptions.LongRunning | TaskCreationOptions.RunContinuationsAsynchronously,
         TaskScheduler.Default);
@@ -130,6 +120,18 @@ internal static partial class Posix
         var text = Marshal.PtrToStringUTF8(real);
         Marshal.FreeHGlobal(real);
         return text;
+    }
+
+    private static void WaitForExit(int id)
+    {
+        var info = new byte[StructureSize];
+        bool isInterruptedBySignal;
+        do
+        {
+            var hasFailed = WaitWithoutReaping(ById, id, info, ExitedAndKept) < 0;
+            isInterruptedBySignal = hasFailed && Marshal.GetLastPInvokeError() == Interrupted;
+        }
+        while (isInterruptedBySignal);
     }
 
     private static void Check(int error)

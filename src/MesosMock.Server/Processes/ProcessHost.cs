@@ -94,8 +94,8 @@ internal sealed class ProcessHost : IAsyncDisposable
         }
 
         Array.ForEach(jobs, job => job.Kill.Cancel());
-        await Task.WhenAll(jobs.Select(job => job.Done)).WaitAsync(KillTimeMax)
-            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var allDone = Task.WhenAll(jobs.Select(job => job.Done));
+        await allDone.WaitAsync(KillTimeMax).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _fetcher.Dispose();
         _checks.Dispose();
         await _trees.DisposeAsync().ConfigureAwait(false);
@@ -105,7 +105,7 @@ internal sealed class ProcessHost : IAsyncDisposable
         }
     }
 
-    private void Begin(long number, ClusterLoop loop, Func<Job, Task<Command>> work)
+    private void Begin(long number, ClusterLoop loop, Func<Job, Task<Command>> startWork)
     {
         lock (_stopping)
         {
@@ -113,12 +113,12 @@ internal sealed class ProcessHost : IAsyncDisposable
             {
                 var job = new Job();
                 _jobs[number] = job;
-                job.Done = Task.Run(() => FinishAsync(number, loop, work(job)));
+                job.Done = Task.Run(() => PostResultAsync(number, loop, startWork(job)));
             }
         }
     }
 
-    private async Task FinishAsync(long number, ClusterLoop loop, Task<Command> work)
+    private async Task PostResultAsync(long number, ClusterLoop loop, Task<Command> work)
     {
         try
         {
@@ -187,10 +187,10 @@ internal sealed class ProcessHost : IAsyncDisposable
         finally
         {
             // This deletes the oldest sandbox if too many have ended.
-            var why = Directory.OnEnded(sandbox);
-            if (why is not null)
+            var deleteError = Directory.OnEnded(sandbox);
+            if (deleteError is not null)
             {
-                _logger.MasterWarns($"Cannot delete a sandbox: {why}");
+                _logger.MasterWarns($"Cannot delete a sandbox: {deleteError}");
             }
         }
     }

@@ -53,18 +53,21 @@ internal sealed class ProcessTrees : IAsyncDisposable
     /// <exception cref="Win32Exception">It cannot be executed.</exception>
     public Tree Start(ProgramLaunch program, SafePipeHandle? output, SafePipeHandle? errors)
     {
-        var mark = $"{_markPrefix}{Interlocked.Increment(ref _lastMarkNumber)}";
+        var markNumber = Interlocked.Increment(ref _lastMarkNumber);
+        var mark = $"{_markPrefix}{markNumber}";
         var variables = new OrderedDictionary<string, string>();
         foreach (var (name, value) in _environment.Concat(program.Environment))
         {
             variables[name] = value;
         }
 
-        var markValue = mark[$"{MarkName}=".Length..];
-        variables[MarkName] = markValue;
+        var valueStart = MarkName.Length + "=".Length;
+        variables[MarkName] = mark[valueStart..];
         var file = Find(program.File, variables["PATH"], program.Directory);
         var complete = program with { File = file, Environment = [.. variables] };
-        var tree = new Tree(Posix.Spawn(complete, null, output, errors), mark);
+        SafePipeHandle? noInput = null;
+        var processId = Posix.Spawn(complete, noInput, output, errors);
+        var tree = new Tree(processId, mark);
         _bySession[tree.Id] = tree;
         if (!_guard.TryAdd(tree.Id))
         {
@@ -87,7 +90,7 @@ internal sealed class ProcessTrees : IAsyncDisposable
             var beginsBatch = _requests.Count == 1;
             if (beginsBatch)
             {
-                _lastBatch = SendAsync(_lastBatch);
+                _lastBatch = SendBatchAfterAsync(_lastBatch);
             }
         }
     }
@@ -139,7 +142,7 @@ internal sealed class ProcessTrees : IAsyncDisposable
         return paths.FirstOrDefault(File.Exists) ?? throw new Win32Exception(NoSuchFile);
     }
 
-    private async Task SendAsync(Task previousBatch)
+    private async Task SendBatchAfterAsync(Task previousBatch)
     {
         await previousBatch.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         List<SignalRequest> requests;

@@ -22,9 +22,9 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
         parent ??= Path.GetTempPath();
         try
         {
-            var path = Path.Combine(
-                Directory.CreateDirectory(parent).FullName,
-                $"mesosmock-tasks-{Guid.NewGuid().ToString("N")[..12]}");
+            var parentFolder = Directory.CreateDirectory(parent);
+            var randomSuffix = Guid.NewGuid().ToString("N")[..12];
+            var path = Path.Combine(parentFolder.FullName, $"mesosmock-tasks-{randomSuffix}");
             if (OperatingSystem.IsLinux())
             {
                 Directory.CreateDirectory(path, OwnerOnly);

@@ -225,13 +225,16 @@ internal static class RecordedParts
     /// <summary>
     /// The defaults of all options. The serializer would use zero or null for missing ones.
     /// </summary>
-    private static readonly Dictionary<Type, object> Defaults = new object[]
-    {
+    private static readonly object[] Defaults =
+    [
         new ClusterOptions(), new AgentGroupOptions(), new TaskStateOptions(),
         new AgentEmulationOptions(), new ResourceEmulationOptions(), new RealTaskOptions(),
         new FaultOptions { Fault = "" }, new TaskRuleOptions { Match = "" },
         new ExecutorRuleOptions { Match = "" }, LiveOptions.Of(new()),
-    }.ToDictionary(options => options.GetType());
+    ];
+
+    private static readonly Dictionary<Type, object> DefaultsByType =
+        Defaults.ToDictionary(options => options.GetType());
 
     /// <summary>Reads an object. Options that it lacks are newer than the record.</summary>
     /// <exception cref="FormatException">It has unknown or missing parts, or parts of a wrong
@@ -252,7 +255,8 @@ internal static class RecordedParts
         }
         catch (JsonException error)
         {
-            var path = error.Path?["$".Length..];
+            const string JsonPathRoot = "$";
+            var path = error.Path?[JsonPathRoot.Length..];
             throw new FormatException($"{type.Name}{path} has a value of a wrong type");
         }
     }
@@ -290,7 +294,7 @@ internal static class RecordedParts
             {
                 AddDefaults(value, TypeOf(property.PropertyType), $"{place}.{property.Name}");
             }
-            else if (!property.IsRequired && Defaults.TryGetValue(type.Type, out var options))
+            else if (!property.IsRequired && DefaultsByType.TryGetValue(type.Type, out var options))
             {
                 var defaultValue = property.Get!.Invoke(options); // every option has a getter
                 parts[property.Name] =

@@ -66,7 +66,7 @@ internal sealed class Authenticator(AuthenticationOptions options, TimeProvider 
 
             if (attempt.Principal is not { } principal)
             {
-                return new(
+                return new AuthenticationFailure(
                     CallReply.Forbidden(NoPrincipalValue),
                     Challenge: null,
                     "the token has no sub or uid");
@@ -85,11 +85,11 @@ internal sealed class Authenticator(AuthenticationOptions options, TimeProvider 
     private static AuthenticationFailure Combine(List<Attempt> attempts, Realm realm)
     {
         var challenges = attempts.Select(attempt => FormatChallenge(attempt, realm));
-        var bodies = attempts.Select(attempt => attempts.Count == 1
-            ? Unauthorized
-            : $"\"{attempt.Scheme}\" authenticator returned:\n{Unauthorized}");
-        return new(
-            new CallReply(StatusCodes.Status401Unauthorized, string.Join("\n\n", bodies)),
+        var labelledBodies = attempts.Select(
+            attempt => $"\"{attempt.Scheme}\" authenticator returned:\n{Unauthorized}");
+        var body = attempts.Count == 1 ? Unauthorized : string.Join("\n\n", labelledBodies);
+        return new AuthenticationFailure(
+            new CallReply(StatusCodes.Status401Unauthorized, body),
             string.Join(',', challenges),
             string.Join("; ", attempts.Select(attempt => attempt.Why).Distinct()));
     }

@@ -54,9 +54,8 @@ internal sealed class ControlAccess(string? token, Authenticator authenticator)
         }
 
         // The web page has its own login form. "Basic" would make the browser open a dialog, too.
-        return context.Request.Headers.XRequestedWith.Count > 0
-            ? "xBasic"
-            : "Basic realm=\"mesosmock\"";
+        var isFromWebPage = context.Request.Headers.XRequestedWith.Count > 0;
+        return isFromWebPage ? "xBasic" : "Basic realm=\"mesosmock\"";
     }
 
     /// <summary>Compares in constant time, so that timing does not reveal the token.</summary>

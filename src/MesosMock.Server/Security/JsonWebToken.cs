@@ -49,7 +49,7 @@ internal static class JsonWebToken
         error ??= CheckHeader(tokenHeader);
         error ??= Decode(parts[1], "payload", out claims);
         error ??= CheckExpiry(claims, now);
-        error ??= CheckSignature(parts, key);
+        error ??= CheckSignature(header: parts[0], payload: parts[1], signature: parts[2], key);
         if (error is not null)
         {
             return Invalid + error;
@@ -143,16 +143,18 @@ internal static class JsonWebToken
         return expiry < seconds ? $"Token has expired: exp({expiry}) < now({seconds})" : null;
     }
 
-    private static string? CheckSignature(string[] parts, ReadOnlySpan<byte> key)
+    private static string? CheckSignature(
+        string header, string payload, string signature, ReadOnlySpan<byte> key)
     {
-        if (!Base64Url.IsValid(parts[2]))
+        if (!Base64Url.IsValid(signature))
         {
             return "Failed to base64url-decode token signature: Invalid character";
         }
 
-        var signature = HMACSHA256.HashData(key, Encoding.UTF8.GetBytes($"{parts[0]}.{parts[1]}"));
+        var signedPart = Encoding.UTF8.GetBytes($"{header}.{payload}");
+        var expected = HMACSHA256.HashData(key, signedPart);
         var isSigned = !key.IsEmpty && CryptographicOperations.FixedTimeEquals(
-            signature, Base64Url.DecodeFromChars(parts[2]));
+            expected, Base64Url.DecodeFromChars(signature));
         return isSigned ? null : "Token signature does not match";
     }
 

@@ -126,7 +126,8 @@ internal sealed class ShapedOutput
         _scheduled.Dequeue();
         Interlocked.Add(ref _bytesHeld, -next.Bytes.Length);
         var flush = await _output.WriteAsync(next.Bytes.Span);
-        if (flush.IsCompleted)
+        var isClientGone = flush.IsCompleted;
+        if (isClientGone)
         {
             _finish(StreamEnd.ByClient);
             return false;
@@ -233,14 +234,21 @@ internal sealed class ShapedOutput
 
         if (_shape.Jitter > TimeSpan.Zero)
         {
-            // The top bits of the hash make a fraction from 0 to 1, and that a factor from -1 to 1.
-            const int FractionBits = 53;
-            var topBits = RecordSplitter.Mix(_recordCount, 0) >> (64 - FractionBits);
-            var fraction = topBits / (double)(1UL << FractionBits);
-            delay += _shape.Jitter * ((2 * fraction) - 1);
+            delay += _shape.Jitter * JitterFactorOf(_recordCount);
         }
 
         return delay > TimeSpan.Zero ? delay : TimeSpan.Zero;
+    }
+
+    /// <summary>A number from -1 to 1, the same in every run.</summary>
+    private static double JitterFactorOf(long recordNumber)
+    {
+        const int HashBits = 64;
+        const int FractionBits = 53; // the precision of a double
+        var hash = RecordSplitter.Mix(recordNumber, 0);
+        var topBits = hash >> (HashBits - FractionBits);
+        var zeroToOne = topBits / (double)(1UL << FractionBits);
+        return (2 * zeroToOne) - 1;
     }
 
     // A heartbeat sends all gathered records, so that none waits longer than one interval.
@@ -257,7 +265,8 @@ internal sealed class ShapedOutput
     {
         if (_gathered.Count > 0)
         {
-            Enqueue(_gathered.SelectMany(record => record.ToArray()).ToArray());
+            byte[] joined = [.. _gathered.SelectMany(record => record.ToArray())];
+            Enqueue(joined);
             _gathered.Clear();
         }
     }
@@ -390,8 +399,8 @@ internal static class RecordCorrupter
         var at = Math.Clamp((int)(damage.Place * body.Length), 0, lastIndex);
         return damage.Kind switch
         {
-            RecordDamageKind.WrongLength => Frame($"{body.Length + Excess}", body),
-            RecordDamageKind.LengthNotDigits => Frame($"{body.Length}x", body),
+            RecordDamageKind.WrongLength => FrameWithLength($"{body.Length + Excess}", body),
+            RecordDamageKind.LengthNotDigits => FrameWithLength($"{body.Length}x", body),
             RecordDamageKind.BrokenBody when isJson => Replace(body, body.Length - 1, NotJson),
             RecordDamageKind.BrokenBody => Replace(body, 0, NotUtf8),
             RecordDamageKind.BrokenText => Replace(body, at, NotUtf8),
@@ -426,8 +435,9 @@ internal static class RecordCorrupter
     private static byte[] Insert(ReadOnlySpan<byte> body, int at, ReadOnlySpan<byte> what) =>
         Framed([.. body[..at], .. what, .. body[at..]]);
 
-    private static byte[] Framed(ReadOnlySpan<byte> body) => Frame($"{body.Length}", body);
+    private static byte[] Framed(ReadOnlySpan<byte> body) =>
+        FrameWithLength($"{body.Length}", body);
 
-    private static byte[] Frame(string length, ReadOnlySpan<byte> body) =>
+    private static byte[] FrameWithLength(string length, ReadOnlySpan<byte> body) =>
         [.. Encoding.ASCII.GetBytes(length), (byte)'\n', .. body];
 }

@@ -19,6 +19,7 @@ internal sealed class RecordOutput(PipeWriter body, bool isChunked)
 {
     // The hexadecimal digits of the longest array, and two line ends.
     private const int FrameMax = 8 + 2 + 2;
+    private const char Hexadecimal = 'x';
 
     private static readonly byte[] LastChunk = "0\r\n\r\n"u8.ToArray();
 
@@ -55,7 +56,7 @@ internal sealed class RecordOutput(PipeWriter body, bool isChunked)
         var length = 0;
         if (isChunked)
         {
-            Utf8Formatter.TryFormat(bytes.Length, room, out length, 'x');
+            Utf8Formatter.TryFormat(bytes.Length, room, out length, Hexadecimal);
             LineEnd.CopyTo(room[length..]);
             length += LineEnd.Length;
         }

@@ -64,11 +64,11 @@ internal sealed class SchedulerStream(
     protected override object Heartbeat { get; } = new Event { Type = EventType.Heartbeat };
 
     /// <summary>Queues an event; dropped if the stream is over.</summary>
-    public void Send(Event @event) => Enqueue(Address?.Adapt(@event) ?? @event);
+    public void Send(Event @event) => Enqueue(WithClientAddress(@event));
 
     /// <summary>Queues an event whose bytes are corrupted.</summary>
     public void Send(DamagedEvent damaged) =>
-        Enqueue(damaged with { Event = Address?.Adapt(damaged.Event) ?? damaged.Event });
+        Enqueue(damaged with { Event = WithClientAddress(damaged.Event) });
 
     /// <summary>Shows consoles an event that a fault has intercepted.</summary>
     public void ShowIntercepted(Event @event, Interference interference) =>
@@ -116,6 +116,9 @@ internal sealed class SchedulerStream(
             ? new Interference(InterferenceKind.Corrupted, Rule: null)
             : null;
     }
+
+    private Event WithClientAddress(Event @event) =>
+        Address is null ? @event : Address.Adapt(@event);
 
     private TrafficRecord RecordOf(Event @event) => new()
     {

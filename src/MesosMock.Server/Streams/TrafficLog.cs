@@ -123,7 +123,8 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
 
         var index = IndexOf(number);
         var missed = _missed.Value;
-        if (!TryPut(index, record with { Sequence = number, Time = arrivedAt, Missed = missed }))
+        var numbered = record with { Sequence = number, Time = arrivedAt, Missed = missed };
+        if (!TryPut(index, numbered))
         {
             return;
         }
@@ -142,11 +143,10 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     {
         if (_isOn && TryReserveRoom())
         {
-            context.Features.Set(new PendingCall(
-                time.GetTimestamp(),
-                format,
-                body.Length,
-                body[..Math.Min(body.Length, BodyBytesMax)].ToArray()));
+            var start = time.GetTimestamp();
+            var headLength = Math.Min(body.Length, BodyBytesMax);
+            var head = body[..headLength].ToArray();
+            context.Features.Set(new PendingCall(start, format, body.Length, head));
         }
     }
 

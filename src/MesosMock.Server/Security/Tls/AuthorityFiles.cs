@@ -95,14 +95,14 @@ internal static class AuthorityFiles
         }
     }
 
-    private static void ThrowIfForeign(string path) => ReadOwn(path);
+    private static void ThrowIfForeign(string path) => ReadOwnOrThrow(path);
 
     /// <summary>The text of a file that a mock wrote; empty if there is none.</summary>
     /// <exception cref="IOException">Somebody else wrote it.</exception>
-    private static string ReadOwn(string path)
+    private static string ReadOwnOrThrow(string path)
     {
         // A device looks like an empty file.
-        if (Directory.Exists(path) || Path.GetDirectoryName(Path.GetFullPath(path)) == "/dev")
+        if (Directory.Exists(path) || IsDevice(path))
         {
             throw new IOException($"{path} is not a file");
         }
@@ -137,6 +137,9 @@ internal static class AuthorityFiles
 
         throw new IOException($"{name} was not written by a mock, and stays as it is");
     }
+
+    private static bool IsDevice(string path) =>
+        Path.GetDirectoryName(Path.GetFullPath(path)) == "/dev";
 
     private static bool IsCutShort(string text) =>
         text.StartsWith("-----BEGIN CERTIFICATE", StringComparison.Ordinal)
@@ -221,7 +224,7 @@ internal static class AuthorityFiles
     {
         try
         {
-            return X509Certificate2.CreateFromPem(text, text);
+            return X509Certificate2.CreateFromPem(certPem: text, keyPem: text);
         }
         catch (Exception error) when (error is CryptographicException or ArgumentException)
         {
@@ -234,7 +237,7 @@ internal static class AuthorityFiles
         var text = ReadOwnContent(keyFile);
         var authority = text.Length == 0 ? CreateAuthority(keyFile) : ParseAuthority(path, text);
         var pem = CertificateAuthority.Export(authority.Certificate).Chain;
-        var written = ReadOwn(path);
+        var written = ReadOwnOrThrow(path);
         if (written.Length == 0 && File.Exists(path))
         {
             // The user has prepared it, maybe as a container's mount, which cannot be replaced.
@@ -283,7 +286,7 @@ internal static class AuthorityFiles
     private static X509Certificate2 LoadClient(
         string path, CertificateAuthority authority, X509Extension names)
     {
-        var kept = ReadWithKey(ReadOwn(path));
+        var kept = ReadWithKey(ReadOwnOrThrow(path));
         if (kept is not null
             && kept.Issuer == authority.Certificate.Subject
             && kept.NotAfter > DateTime.Now.AddDays(DaysLeftMin)

@@ -31,7 +31,8 @@ internal sealed class CertificateAuthority(X509Certificate2 certificate)
         var name = $"{NameStart}{RandomNumberGenerator.GetHexString(8)}, {Organization}";
         var request = new CertificateRequest(name, key, HashAlgorithmName.SHA256);
         var extensions = request.CertificateExtensions;
-        extensions.Add(X509BasicConstraintsExtension.CreateForCertificateAuthority(0));
+        extensions.Add(
+            X509BasicConstraintsExtension.CreateForCertificateAuthority(pathLengthConstraint: 0));
         extensions.Add(new X509KeyUsageExtension(
             X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign, critical: true));
         extensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));

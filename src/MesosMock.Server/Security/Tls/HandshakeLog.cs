@@ -73,7 +73,8 @@ internal sealed partial class HandshakeLog(
     {
         lock (_loggedAt)
         {
-            if (_loggedAt.TryGetValue(refusal.Cause, out var at) && time.GetElapsedTime(at) < Pause)
+            var wasLogged = _loggedAt.TryGetValue(refusal.Cause, out var loggedAt);
+            if (wasLogged && time.GetElapsedTime(loggedAt) < Pause)
             {
                 return;
             }

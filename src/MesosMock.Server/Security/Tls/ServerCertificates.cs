@@ -108,7 +108,8 @@ internal sealed class ServerCertificates
             return names;
         }
 
-        var groups = cluster.Agents.Append(new AgentGroupOptions());
+        var defaultGroup = new AgentGroupOptions();
+        var groups = cluster.Agents.Append(defaultGroup);
         var patterns = groups.SelectMany(group => AgentTexts.Split(group.Hostname)).Distinct();
         foreach (var pattern in patterns)
         {

@@ -35,7 +35,8 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
     public TlsConnection(IDuplexPipe socket)
     {
         _socket = socket;
-        Ssl = new(new SocketStream(this, socket.Input.AsStream(leaveOpen: true)));
+        var encryptedInput = socket.Input.AsStream(leaveOpen: true);
+        Ssl = new SslStream(new SocketStream(this, encryptedInput));
         Output = new EncryptingWriter(this);
     }
 
@@ -189,7 +190,8 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
 
         public override Memory<byte> GetMemory(int sizeHint = 0)
         {
-            if (_buffer.Length - _length < Math.Max(1, sizeHint))
+            var freeBytes = _buffer.Length - _length;
+            if (freeBytes < Math.Max(1, sizeHint))
             {
                 DrainBuffer();
                 _buffer = ArrayPool<byte>.Shared.Rent(Math.Max(sizeHint, RecordBytesMax));

@@ -74,8 +74,8 @@ internal sealed class TlsServer
 
     /// <summary>Serves one connection.</summary>
     /// <param name="connection">The connection of a socket.</param>
-    /// <param name="http">The web server.</param>
-    public async Task ServeAsync(ConnectionContext connection, ConnectionDelegate http)
+    /// <param name="next">The web server.</param>
+    public async Task ServeAsync(ConnectionContext connection, ConnectionDelegate next)
     {
         var stopping = connection.Features
             .GetRequiredFeature<IConnectionLifetimeNotificationFeature>().ConnectionClosedRequested;
@@ -87,11 +87,11 @@ internal sealed class TlsServer
 
         if (firstByte == HandshakeRecord)
         {
-            await ServeTlsAsync(connection, http, stopping).ConfigureAwait(false);
+            await ServeTlsAsync(connection, next, stopping).ConfigureAwait(false);
         }
         else if (_options.SupportsDowngrade)
         {
-            await http(connection).ConfigureAwait(false);
+            await next(connection).ConfigureAwait(false);
         }
         else
         {
@@ -106,7 +106,8 @@ internal sealed class TlsServer
         try
         {
             var input = connection.Transport.Input;
-            var bytes = (await input.ReadAsync(cancellationToken).ConfigureAwait(false)).Buffer;
+            var read = await input.ReadAsync(cancellationToken).ConfigureAwait(false);
+            var bytes = read.Buffer;
             byte? first = bytes.IsEmpty ? null : bytes.FirstSpan[0];
             input.AdvanceTo(bytes.Start);
             return first;
@@ -136,7 +137,7 @@ internal sealed class TlsServer
     }
 
     private async Task ServeTlsAsync(
-        ConnectionContext connection, ConnectionDelegate http, CancellationToken stopping)
+        ConnectionContext connection, ConnectionDelegate next, CancellationToken stopping)
     {
         // The thread of the socket answers calls of schedulers, and must not wait for a new key.
         await Task.Yield();
@@ -160,7 +161,7 @@ internal sealed class TlsServer
             // From this the web server takes the scheme of requests.
             connection.Features.Set<ITlsConnectionFeature>(new TlsConnectionFeature());
             tls.Open();
-            await http(connection).ConfigureAwait(false);
+            await next(connection).ConfigureAwait(false);
             if (tls.WasLeftUnused && _time.GetElapsedTime(start) < RefusalTimeMax)
             {
                 _log.Write(peer, _log.LeftUnused);
@@ -196,12 +197,7 @@ internal sealed class TlsServer
         try
         {
             await ssl.AuthenticateAsServerAsync(
-                (_, hello, _, _) =>
-                {
-                    options.ServerCertificateContext =
-                        Certificates.For(hello.ServerName, AddressOf(connection.LocalEndPoint));
-                    return ValueTask.FromResult(options);
-                },
+                (_, hello, _, _) => AddCertificateFor(hello.ServerName),
                 state: null,
                 cancellationToken).ConfigureAwait(false);
             if (_clients is null || ssl.RemoteCertificate is not X509Certificate2 client)
@@ -217,6 +213,13 @@ internal sealed class TlsServer
         {
             // Any type is caught, since a malformed hello even causes IndexOutOfRangeException.
             return certificateRefusal ?? _log.Explain(error);
+        }
+
+        ValueTask<SslServerAuthenticationOptions> AddCertificateFor(string serverName)
+        {
+            var local = AddressOf(connection.LocalEndPoint);
+            options.ServerCertificateContext = Certificates.For(serverName, local);
+            return ValueTask.FromResult(options);
         }
     }
 
