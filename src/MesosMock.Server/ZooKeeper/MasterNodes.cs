@@ -81,7 +81,8 @@ internal sealed partial class MasterNodes(
     /// <param name="cancellation">Gives up.</param>
     public async Task WriteAsync(IReadOnlyList<string> masters, CancellationToken cancellation)
     {
-        await AddMissingAsync(masters.Take(1), cancellation).ConfigureAwait(false);
+        var leaderOnly = masters.Take(1);
+        await AddMissingAsync(leaderOnly, cancellation).ConfigureAwait(false);
         var obsoleteHighestFirst = FindObsolete(masters).OrderDescending(StringComparer.Ordinal);
         foreach (var name in obsoleteHighestFirst)
         {

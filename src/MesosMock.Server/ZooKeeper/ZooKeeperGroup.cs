@@ -200,8 +200,8 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         {
             // Reading keeps the session alive as a ping would, and shows what others have done.
             await nodes.ReadAsync(cancellation).ConfigureAwait(false);
-            await nodes.WriteAsync([.. _masters.Select(MasterNodes.DataOf)], cancellation)
-                .ConfigureAwait(false);
+            string[] masters = [.. _masters.Select(MasterNodes.DataOf)];
+            await nodes.WriteAsync(masters, cancellation).ConfigureAwait(false);
             OnRegistered(nodes);
             await WaitAsync(_session.Timeout / 3).ConfigureAwait(false);
         }
