@@ -221,8 +221,7 @@ internal abstract class TargetedAction<T>(
         var targets = context.Pick(eligible, DrawKeyOf);
         var facts = CollectFacts(targets);
         var subject = Counts.Of(targets, nameOf, SelectorParser.WordOf(Kind));
-        var act = ActOnAll ?? ActOnEach;
-        var effect = act(targets, context);
+        var effect = ActOnAll is null ? ActOnEach(targets, context) : ActOnAll(targets, context);
         var skipped = found.Count - eligible.Length;
         if (skipped > 0)
         {

@@ -19,8 +19,13 @@ internal sealed class ActionRunner(Simulator simulator)
             return Refuse(invalid);
         }
 
-        line = ActionFormatter.Of(parsed!); // not refused, so parsed
-        simulator.Observers.OnAction(parsed!.Action.Info);
+        return ExecuteAndRecord(parsed!); // not refused, so parsed
+    }
+
+    private CallReply ExecuteAndRecord(ParsedAction parsed)
+    {
+        var line = ActionFormatter.Of(parsed);
+        simulator.Observers.OnAction(parsed.Action.Info);
         var sequence = simulator.Journal.Act(line);
         var outcome = Execute(parsed, sequence);
         if (outcome.Refusal is { } refusal)
@@ -38,7 +43,7 @@ internal sealed class ActionRunner(Simulator simulator)
         };
         if (!parsed.Action.Info.IsQuestion)
         {
-            History.Add(new(parsed.Action.Info, result)
+            History.Add(new PastAction(parsed.Action.Info, result)
             {
                 IsInEffect = outcome.IsInEffect,
                 IsDone = parsed.Action is UndoAction,
@@ -47,7 +52,7 @@ internal sealed class ActionRunner(Simulator simulator)
 
         simulator.Note(new ActionSummary(line, result.Effect, IsRefusal: false, result.Facts));
         simulator.Observers.OnActionEnded(parsed, result);
-        return new(200, result.Effect, new ReplyContent.Action(result));
+        return new CallReply(200, result.Effect, new ReplyContent.Action(result));
     }
 
     /// <summary>

@@ -232,9 +232,9 @@ internal sealed class AgentAction(ActionInfo info)
             var resources = RevocableOf(context);
             var preemptedGroups =
                 agents.SelectMany(agent => Oversubscription.FindSurplus(agent, resources));
-            var tasks = preemptedGroups.Sum(Enumerable.Count);
+            var taskCount = preemptedGroups.Sum(Enumerable.Count);
             return $"gives {Names(agents)} other revocable resources: "
-                + $"{Counts.Of(tasks, "task")} preempted";
+                + $"{Counts.Of(taskCount, "task")} preempted";
         },
         Describe = (_, context) => $"revocable: {context.Arguments.Required(Revocable)}",
         Act = (agent, context) =>
@@ -350,7 +350,7 @@ internal sealed class AgentAction(ActionInfo info)
             return null;
         }
 
-        var duration = returnAfter.Sample(0);
+        var duration = returnAfter.Sample(0); // It is constant, so any draw will do.
         return duration < detection
             ? $"cuts {Names(agents)} off for {SpanText.Exact(duration)}: no task is lost"
             : $"cuts {Names(agents)} off: {losses}; back {TaskForecast.After(duration)}";

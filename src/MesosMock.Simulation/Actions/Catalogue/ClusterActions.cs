@@ -154,8 +154,8 @@ internal static class ClusterActions
         var given = context.Arguments;
         var gap = given.Words(Gap);
         var back = given.Required(AgentsBack);
-        var lastAgent = given.OptionalDistribution(AgentsBack)?.Sample(LastAgentQuantile);
-        var ruleDuration = given.Duration(Gap) + FailoverMargin + lastAgent.GetValueOrDefault();
+        var lastReturn = given.OptionalDistribution(AgentsBack)?.Sample(LastAgentQuantile);
+        var ruleDuration = given.Duration(Gap) + FailoverMargin + lastReturn.GetValueOrDefault();
         var group = context.Simulator.Masters.Group;
         var next = given.Text(To);
         string[] candidates = [.. group.Candidates.Select(master => $"{master.Number}")];

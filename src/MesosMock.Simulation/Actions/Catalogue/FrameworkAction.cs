@@ -8,7 +8,7 @@ internal sealed class FrameworkAction(ActionInfo info)
     private const string Text = "text";
 
     // No user waits for a longer timeout to expire.
-    private const double LongestTimeout = 1e9;
+    private const double LongestTimeoutSeconds = 1e9;
 
     public static readonly FrameworkAction[] All =
     [
@@ -171,7 +171,7 @@ internal sealed class FrameworkAction(ActionInfo info)
         var names = Names(frameworks);
         var seconds = frameworks[0].Info.FailoverTimeout;
         var isSameForAll = frameworks.All(framework => framework.Info.FailoverTimeout == seconds);
-        if (!isSameForAll || seconds >= LongestTimeout)
+        if (!isSameForAll || seconds >= LongestTimeoutSeconds)
         {
             return $"disconnects {names}";
         }
@@ -195,12 +195,14 @@ internal sealed class FrameworkAction(ActionInfo info)
         Counts.Names(frameworks, NameOf, "framework");
 
     /// <summary>For example <c>4 tasks killed</c>.</summary>
-    private static string Killed(IEnumerable<Framework> frameworks) => Counts.Of(
-        frameworks.Sum(framework => framework.TaskCounts.Living), "task") + " killed";
+    private static string Killed(IEnumerable<Framework> frameworks) =>
+        TasksKilled(frameworks.Sum(framework => framework.TaskCounts.Living));
 
     /// <summary><c>4 tasks killed</c>, including ended ones without acknowledgement.</summary>
-    private static string Ended(IEnumerable<Framework> frameworks) => Counts.Of(
-        frameworks.Sum(framework => framework.Tasks.Count), "task") + " killed";
+    private static string Ended(IEnumerable<Framework> frameworks) =>
+        TasksKilled(frameworks.Sum(framework => framework.Tasks.Count));
+
+    private static string TasksKilled(int count) => $"{Counts.Of(count, "task")} killed";
 
     private static TargetFaults FaultsOf(ActionContext context) =>
         new(context.Simulator, FaultTargetKind.Framework);

@@ -77,9 +77,8 @@ internal sealed class OfferAction(ActionInfo info)
     /// <summary>For example <c>takes 2 offers back from web</c>.</summary>
     private static string TakeBack(IReadOnlyList<Offer> offers)
     {
-        var names = offers.Select(offer => offer.Framework).Distinct()
-            .Select(framework => framework.Info.Name).ToArray();
+        var frameworks = offers.Select(offer => offer.Framework).Distinct().ToArray();
         return $"takes {Counts.Of(offers, SelectorMatcher.ShortIdOf, "offer")} back from "
-            + Counts.Names(names, name => name, "framework");
+            + Counts.Names(frameworks, framework => framework.Info.Name, "framework");
     }
 }

@@ -97,15 +97,18 @@ internal static class ProcessActions
             ? $"task {task.Id.Value} has no custom executor that is subscribed"
             : null;
 
-    private static string? RefuseUnlessRunning(ClusterTask task, ActionContext context) =>
-        task.Process switch
+    private static string? RefuseUnlessRunning(ClusterTask task, ActionContext context)
+    {
+        if (task.Process is not { } process)
         {
-            null when context.Simulator.Options.RunsTasks =>
-                $"task {task.Id.Value} is simulated, so it has no process",
-            null => $"task {task.Id.Value} is simulated; real tasks need --run-tasks",
-            { IsRunning: true, Id: not null } when !ForcedStates.IsOver(task) => null,
-            _ => $"task {task.Id.Value} has no process",
-        };
+            return context.Simulator.Options.RunsTasks
+                ? $"task {task.Id.Value} is simulated, so it has no process"
+                : $"task {task.Id.Value} is simulated; real tasks need --run-tasks";
+        }
+
+        var isRunning = process.IsRunning && process.Id is not null && !ForcedStates.IsOver(task);
+        return isRunning ? null : $"task {task.Id.Value} has no process";
+    }
 
     /// <summary>Tasks of one executor share a process, which gets the action once.</summary>
     private static string ForEachProcess(

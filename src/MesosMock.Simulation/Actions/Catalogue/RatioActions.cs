@@ -103,7 +103,8 @@ internal sealed class SetRatios : ClusterAction
 
         var overrides = context.Simulator.SettingOverrides;
         var span = context.Arguments.OptionalDuration(For);
-        var invalid = ReadThen(context, changes, out var then) ?? Check(overrides, changes, span);
+        var invalid = ReadThen(context, changes, out var laterValues);
+        invalid ??= Check(overrides, changes, span);
         if (invalid is not null)
         {
             return invalid;
@@ -111,18 +112,18 @@ internal sealed class SetRatios : ClusterAction
 
         var keys = changes.ConvertAll(change => change.Key);
         var before = RatioLines.Of(keys, overrides.Active);
-        var former = ValuesAfterUndo(overrides.Lasting, changes, then);
-        var interrupted = span is null ? FindInterrupted(changes, context.Simulator) : null;
-        overrides.Set(then, span: null);
+        var former = ValuesAfterUndo(overrides.Lasting, changes, laterValues);
+        var resumption = span is null ? WriteResumption(changes, context.Simulator) : null;
+        overrides.Set(laterValues, span: null);
         overrides.Set(changes, span);
 
         var pairs = changes.Select(change => $"{change.Key.Name}={change.Value}");
         var duration = span is null ? "" : $" for {context.Arguments.Words(For)}";
-        var undoArguments = interrupted ?? RatioLines.Of(keys, former);
+        var undoArguments = resumption ?? RatioLines.Of(keys, former);
         return ActionOutcome.Done($"{string.Join(", ", pairs)}{duration}; was {before}") with
         {
             UndoAction = $"ratio set {undoArguments}",
-            IsInEffect = () => changes.Exists(IsActive) || then.Exists(IsNewPermanentValue),
+            IsInEffect = () => changes.Exists(IsActive) || laterValues.Exists(IsNewPermanentValue),
         };
 
         bool IsActive(SettingValue change) => HasValue(overrides.Active, change);
@@ -138,7 +139,7 @@ internal sealed class SetRatios : ClusterAction
     /// A line that sets a ratio to its permanent value only ends a temporary value. Returns the
     /// arguments that restore that, such as <c>task_failed=0.5 for 12s</c>; null for other lines.
     /// </summary>
-    private static string? FindInterrupted(List<SettingValue> changes, Simulator simulator)
+    private static string? WriteResumption(List<SettingValue> changes, Simulator simulator)
     {
         var overrides = simulator.SettingOverrides;
         if (changes is not [var change] || !HasValue(overrides.Lasting, change))
@@ -162,10 +163,10 @@ internal sealed class SetRatios : ClusterAction
     /// already permanent, to limit a trial in time, it restores the value after that time.
     /// </summary>
     private static EmulationValues ValuesAfterUndo(
-        EmulationValues lasting, List<SettingValue> changes, List<SettingValue> then)
+        EmulationValues lasting, List<SettingValue> changes, List<SettingValue> laterValues)
     {
         var restored = new List<SettingValue>();
-        foreach (var (change, afterwards) in changes.Zip(then))
+        foreach (var (change, afterwards) in changes.Zip(laterValues))
         {
             if (HasValue(lasting, change))
             {
@@ -178,9 +179,9 @@ internal sealed class SetRatios : ClusterAction
 
     /// <summary>Reads <c>then</c>, the value that each changed key gets after its time.</summary>
     private static ActionRefusal? ReadThen(
-        ActionContext context, List<SettingValue> changes, out List<SettingValue> then)
+        ActionContext context, List<SettingValue> changes, out List<SettingValue> laterValues)
     {
-        then = [];
+        laterValues = [];
         if (context.Arguments.Text(Then) is not { } text)
         {
             return null;
@@ -193,13 +194,13 @@ internal sealed class SetRatios : ClusterAction
 
         foreach (var (key, _) in changes)
         {
-            if (ParseAndAdd(key.Name, text, then) is { } refusal)
+            if (ParseAndAdd(key.Name, text, laterValues) is { } refusal)
             {
                 return refusal;
             }
         }
 
-        return Check(context.Simulator.SettingOverrides, then, span: null);
+        return Check(context.Simulator.SettingOverrides, laterValues, span: null);
     }
 
     private static ActionRefusal? ParseAndAdd(

@@ -220,10 +220,10 @@ internal sealed class HealAllAction : ClusterAction
             done.Add("time runs at 1x");
         }
 
-        EmulationSetting[] set = [.. context.Simulator.SettingOverrides.PermanentlyChanged];
-        if (set.Length > 0)
+        EmulationSetting[] changed = [.. context.Simulator.SettingOverrides.PermanentlyChanged];
+        if (changed.Length > 0)
         {
-            var ratios = RatioLines.Of(set, context.Simulator.SettingOverrides.Lasting);
+            var ratios = RatioLines.Of(changed, context.Simulator.SettingOverrides.Lasting);
             done.Add($"ratios stay as set: {ratios} (ratio reset)");
         }
 
