@@ -123,6 +123,6 @@ internal sealed class AgentFactory
 
     private static bool IsRemote(Simulator simulator, DomainInfo? domain) =>
         FaultDomains.RegionOf(domain) is { } region
-        && simulator.Options.Region is { } master
-        && region != master;
+        && simulator.Options.Region is { } masterRegion
+        && region != masterRegion;
 }

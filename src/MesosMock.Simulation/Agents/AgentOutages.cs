@@ -126,11 +126,11 @@ internal sealed class AgentOutages(Simulator simulator)
             }
             else if (task.Stage != TaskStage.Ended)
             {
-                simulator.TaskLifecycle.Finish(
-                    task, simulator.Statuses.ExecutorTerminated(task) with
-                    {
-                        Message = "Abnormal executor termination: unknown container",
-                    });
+                var status = simulator.Statuses.ExecutorTerminated(task) with
+                {
+                    Message = "Abnormal executor termination: unknown container",
+                };
+                simulator.TaskLifecycle.Finish(task, status);
             }
         }
 

@@ -16,8 +16,8 @@ internal sealed class CommandExecutorExits(Simulator simulator)
     private static readonly TimeSpan WaitOverHttp = TimeSpan.FromSeconds(60);
 
     // The executors whose tasks ended within the last second, the oldest first.
-    private readonly HashSet<(Agent, Framework, ulong)> _lingering = [];
-    private readonly Queue<((Agent, Framework, ulong) Key, Instant Until)> _exits = new();
+    private readonly HashSet<ExecutorKey> _lingering = [];
+    private readonly Queue<(ExecutorKey Key, Instant Until)> _exits = new();
 
     /// <summary>The executor has reported the end of its task.</summary>
     public void OnTaskEnded(ClusterTask task)
@@ -51,8 +51,8 @@ internal sealed class CommandExecutorExits(Simulator simulator)
     private static bool SpeaksHttp(ClusterTask task) =>
         task.Agent.HasHttpCommandExecutor && !Containers.IsDockerTask(task);
 
-    private static (Agent, Framework, ulong) KeyOf(ClusterTask task) =>
-        (task.Agent, task.Framework, task.Subject);
+    private static ExecutorKey KeyOf(ClusterTask task) =>
+        new(task.Agent, task.Framework, task.Subject);
 
     private void RemoveExited()
     {
@@ -62,6 +62,8 @@ internal sealed class CommandExecutorExits(Simulator simulator)
             _lingering.Remove(exit.Key);
         }
     }
+
+    private readonly record struct ExecutorKey(Agent Agent, Framework Framework, ulong TaskSubject);
 
     /// <summary>The executor exits. If its agent has been down since the task ended, nobody learns
     /// how it ended.</summary>

@@ -10,10 +10,10 @@ namespace MesosMock.Simulation.Agents;
 internal sealed class Containers(Simulator simulator)
 {
     /// <summary>Addresses of 172.18.0.0 to 172.31.255.255, without the first two.</summary>
-    private const int NamedAddressesMax = (14 << 16) - 3;
+    private const int NamedAddressesMax = (14 * 256 * 256) - 3;
 
     /// <summary>Addresses of 172.17.0.0/16, without the first two and the last.</summary>
-    private const int BridgedAddressesMax = (1 << 16) - 3;
+    private const int BridgedAddressesMax = (256 * 256) - 3;
 
     /// <summary>The two addresses before it are those of the network and its gateway.</summary>
     private const int FirstHost = 2;

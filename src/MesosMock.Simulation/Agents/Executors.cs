@@ -58,8 +58,8 @@ internal sealed class Executors(Simulator simulator)
         executor.LiveTasks.Clear();
         foreach (var task in tasks)
         {
-            var isFirstDrop = executor.End is null;
-            var message = isFirstDrop
+            var isFirstLaunchAttempt = executor.End is null;
+            var message = isFirstLaunchAttempt
                 ? "Master wants to launch executor, but one already exists"
                 : "No executor is expected to launch and there is none running";
             var state = task.Framework.StateFor(TaskState.Dropped);
@@ -413,14 +413,13 @@ internal sealed class Executors(Simulator simulator)
         else if (executor.Plan.IdleTimeout is { } timeout)
         {
             executor.Idle ??= new IdleExit(executor);
-            var exit = executor.Idle;
             if (timeout == TimeSpan.Zero)
             {
-                exit.Exit(simulator);
+                executor.Idle.Exit(simulator);
             }
-            else if (!exit.HasExited)
+            else if (!executor.Idle.HasExited)
             {
-                simulator.Timers.Set(exit, simulator.Now + timeout);
+                simulator.Timers.Set(executor.Idle, simulator.Now + timeout);
             }
         }
     }

@@ -41,11 +41,11 @@ internal sealed class HealthChecker(ClusterTask task, HealthCheck check, Instant
         else if (task.Process?.Program is { } program)
         {
             var target = CheckTargets.Of(check, program);
-            simulator.RealTasks?.Host.Check(
-                task,
-                this,
-                target,
-                result => OnResult(CheckTargets.IsHealthy(target, result), simulator));
+            simulator.RealTasks?.Host.Check(task, this, target, result =>
+            {
+                var isHealthy = CheckTargets.IsHealthy(target, result);
+                OnResult(isHealthy, simulator);
+            });
         }
         else
         {

@@ -105,7 +105,7 @@ internal sealed class TaskChecks(Simulator simulator)
             CheckInfoType.Tcp => new()
             {
                 Type = CheckInfoType.Tcp,
-                Tcp = new() { Succeeded = result is null ? null : result == 0 },
+                Tcp = new() { Succeeded = HasConnected(result) },
             },
             _ => null,
         };
@@ -167,6 +167,13 @@ internal sealed class TaskChecks(Simulator simulator)
         simulator.StatusUpdateManager.Report(
             task, Result(task, TaskStatusReason.TaskHealthCheckStatusUpdated));
     }
+
+    private static bool? HasConnected(int? tcpResult) => tcpResult switch
+    {
+        null => null,
+        0 => true,
+        _ => false,
+    };
 
     private static bool MayFireAgain(Timer timer)
     {

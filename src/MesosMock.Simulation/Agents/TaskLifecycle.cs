@@ -87,11 +87,12 @@ internal sealed class TaskLifecycle(Simulator simulator)
 
         task.Container = lastStatus?.ContainerStatus;
         task.Healthy = lastStatus?.Healthy;
-        simulator.Tasks.Inherit(task, simulator.Statuses.FromExecutor(task, TaskState.Running) with
+        var running = simulator.Statuses.FromExecutor(task, TaskState.Running) with
         {
             Timestamp = lastStatus?.Timestamp ?? simulator.Now.UnixSeconds,
             Healthy = lastStatus?.Healthy,
-        });
+        };
+        simulator.Tasks.Inherit(task, running);
         simulator.TaskChecks.Begin(task);
         task.IsKnownAsService = task.Plan?.RunFor is null;
         if (task.Plan?.RunFor is { } time)
@@ -336,9 +337,9 @@ internal sealed class TaskLifecycle(Simulator simulator)
             // The connection sends the task, and the executor tells the rest.
             task.Stage = TaskStage.Starting;
         }
-        else if (task.Process is { Id: null } process)
+        else if (task.Process is { Id: null } unstarted)
         {
-            simulator.RealTasks?.Start(process);
+            simulator.RealTasks?.Start(unstarted);
         }
         else
         {

@@ -274,10 +274,9 @@ internal sealed class ExecutorConnection(
             else if (wasLaunchLost && task.Stage == TaskStage.Starting)
             {
                 _tasks.Remove(task.Id);
-                simulator.TaskLifecycle.Finish(task, simulator.Reasons.StatusOf(
-                    task,
-                    task.Framework.StateFor(TaskState.Dropped),
-                    TaskStatusReason.AgentRestarted));
+                var state = task.Framework.StateFor(TaskState.Dropped);
+                var drop = simulator.Reasons.StatusOf(task, state, TaskStatusReason.AgentRestarted);
+                simulator.TaskLifecycle.Finish(task, drop);
             }
         }
     }
@@ -376,8 +375,7 @@ internal sealed class ExecutorConnection(
             LaunchWithGroup(task);
         }
 
-        while (task.Stage is TaskStage.Staging or TaskStage.Starting or TaskStage.Running
-            && given.Updates.TryDequeue(out var status))
+        while (CanReport(task) && given.Updates.TryDequeue(out var status))
         {
             given.HasEnded = status.State.IsTerminal();
             simulator.TaskLifecycle.OnReport(task, status);
@@ -386,6 +384,9 @@ internal sealed class ExecutorConnection(
 
     private bool HasEndedForGood(ClusterTask task) =>
         task.Stage == TaskStage.Ended && !Agent.TasksLostByMaster.Contains(task);
+
+    private static bool CanReport(ClusterTask task) =>
+        task.Stage is TaskStage.Staging or TaskStage.Starting or TaskStage.Running;
 
     private static bool IsAssigned(ClusterTask task) =>
         task.Stage is TaskStage.Starting or TaskStage.Running;
@@ -456,7 +457,7 @@ internal sealed class ExecutorConnection(
         {
             simulator.Journal.NoteProcess(process, ProcessEntries.Describe(process, message));
             simulator.Emit(new Effect.SendToExecutor(stream, message));
-            if (message.Kill is { TaskId: var id } && _tasks.Find(id) is { } killed)
+            if (message.Kill is { } kill && _tasks.Find(kill.TaskId) is { } killed)
             {
                 killed.KillCause = simulator.Timers.Cause;
             }

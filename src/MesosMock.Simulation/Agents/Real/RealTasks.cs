@@ -120,7 +120,7 @@ internal sealed class RealTasks(Simulator simulator)
         int endedCount;
         do
         {
-            endedCount = _processes.RemoveAll(process => Update(process) == ProcessUse.Over);
+            endedCount = UpdateAllAndRemoveEnded();
         }
         while (endedCount > 0);
 
@@ -224,6 +224,10 @@ internal sealed class RealTasks(Simulator simulator)
             TaskStatusReason.ContainerLaunchFailed,
             $"Failed to launch container: {cause}");
 
+    /// <returns>How many processes were removed.</returns>
+    private int UpdateAllAndRemoveEnded() =>
+        _processes.RemoveAll(process => Update(process) == ProcessUse.Over);
+
     private ProcessUse Update(RealProcess process)
     {
         var task = process.First;
@@ -322,7 +326,8 @@ internal sealed class RealTasks(Simulator simulator)
             return ProcessUse.InUse;
         }
 
-        if (task is { Stage: not TaskStage.Staging, Kill: null })
+        var isPastStaging = task.Stage != TaskStage.Staging;
+        if (isPastStaging && task.Kill is null)
         {
             // A forced state may have skipped the start.
             Start(process);

@@ -100,9 +100,8 @@ internal sealed class SandboxVolumes(Simulator simulator)
             var root = source?.SandboxPath?.Type == VolumeSourceSandboxPathType.Parent
                 ? parent
                 : sandbox;
-            simulator.Emit(new Effect.LinkDirectory(
-                $"{sandbox}/{volume.ContainerPath}",
-                path.StartsWith('/') ? path : $"{root}/{path}"));
+            var target = path.StartsWith('/') ? path : $"{root}/{path}";
+            simulator.Emit(new Effect.LinkDirectory($"{sandbox}/{volume.ContainerPath}", target));
         }
     }
 
