@@ -10,10 +10,12 @@ public readonly record struct Instant(long Ticks) : IComparable<Instant>
 
     /// <summary>Seconds since the epoch with a fraction, as in `TaskStatus.timestamp`.</summary>
     /// <value>In whole microseconds, the resolution of Mesos's own clock.</value>
-    public double UnixSeconds => (Ticks / TimeSpan.TicksPerMicrosecond) / 1e6;
+    public double UnixSeconds => WholeMicroseconds / 1e6;
 
     /// <summary>Nanoseconds since the epoch, as in `TimeInfo.nanoseconds`.</summary>
     public long UnixNanoseconds => Ticks * TimeSpan.NanosecondsPerTick;
+
+    private long WholeMicroseconds => Ticks / TimeSpan.TicksPerMicrosecond;
 
     /// <summary>Adds a time span; a negative one leads into the past.</summary>
     public static Instant operator +(Instant instant, TimeSpan span) => instant.Add(span);

@@ -18,6 +18,8 @@ public static class QuotedText
     public static string Of(string text)
     {
         ArgumentNullException.ThrowIfNull(text);
-        return $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
+        const string Quote = "\"";
+        var escaped = text.Replace(Quote, Quote + Quote, StringComparison.Ordinal);
+        return Quote + escaped + Quote;
     }
 }

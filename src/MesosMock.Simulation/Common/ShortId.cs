@@ -11,6 +11,10 @@ public static partial class ShortId
 
     private const int UuidLength = 36;
 
+    private const string Uuid = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}";
+    private const string AgentOrOfferNumber = "(S|O)[0-9]+";
+    private const string FrameworkNumber = "[0-9]{4}";
+
     /// <summary>The part of an id after the master's UUID; all of any other id.</summary>
     public static ReadOnlySpan<char> Of(string id)
     {
@@ -40,6 +44,6 @@ public static partial class ShortId
     /// A UUID and a dash, if they are followed by the number of an agent (<c>S2</c>), an offer
     /// (<c>O17</c>) or a framework (<c>0001</c>).
     /// </summary>
-    [GeneratedRegex("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}-(?=((S|O)[0-9]+|[0-9]{4})\\b)")]
+    [GeneratedRegex($@"{Uuid}-(?=({AgentOrOfferNumber}|{FrameworkNumber})\b)")]
     private static partial Regex MasterPrefix();
 }

@@ -110,8 +110,10 @@ public sealed record DurationDistribution
             return 0;
         }
 
-        var sigma = Math.Log((double)second.Ticks / first.Ticks) / NormalQuantile99;
-        return first.Ticks * Math.Exp(sigma * NormalDistribution.Quantile(uniform));
+        double median = first.Ticks;
+        double percentile99 = second.Ticks;
+        var sigma = Math.Log(percentile99 / median) / NormalQuantile99;
+        return median * Math.Exp(sigma * NormalDistribution.Quantile(uniform));
     }
 }
 
@@ -146,11 +148,12 @@ internal static class NormalDistribution
     {
         // The odd power series x + x^3/3 + x^5/(3*5) + ... times the density is the area from
         // 0 to x; it converges everywhere and has only terms of one sign, so nothing cancels.
+        const double NegligibleShare = 1e-17;
         var term = value;
         var sum = value;
-        for (var i = 3; Math.Abs(term) > Math.Abs(sum) * 1e-17; i += 2)
+        for (var power = 3; Math.Abs(term) > Math.Abs(sum) * NegligibleShare; power += 2)
         {
-            term *= value * value / i;
+            term *= value * value / power;
             sum += term;
         }
 

@@ -78,7 +78,7 @@ public static partial class DurationText
         if (SeveralUnits().Match(text) is { Success: true } parts)
         {
             var sum = 0.0;
-            foreach (Capture part in parts.Groups[1].Captures)
+            foreach (Capture part in parts.Groups["part"].Captures)
             {
                 if (!TryParse(part.Value, out TimeSpan duration, out error))
                 {
@@ -175,7 +175,7 @@ public static partial class DurationText
     }
 
     /// <summary>Several units one after another, as in <c>1h30m</c>.</summary>
-    [GeneratedRegex(@"^\s*(?:([0-9.]+[a-z]+)\s*){2,}$")]
+    [GeneratedRegex(@"^\s*(?:(?<part>[0-9.]+[a-z]+)\s*){2,}$")]
     private static partial Regex SeveralUnits();
 
     private static bool TryParseNumber(ReadOnlySpan<char> text, out double number)

@@ -205,11 +205,12 @@ internal sealed class BackgroundFramework(string name, long cpus, long memory, S
         }
     }
 
-    private void Send(Framework framework, Call call) => SchedulerCalls.Dispatch(
-        call.Type!.Value, // every call here has one
-        call with { FrameworkId = framework.Id },
-        framework,
-        simulator);
+    private void Send(Framework framework, Call call)
+    {
+        var type = call.Type!.Value; // every call here has one
+        var callWithId = call with { FrameworkId = framework.Id };
+        SchedulerCalls.Dispatch(type, callWithId, framework, simulator);
+    }
 
     private sealed class InboxTimer(BackgroundFramework owner) : Timer
     {

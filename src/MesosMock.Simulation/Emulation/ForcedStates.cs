@@ -173,12 +173,13 @@ internal sealed class ForcedStates(Simulator simulator)
             return;
         }
 
-        simulator.TaskLifecycle.AdvanceFrom(task, state switch
+        var stage = state switch
         {
             TaskState.Staging => TaskStage.Staging,
             TaskState.Starting => TaskStage.Starting,
             _ => TaskStage.Running,
-        });
+        };
+        simulator.TaskLifecycle.AdvanceFrom(task, stage);
     }
 
     /// <summary>Recovers a task that its agent reports and the master considers lost.</summary>

@@ -166,10 +166,11 @@ internal static class TaskDirectives
                 return plan with { FailsHealthChecks = true };
             case "end" when EndState(value) is { } state:
                 end = state;
+                var reasonsForState = plan.Reasons.Select(earlier => (state, earlier.Reason));
                 return plan with
                 {
                     Ends = [(state, Share: 1)],
-                    Reasons = [.. plan.Reasons.Select(entry => (state, entry.Reason))],
+                    Reasons = [.. reasonsForState],
                 };
             case "reason" when EnumNames<TaskStatusReason>.TryParse(value, out var reason):
                 // The state may come with a later label, which then takes over the reason.

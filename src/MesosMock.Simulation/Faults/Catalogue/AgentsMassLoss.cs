@@ -2,10 +2,10 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class AgentsMassLoss : AgentFault
 {
-    private static readonly TypedParameter<double> Percent = Parameter.Ratio(
+    private static readonly TypedParameter<double> LostShare = Parameter.Ratio(
         "percent", 0.3, "Share of the agents that is lost.");
 
-    private static readonly TypedParameter<DurationDistribution> Rate = Parameter.Duration(
+    private static readonly TypedParameter<DurationDistribution> LossInterval = Parameter.Duration(
         "rate", "20s", "Time between two losses, as with agent_removal_rate_limit.");
 
     private static readonly TypedParameter<DurationDistribution?> Return =
@@ -25,17 +25,18 @@ internal sealed class AgentsMassLoss : AgentFault
             + "tasks that return.",
         Heals = "All agents return at once.",
         Evidence = ["src/tests/partition_tests.cpp", "d2iq-archive/marathon#3080"],
-        Parameters = [Percent, Rate, Return],
+        Parameters = [LostShare, LossInterval, Return],
     };
 
-    public override int? Wanted(int candidates) => (int)Math.Ceiling(candidates * Value(Percent));
+    public override int? Wanted(int candidates) =>
+        (int)Math.Ceiling(candidates * Value(LostShare));
 
     protected override void Disrupt(Agent agent, in FaultSubject subject)
     {
         // All agents are partitioned now, but the master detects their loss one after the other.
         var now = Simulator.Now;
         var previousLoss = _lastLossAt > now ? _lastLossAt : now;
-        _lastLossAt = previousLoss + Draw(Rate, subject);
+        _lastLossAt = previousLoss + Draw(LossInterval, subject);
         var detection = _lastLossAt - now;
         var unreachableFor = DrawOrNever(Return, subject);
         var returnAfter = unreachableFor?.Add(detection);

@@ -2,11 +2,15 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class CallStatusNoise : CallFault, ISubscribeFault
 {
-    private const int First = 400;
-    private const int Last = 599;
+    private const int StatusMin = 400;
+    private const int StatusMax = 599;
 
     private static readonly TypedParameter<IReadOnlyList<int>> Status = Parameter.Integers(
-        "status", "429,500,503", First, Last, "HTTP statuses; each refusal picks one at random.");
+        "status",
+        "429,500,503",
+        StatusMin,
+        StatusMax,
+        "HTTP statuses; each refusal picks one at random.");
 
     private static readonly TypedParameter<DurationDistribution?> RetryAfter =
         Parameter.DurationOrNever("retry_after", "5s", "The value of the Retry-After header.");
