@@ -45,7 +45,7 @@ internal sealed class FrameworkDuel : Fault, IActiveFault
         _rivalCount++;
         _rivals.Add(rival);
         Simulator.InternalStreams.Open(rival, reader: null);
-        Simulator.Frameworks.SubscribeWithoutFaults(rival, new()
+        Simulator.Frameworks.SubscribeWithoutFaults(rival, new Protocol.V1.Scheduler.Call
         {
             Type = Protocol.V1.Scheduler.CallType.Subscribe,
             FrameworkId = framework.Id,

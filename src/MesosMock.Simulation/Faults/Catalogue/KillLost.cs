@@ -90,11 +90,10 @@ internal sealed class KillLost : UpdateFault, IKillFault
     protected override EventVerdict OnUpdate(
         Framework framework, Event message, TaskStatusInfo status)
     {
-        var isLost = Value(Answer) == AnswerKind.TerminalUpdateLost
+        var mayBeLost = Value(Answer) == AnswerKind.TerminalUpdateLost
             && status.State.IsTerminal()
-            && status.Reason != TaskStatusReason.Reconciliation
-            && TaskOf(framework, status) is { } task
-            && WasHit(task);
+            && status.Reason != TaskStatusReason.Reconciliation;
+        var isLost = mayBeLost && TaskOf(framework, status) is { } task && WasHit(task);
         return isLost ? EventVerdict.Drop : EventVerdict.Pass(message);
     }
 

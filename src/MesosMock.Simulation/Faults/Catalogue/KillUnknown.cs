@@ -55,8 +55,9 @@ internal sealed class KillUnknown : Fault, IKillFault
         if (StatusOf(Value(AgentState)) is { } status)
         {
             var (state, text) = Reconciliation.AnswerFor(status);
-            Simulator.SendUpdate(task.Framework, Simulator.Statuses.Reconciled(
-                task.Id, task.Agent.Id, task.Framework.StateFor(state), text));
+            var answer = Simulator.Statuses.Reconciled(
+                task.Id, task.Agent.Id, task.Framework.StateFor(state), text);
+            Simulator.SendUpdate(task.Framework, answer);
         }
 
         return true;

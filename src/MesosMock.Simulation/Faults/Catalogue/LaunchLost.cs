@@ -14,7 +14,9 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
     private static readonly TypedParameter<RevealKind> Reveal = Parameter.Choice(
         "reveal", RevealKind.Reconcile, "Whether a RECONCILE reveals a listed task's loss.");
 
-    // A set that does not keep its tasks alive. The values are not used.
+    private static readonly object UnusedValue = new();
+
+    // A set that does not keep its tasks alive.
     private readonly ConditionalWeakTable<ClusterTask, object> _lost = [];
 
     public override FaultDefinition Definition => new()
@@ -63,7 +65,7 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
             {
                 // This stage keeps an agent that re-registers from starting the lost task.
                 member.Stage = TaskStage.Staging;
-                _lost.Add(member, member);
+                _lost.Add(member, UnusedValue);
             }
         }
 

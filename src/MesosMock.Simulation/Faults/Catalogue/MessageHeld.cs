@@ -136,7 +136,17 @@ internal sealed class MessageHeld : Fault, IEventFault, ICallFault
 
     /// <summary>Maps event or call types to the message types of the same names.</summary>
     private static Dictionary<T, MessageType> TypesOf<T>()
-        where T : struct, Enum => Enum.GetValues<T>()
-            .Where(type => Enum.TryParse<MessageType>($"{type}", out _))
-            .ToDictionary(type => type, type => Enum.Parse<MessageType>($"{type}"));
+        where T : struct, Enum
+    {
+        var messageTypes = new Dictionary<T, MessageType>();
+        foreach (var type in Enum.GetValues<T>())
+        {
+            if (Enum.TryParse<MessageType>(type.ToString(), out var messageType))
+            {
+                messageTypes.Add(type, messageType);
+            }
+        }
+
+        return messageTypes;
+    }
 }

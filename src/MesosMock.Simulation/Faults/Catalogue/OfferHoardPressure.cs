@@ -16,7 +16,7 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
             "offer_timeout", "never", "Age at which an unused offer is rescinded.");
 
     private BackgroundFramework? _competitor;
-    private bool _isOn;
+    private bool _isWithholding;
 
     public override FaultDefinition Definition => new()
     {
@@ -36,8 +36,8 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
 
     public override void OnArmed()
     {
-        _isOn = !Rule.Options.DryRun;
-        if (!_isOn)
+        _isWithholding = !Rule.Options.DryRun;
+        if (Rule.Options.DryRun)
         {
             return;
         }
@@ -58,14 +58,14 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
 
     public override void Heal()
     {
-        _isOn = false;
+        _isWithholding = false;
         _competitor?.Leave();
         Simulator.Faults.ReconsiderOffers();
     }
 
     public bool Withholds(RoleSubscription subscription, Agent agent)
     {
-        if (!_isOn)
+        if (!_isWithholding)
         {
             return false;
         }
@@ -85,11 +85,11 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
     public void OnOffered(Offer offer)
     {
         var subject = FaultSubject.Of(offer);
-        var mayFire = _isOn || Rule.Options.DryRun;
+        var mayFire = _isWithholding || Rule.Options.DryRun;
         if (mayFire && Value(OfferTimeout) is not null && TryFire(subject))
         {
-            After(
-                DrawOrNever(OfferTimeout, subject), () => Simulator.Faults.RescindIfOpen(offer));
+            var timeout = DrawOrNever(OfferTimeout, subject);
+            After(timeout, () => Simulator.Faults.RescindIfOpen(offer));
         }
     }
 

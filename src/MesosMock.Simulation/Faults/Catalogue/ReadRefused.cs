@@ -2,8 +2,8 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class ReadRefused : ReadFault
 {
-    private const int First = 400;
-    private const int Last = 599;
+    private const int StatusMin = 400;
+    private const int StatusMax = 599;
 
     // src/master/http.cpp, Master::Http::redirect: no master leads, or none is known.
     private const int Unavailable = 503;
@@ -13,7 +13,7 @@ internal sealed class ReadRefused : ReadFault
     private const string Recovering = "Agent has not finished recovery";
 
     private static readonly TypedParameter<IReadOnlyList<int>> Status = Parameter.Integers(
-        "status", "503", First, Last, "HTTP statuses; each refusal picks one at random.");
+        "status", "503", StatusMin, StatusMax, "HTTP statuses; each refusal picks one at random.");
 
     public override FaultDefinition Definition => new()
     {

@@ -2,10 +2,10 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class ReadStale : ReadFault
 {
-    private static readonly TypedParameter<IReadOnlyList<string>> OfCluster =
+    private static readonly TypedParameter<IReadOnlyList<string>> ClusterEndpoints =
         ReadEndpoints.Parameter(ofCluster: true);
 
-    private static readonly TypedParameter<DurationDistribution?> Renewed =
+    private static readonly TypedParameter<DurationDistribution?> RefreshInterval =
         Parameter.DurationOrNever("renewed", "60s", "Time between two refreshes.");
 
     private ReplyContent.Older? _snapshot;
@@ -21,10 +21,10 @@ internal sealed class ReadStale : ReadFault
         Must = "Do not treat a task or an agent as lost or new because of a single response.",
         Heals = FaultCatalogue.OnlyStops,
         Evidence = ["dcos/dcos#1768", "d2iq-archive/marathon#5792"],
-        Parameters = [OfCluster, Renewed],
+        Parameters = [ClusterEndpoints, RefreshInterval],
     };
 
-    protected override TypedParameter<IReadOnlyList<string>> EndpointsParameter => OfCluster;
+    protected override TypedParameter<IReadOnlyList<string>> EndpointsParameter => ClusterEndpoints;
 
     public override void OnArmed() => Refresh();
 
@@ -43,6 +43,6 @@ internal sealed class ReadStale : ReadFault
     private void Refresh()
     {
         _snapshot = Simulator.Snapshot;
-        After(DrawOrNever(Renewed, FaultSubject.Master), Refresh);
+        After(DrawOrNever(RefreshInterval, FaultSubject.Master), Refresh);
     }
 }

@@ -49,8 +49,9 @@ internal sealed class ReconUnknownTask : Fault, ICallFault
             for (var ghost = 0; ghost < Value(Ghosts); ghost++)
             {
                 AgentId? agent = agents.Length == 0 ? null : agents[ghost % agents.Length].Id;
-                Simulator.SendUpdate(framework, Simulator.Statuses.Reconciled(
-                    new TaskId($"{idPrefix}-{_firings}-{ghost}"), agent, Value(State)));
+                var taskId = new TaskId($"{idPrefix}-{_firings}-{ghost}");
+                var status = Simulator.Statuses.Reconciled(taskId, agent, Value(State));
+                Simulator.SendUpdate(framework, status);
             }
 
             _firings++;

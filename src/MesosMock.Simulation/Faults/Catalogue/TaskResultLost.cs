@@ -26,8 +26,8 @@ internal sealed class TaskResultLost : Fault, ITaskStageFault
     public bool OnLeavingStage(ClusterTask task)
     {
         var subject = FaultSubject.Of(task);
-        if (task is { Stage: TaskStage.Running, Executor: null, Agent.IsReachable: true }
-            && TryFire(subject))
+        var isCommandTaskEnding = task.Stage == TaskStage.Running && task.Executor is null;
+        if (isCommandTaskEnding && task.Agent.IsReachable && TryFire(subject))
         {
             Simulator.AgentOutages.Restart(task.Agent, Draw(Down, subject));
         }

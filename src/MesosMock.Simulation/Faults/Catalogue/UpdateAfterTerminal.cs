@@ -47,13 +47,16 @@ internal sealed class UpdateAfterTerminal : UpdateFault
         return EventVerdict.Pass(message);
     }
 
-    private void SendAgain(Framework framework, TaskStatusInfo status, Bytes? uuid) =>
-        Simulator.SendWithoutFaults(framework, ToEvent(status with
+    private void SendAgain(Framework framework, TaskStatusInfo status, Bytes? uuid)
+    {
+        var lateStatus = status with
         {
             State = Value(State),
             Message = null,
             Reason = null,
             Timestamp = Simulator.Now.UnixSeconds,
             Uuid = uuid,
-        }));
+        };
+        Simulator.SendWithoutFaults(framework, ToEvent(lateStatus));
+    }
 }

@@ -106,11 +106,11 @@ internal sealed class UpdateRareStates : Fault, ITaskStageFault
             return AllEnds;
         }
 
-        var listedEnds = AllEnds.Where(end => states.Contains(end.State)).ToArray();
-        var listedStates = listedEnds.Select(end => end.State).ToHashSet();
-        var otherEnds = states.Where(state => !listedStates.Contains(state))
+        var knownEnds = AllEnds.Where(end => states.Contains(end.State)).ToArray();
+        var knownStates = knownEnds.Select(end => end.State).ToHashSet();
+        var otherEnds = states.Where(state => !knownStates.Contains(state))
             .Select(state => new RareEnd(state, TaskStatusReason.Reconciliation));
-        return [.. listedEnds, .. otherEnds];
+        return [.. knownEnds, .. otherEnds];
     }
 
     private sealed record RareEnd(TaskState State, TaskStatusReason? Reason);

@@ -60,10 +60,10 @@ internal sealed class UpdateStorm : Fault, IActiveFault
             }
             else
             {
-                Simulator.SendUpdate(framework, Simulator.Statuses.Reconciled(
-                    new TaskId($"storm-{Rule.Number}-{number}"),
-                    agentId: null,
-                    mix[number % mix.Count]));
+                var taskId = new TaskId($"storm-{Rule.Number}-{number}");
+                var state = mix[number % mix.Count];
+                var status = Simulator.Statuses.Reconciled(taskId, agentId: null, state);
+                Simulator.SendUpdate(framework, status);
             }
         }
     }

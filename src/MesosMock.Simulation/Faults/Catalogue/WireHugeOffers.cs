@@ -41,18 +41,12 @@ internal sealed class WireHugeOffers : Fault, IActiveFault
         var format = new ResourceFormat(AllocationRole: null, HasRefinement: false);
         var resources = ResourceSetText.Parse(resourceText).Resources.ToWire(format);
         Repeated<AgentAttribute> attributes =
-        [
-            .. Enumerable.Range(0, Value(Attributes)).Select(number => new AgentAttribute
-            {
-                Name = $"attribute-{number}",
-                Type = ValueKind.Text,
-                Text = new() { Value = "a value that is long enough to weigh something" },
-            }),
-        ];
-        var turn = _firings++;
+            [.. Enumerable.Range(0, Value(Attributes)).Select(CreateAttribute)];
+        var firing = _firings;
+        _firings++;
         var offers = Enumerable.Range(0, Value(Agents)).Select(number => new WireOffer
         {
-            Id = new($"huge-{Rule.Number}-{turn}-O{number}"),
+            Id = new($"huge-{Rule.Number}-{firing}-O{number}"),
             FrameworkId = framework.Id,
             AgentId = new($"huge-{Rule.Number}-S{number}"),
             Hostname = $"huge-{number}",
@@ -65,6 +59,13 @@ internal sealed class WireHugeOffers : Fault, IActiveFault
             Offers = new() { Offers = [.. offers] },
         });
     }
+
+    private static AgentAttribute CreateAttribute(int number) => new()
+    {
+        Name = $"attribute-{number}",
+        Type = ValueKind.Text,
+        Text = new() { Value = "a value that is long enough to weigh something" },
+    };
 
     /// <summary>Ranges with a gap after each, so that no two of them join.</summary>
     private string Ports()

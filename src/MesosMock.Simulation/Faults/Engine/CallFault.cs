@@ -6,7 +6,8 @@ namespace MesosMock.Simulation.Faults;
 /// <summary>A fault that gives calls another answer than the master's.</summary>
 internal abstract class CallFault : Fault, ICallFault
 {
-    protected static readonly TypedParameter<IReadOnlyList<CallType>> Calls = NamedCalls();
+    protected static readonly TypedParameter<IReadOnlyList<CallType>> Calls =
+        CreateCallsParameter();
 
     public override Blocks BlocksWhenFiring
     {
@@ -76,7 +77,7 @@ internal abstract class CallFault : Fault, ICallFault
     /// The parameter for call types. If a user gives it an endpoint instead, the error suggests the
     /// faults for reads.
     /// </summary>
-    private static TypedParameter<IReadOnlyList<CallType>> NamedCalls()
+    private static TypedParameter<IReadOnlyList<CallType>> CreateCallsParameter()
     {
         var calls = Parameter.Choices<CallType>("call", "", "The call types to affect.");
         var valuesWithHint = calls.Values with { Read = ReadWithHint };

@@ -19,8 +19,8 @@ internal static class FaultInjector
             if (!verdict.IsPass)
             {
                 simulator.Observers.OnCallIntercepted();
-                simulator.Faults.Interference =
-                    Interference.Of(((Fault)fault).Rule, isTaken: !verdict.IsApplied);
+                var rule = ((Fault)fault).Rule;
+                simulator.Faults.Interference = Interference.Of(rule, isTaken: !verdict.IsApplied);
                 break;
             }
         }
@@ -50,8 +50,9 @@ internal static class FaultInjector
             if (verdict.Event is null)
             {
                 simulator.StatusUpdateManager.OnLost(framework, message);
+                var rule = ((Fault)fault).Rule;
                 simulator.Intercepted?.Invoke(
-                    framework, message, Interference.Of(((Fault)fault).Rule, isTaken: true));
+                    framework, message, Interference.Of(rule, isTaken: true));
                 return;
             }
 

@@ -139,7 +139,7 @@ internal sealed class FaultRule
 
         if (Fault is IActiveFault active)
         {
-            return Inject(active, trigger: "by hand: ");
+            return Inject(active, reportPrefix: "by hand: ");
         }
 
         _forcedFirings++;
@@ -244,7 +244,8 @@ internal sealed class FaultRule
     /// <summary>A keyed random draw: a number in [0, 1), another one for each call.</summary>
     public double Draw(string what, ulong subject)
     {
-        var occurrence = _occurrences.Next(DeterministicRandom.Subject(what) ^ subject);
+        var counterKey = DeterministicRandom.Subject(what) ^ subject;
+        var occurrence = _occurrences.Next(counterKey);
         return Simulator.Random.Uniform($"{Key}.{what}", subject, occurrence);
     }
 
@@ -260,7 +261,7 @@ internal sealed class FaultRule
         Opportunities++;
         if (MayFire(Draw("fires", subject: 0)))
         {
-            Inject(active, trigger: "");
+            Inject(active, reportPrefix: "");
         }
 
         return true;
@@ -344,7 +345,7 @@ internal sealed class FaultRule
         return _selectedKeys.Contains(subject.Key);
     }
 
-    private int Inject(IActiveFault active, string trigger)
+    private int Inject(IActiveFault active, string reportPrefix)
     {
         var targets = Choose(active, [.. Candidates(active)]);
         if (targets.Count == 0)
@@ -353,7 +354,7 @@ internal sealed class FaultRule
         }
 
         var names = string.Join(", ", targets.Select(target => target.Text));
-        RecordFiring(trigger + names);
+        RecordFiring(reportPrefix + names);
         foreach (var target in targets)
         {
             // An action on one target may change whether the next one is valid.
@@ -426,10 +427,8 @@ internal sealed class FaultRule
         {
             foreach (var task in Simulator.Targets.Tasks(Target ?? Selector.All))
             {
-                if (task.Stage == TaskStage.Running
-                    && task.Kill is null
-                    && !_held.Contains(task)
-                    && shouldContinue())
+                var keepsRunning = task.Stage == TaskStage.Running && task.Kill is null;
+                if (keepsRunning && !_held.Contains(task) && shouldContinue())
                 {
                     fault.OnRunning(task);
                 }

@@ -25,11 +25,13 @@ internal sealed class FaultSchedule(FaultRule rule)
         if (options.At is { } at)
         {
             var due = rule.Simulator.Started + at;
-            Set(due > rule.Simulator.Now ? due - rule.Simulator.Now : TimeSpan.Zero);
+            var now = rule.Simulator.Now;
+            var delay = due > now ? due - now : TimeSpan.Zero;
+            SetTimer(delay);
         }
         else if (options.Every is not null)
         {
-            Set(NextPeriod());
+            SetTimer(NextPeriod());
         }
         else if (rule.Fault is IActiveFault)
         {
@@ -64,7 +66,7 @@ internal sealed class FaultSchedule(FaultRule rule)
         }
         else if (rule.State == FaultState.Armed && rule.Options.Every is not null)
         {
-            Set(NextPeriod());
+            SetTimer(NextPeriod());
         }
     }
 
@@ -78,7 +80,7 @@ internal sealed class FaultSchedule(FaultRule rule)
 
         if (rule.Options.Every is not null)
         {
-            Set(NextPeriod());
+            SetTimer(NextPeriod());
         }
         else if (hadTargets)
         {
@@ -86,7 +88,7 @@ internal sealed class FaultSchedule(FaultRule rule)
         }
         else
         {
-            Set(RetryInterval);
+            SetTimer(RetryInterval);
         }
     }
 
@@ -97,7 +99,7 @@ internal sealed class FaultSchedule(FaultRule rule)
         return period < PeriodMin ? PeriodMin : period;
     }
 
-    private void Set(TimeSpan delay)
+    private void SetTimer(TimeSpan delay)
     {
         _timer = new FaultTimer(rule, OnDue);
         rule.Simulator.Timers.Set(_timer, rule.Simulator.Now + delay);

@@ -10,7 +10,7 @@ internal sealed class NextLaunches
 {
     // The newest task of each piece of work that is followed.
     private readonly HashSet<ClusterTask> _newestTasks = [];
-    private readonly Dictionary<(FrameworkId, string, string?), List<ClusterTask>> _byKey = [];
+    private readonly Dictionary<LaunchKey, List<ClusterTask>> _byKey = [];
 
     public bool Contains(ClusterTask task) => _newestTasks.Contains(task);
 
@@ -55,10 +55,12 @@ internal sealed class NextLaunches
         return isOver && task.OverAt is { } overAt && overAt <= time;
     }
 
-    private static (FrameworkId, string, string?) KeyOf(ClusterTask task)
+    private static LaunchKey KeyOf(ClusterTask task)
     {
         var stem = WorkKey.ById(task).Text;
         var hasStem = stem != task.Id.Value;
-        return (task.Framework.Id, task.Info.Name, hasStem ? stem : null);
+        return new LaunchKey(task.Framework.Id, task.Info.Name, hasStem ? stem : null);
     }
+
+    private readonly record struct LaunchKey(FrameworkId Framework, string Name, string? IdStem);
 }

@@ -13,10 +13,11 @@ public static class ReadEndpoints
     private const string Examples = "endpoints such as state, metrics/snapshot, GET_STATE";
 
     // These are written from a snapshot of the cluster.
-    private static readonly string[] Shown =
+    private static readonly string[] ClusterViews =
     [
         "state", "state-summary", WireNames.Agents, "tasks", "frameworks", "roles",
-        "metrics/snapshot", .. NamesOf(
+        "metrics/snapshot",
+        .. NamesOf(
             CallType.GetState, CallType.GetAgents, CallType.GetFrameworks, CallType.GetExecutors,
             CallType.GetOperations, CallType.GetTasks, CallType.GetRoles, CallType.GetMaster,
             CallType.GetMetrics),
@@ -25,7 +26,8 @@ public static class ReadEndpoints
     private static readonly string[] Others =
     [
         "health", "version", "flags", "redirect", "quota", "weights", "maintenance/schedule",
-        "maintenance/status", "system/stats.json", .. NamesOf(
+        "maintenance/status", "system/stats.json",
+        .. NamesOf(
             CallType.GetHealth, CallType.GetFlags, CallType.GetVersion, CallType.GetLoggingLevel,
             CallType.GetMaintenanceStatus, CallType.GetMaintenanceSchedule, CallType.GetWeights,
             CallType.GetQuota, CallType.ListFiles, CallType.ReadFile),
@@ -35,7 +37,7 @@ public static class ReadEndpoints
     ];
 
     /// <summary>All names, those that show the cluster first.</summary>
-    public static IReadOnlyList<string> All { get; } = [.. Shown, .. Others];
+    public static IReadOnlyList<string> All { get; } = [.. ClusterViews, .. Others];
 
     /// <summary>The name of the endpoint at a path.</summary>
     /// <param name="path">Such as <c>/master/state</c>.</param>
@@ -55,23 +57,24 @@ public static class ReadEndpoints
     }
 
     /// <summary>Whether an endpoint is written from a snapshot of the cluster.</summary>
-    internal static bool ShowsCluster(string endpoint) => Shown.Contains(endpoint);
+    internal static bool ShowsCluster(string endpoint) => ClusterViews.Contains(endpoint);
 
     /// <summary>A parameter that names some endpoints; an empty list means all.</summary>
     internal static TypedParameter<IReadOnlyList<string>> Parameter(bool ofCluster)
     {
-        IReadOnlyList<string> known = ofCluster ? Shown : All;
-        var name = new TextType<string>(string.Join(", ", known), ReadName) { Words = known };
-        var allowed = $"\"\" for all, or some of {name.Allowed}";
-        var names = TextTypes.List(name, allowed, StringSplitOptions.RemoveEmptyEntries) with
+        IReadOnlyList<string> known = ofCluster ? ClusterViews : All;
+        var knownText = string.Join(", ", known);
+        var nameType = new TextType<string>(knownText, ReadName) { Words = known };
+        var allowed = $"\"\" for all, or some of {nameType.Allowed}";
+        var listType = TextTypes.List(nameType, allowed, StringSplitOptions.RemoveEmptyEntries) with
         {
             Brief = $"\"\" for all, or {Examples}",
-            Nearest = name.Nearest,
+            Nearest = nameType.Nearest,
         };
         var help = ofCluster
             ? "The endpoints to affect, of those that show the cluster."
             : "The endpoints to affect.";
-        return new("endpoint", "words", Default: "", names, help) { ValuesOnPage = Examples };
+        return new("endpoint", "words", Default: "", listType, help) { ValuesOnPage = Examples };
 
         string? ReadName(string text, out string value)
         {

@@ -12,8 +12,10 @@ internal sealed class StreamFaults(Simulator simulator)
     public bool IsEmpty => _changes.Count == 0;
 
     /// <summary>Whether a stream is open and no event gets through.</summary>
-    public bool IsSilent(string? streamId) => streamId is not null
-        && _changes.TryGetValue(streamId, out var changes) && changes.Exists(Silences);
+    public bool IsSilent(string? streamId) =>
+        streamId is not null
+        && _changes.TryGetValue(streamId, out var changes)
+        && changes.Exists(Silences);
 
     /// <summary>Sets the change of a rule to a stream, which replaces its last one.</summary>
     public void Set(string streamId, FaultRule rule, Func<StreamShape, StreamShape> change)
@@ -66,9 +68,9 @@ internal sealed class StreamFaults(Simulator simulator)
         }
 
         var shape = StreamShape.Usual;
-        foreach (var (_, change) in changes)
+        foreach (var change in changes)
         {
-            shape = change(shape);
+            shape = change.Apply(shape);
         }
 
         // The effect names the rule that silences the stream, or else the newest one.

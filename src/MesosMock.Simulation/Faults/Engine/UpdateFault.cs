@@ -7,8 +7,8 @@ namespace MesosMock.Simulation.Faults;
 internal abstract class UpdateFault : Fault, IEventFault
 {
     public EventVerdict OnEvent(Framework framework, Event message) =>
-        message.Update is { Status: var status }
-            ? OnUpdate(framework, message, status)
+        message.Update is { } update
+            ? OnUpdate(framework, message, update.Status)
             : EventVerdict.Pass(message);
 
     protected abstract EventVerdict OnUpdate(
