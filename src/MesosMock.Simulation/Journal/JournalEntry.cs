@@ -194,6 +194,7 @@ internal static class JournalTexts
         var framework = entry.Framework is null ? null : $"{preposition} {entry.Framework}";
         string?[] parts =
             [count, entry.Task, entry.State, entry.Reason, entry.Detail, agent, framework];
-        return string.Concat(parts.Select(part => string.IsNullOrEmpty(part) ? "" : $" {part}"));
+        var presentParts = parts.Where(part => !string.IsNullOrEmpty(part));
+        return string.Concat(presentParts.Select(part => $" {part}"));
     }
 }

@@ -35,6 +35,10 @@ internal readonly record struct OperationTypes(uint Bits)
         return false;
     }
 
-    private static uint BitOf(OfferOperationType type) =>
-        (uint)type < BitCount ? 1u << (int)type : 0;
+    private static uint BitOf(OfferOperationType type)
+    {
+        var position = (int)type;
+        var hasBit = position is >= 0 and < BitCount;
+        return hasBit ? 1u << position : 0;
+    }
 }

@@ -9,6 +9,8 @@ internal static class ProcessEntries
     /// <summary>Their type; their kind is that of notes.</summary>
     public const string Type = "process";
 
+    private const long NoCause = 0;
+
     /// <param name="process">The process; null if it is not known any more.</param>
     /// <param name="text">What happened.</param>
     public static JournalEntry Of(RealProcess? process, string text) => new()
@@ -37,11 +39,10 @@ internal static class ProcessEntries
     /// <summary>The entry that has made a process act as the command says; 0 for none.</summary>
     public static long CauseOf(Command command, RealTasks real) => command switch
     {
-        Command.ProcessEnded ended => real.Host.Find(ended.Process)?.Cause ?? 0,
-        Command.CheckDone done => real.Host.FindChecked(done.Number)?.Process?.Cause ?? 0,
-        Command.Executor executor when executor.Call.Update?.Status is { } status =>
-            real.Calls.Find(executor.AgentId, executor.Call)?.CauseOf(status.TaskId) ?? 0,
-        _ => 0,
+        Command.ProcessEnded ended => real.Host.Find(ended.Process)?.Cause ?? NoCause,
+        Command.CheckDone done => real.Host.FindChecked(done.Number)?.Process?.Cause ?? NoCause,
+        Command.Executor executor => CauseOfUpdate(executor, real),
+        _ => NoCause,
     };
 
     public static string Describe(RealProcess process, Event message)
@@ -51,6 +52,17 @@ internal static class ProcessEntries
         var taskId =
             message.Launch?.Task.TaskId ?? message.Kill?.TaskId ?? message.Acknowledged?.TaskId;
         return taskId is { } id ? $"{text} {id.Value}" : text;
+    }
+
+    private static long CauseOfUpdate(Command.Executor command, RealTasks real)
+    {
+        if (command.Call.Update?.Status is not { } status)
+        {
+            return NoCause;
+        }
+
+        var connection = real.Calls.Find(command.AgentId, command.Call);
+        return connection?.CauseOf(status.TaskId) ?? NoCause;
     }
 
     /// <summary>A process with a connection is a custom executor, and not one task's.</summary>

@@ -97,8 +97,8 @@ internal sealed class WorkCensus
         }
 
         groups.Add(FindNamelessCopies());
-        var most = groups.MaxBy(tasks => tasks.Count())!; // there is one group at least
-        return [.. most.Select(task => task.Id.Value)];
+        var largest = groups.MaxBy(tasks => tasks.Count())!; // there is one group at least
+        return [.. largest.Select(task => task.Id.Value)];
     }
 
     /// <summary>The work that ran, was not meant to end, and has no live task.</summary>
@@ -191,7 +191,7 @@ internal sealed class WorkCensus
         _isPieceByKey[tasks.Key] = isPiece;
         if (isPiece)
         {
-            _pieces.Add(new(tasks.Key, [.. tasks]));
+            _pieces.Add(new Piece(tasks.Key, [.. tasks]));
         }
 
         return isPiece;

@@ -13,6 +13,14 @@ namespace MesosMock.Simulation.Journal;
 internal sealed partial record WorkKey(string Framework, string Text, bool IsName)
 {
     private const string Uuid = "[0-9a-fA-F]{8}(-[0-9a-fA-F]{4,12}){4}";
+    private const string Number = "[0-9]+";
+    private const string ShortHash = "[0-9a-fA-F]{6,}";
+    private const string LongHash = "[0-9a-fA-F]{8,}";
+    private const string Separator = "[._:-]";
+
+    private const string TrailingNumberOrHash = $"{Separator}({Number}|{ShortHash})";
+    private const string TrailingUuid = $"(^|{Separator}){Uuid}";
+    private const string LeadingUuidOrHash = $"({Uuid}|{LongHash})({Separator}|$)";
 
     public static WorkKey ByName(ClusterTask task) =>
         new(task.Framework.Info.Name, task.Info.Name, IsName: true);
@@ -61,11 +69,11 @@ internal sealed partial record WorkKey(string Framework, string Text, bool IsNam
 
     // A number, a hash or a UUID at the end, with the separator before it.
     // For example ".17" in "web.17", or "-5f3a9c" in "web-5f3a9c".
-    [GeneratedRegex($"([._:-]([0-9]+|[0-9a-fA-F]{{6,}})|(^|[._:-]){Uuid})$")]
+    [GeneratedRegex($"({TrailingNumberOrHash}|{TrailingUuid})$")]
     private static partial Regex Counter();
 
     // An id that is only a number, or a UUID or a hash at the start with the separator after it.
     // For example all of "42", or "5f3a9c0d12e1." in "5f3a9c0d12e1.0.web".
-    [GeneratedRegex($"^([0-9]+$|({Uuid}|[0-9a-fA-F]{{8,}})([._:-]|$))")]
+    [GeneratedRegex($"^({Number}$|{LeadingUuidOrHash})")]
     private static partial Regex UniquePrefix();
 }

@@ -18,7 +18,7 @@ internal readonly record struct Limits(TimeSpan Prompt, TimeSpan Timeout)
 internal sealed class Deadline(Limits limits, RealTime time)
 {
     private readonly TimeSpan _start = time.Now;
-    private TimeSpan _starvedBefore = time.Starved;
+    private TimeSpan _totalStarvedAtLastLook = time.Starved;
     private TimeSpan _starved;
     private TimeSpan _lookedAt = time.Now;
     private TimeSpan _excused;
@@ -58,7 +58,8 @@ internal sealed class Deadline(Limits limits, RealTime time)
         // A framework that recovers just before the timeout gets extra time to settle.
         var allowsLate = limits.Timeout > limits.Prompt;
         var settlingLimit = limits.Timeout + (2 * Steadiness.CalmTime);
-        if (problem is { IsSettling: true } && allowsLate && counted < settlingLimit)
+        var hasTimeToSettle = allowsLate && counted < settlingLimit;
+        if (problem is { IsSettling: true } && hasTimeToSettle)
         {
             return new(Verdict.Open, problem);
         }
@@ -87,10 +88,10 @@ internal sealed class Deadline(Limits limits, RealTime time)
         }
         else
         {
-            _starved += time.Starved - _starvedBefore;
+            _starved += time.Starved - _totalStarvedAtLastLook;
         }
 
-        _starvedBefore = time.Starved;
+        _totalStarvedAtLastLook = time.Starved;
         _lookedAt = time.Now;
         _wasExcused = doubt is not null;
     }

@@ -88,7 +88,7 @@ internal sealed class HealthyTasks(Simulator simulator)
         }
 
         // A task that was lost before may come back beside its replacement.
-        if (framework.Tasks.Any(task => task.OverAt is not null && Steadiness.IsLive(task)))
+        if (framework.Tasks.Any(HasComeBack))
         {
             _mayReplaceTasks = true;
         }
@@ -110,6 +110,9 @@ internal sealed class HealthyTasks(Simulator simulator)
 
         return _harm;
     }
+
+    private static bool HasComeBack(ClusterTask task) =>
+        task.OverAt is not null && Steadiness.IsLive(task);
 
     /// <summary>The framework has its own reason for such a kill, so it is no harm.</summary>
     private void OnKillWithoutInterruption()

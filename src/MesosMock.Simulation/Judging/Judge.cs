@@ -29,7 +29,7 @@ internal sealed class Judge
         _presence = new(framework, simulator);
         _presence.Look(mayChangeId: false);
         _healthy = new(simulator);
-        _tasks = new(framework, simulator, countsJobs: false);
+        _tasks = new TaskSurvey(framework, simulator, countsJobs: false);
         _calmSince = Now;
     }
 
@@ -108,15 +108,15 @@ internal sealed class Judge
         _healthy.Look(_presence, copies: []);
         var before = Steady;
         var steady = Adopt(learnsWork);
-        var age = (_simulator.Now - Framework.RegisteredAt) / _simulator.Clock.Speed;
+        var realAge = (_simulator.Now - Framework.RegisteredAt) / _simulator.Clock.Speed;
         steady.MayGrow = steady.Replicas == 0
             || steady.Replicas < earlierReplicas
-            || age < Steadiness.LearningTime
+            || realAge < Steadiness.LearningTime
             || IsGrowing(before, steady)
             || LacksOffersFor(_tasks.Services[0]);
 
         // The rate was not watched. Its estimate allows one more call a second for each replica.
-        var averageCallRate = Framework.Metrics.AllCalls / Math.Max(1, age.TotalSeconds);
+        var averageCallRate = Framework.Metrics.AllCalls / Math.Max(1, realAge.TotalSeconds);
         _calls.Usual = averageCallRate + steady.Replicas;
         Problem = FindRecentChange(Steadiness.CalmTime);
         Doubt = null;
@@ -167,9 +167,9 @@ internal sealed class Judge
     /// <returns>Why the framework is not there; null if it is.</returns>
     private Problem? Refresh(HostFacts host)
     {
-        var stream = _presence.Stream;
-        var running = _tasks.RunningFingerprint;
-        if (stream is not null)
+        var streamBefore = _presence.Stream;
+        var runningBefore = _tasks.RunningFingerprint;
+        if (streamBefore is not null)
         {
             // A job may have finished between the last look and the end of the stream.
             _liveJobs.RemoveAll(job => job.State == TaskState.Finished);
@@ -179,10 +179,11 @@ internal sealed class Judge
         var isUnused = Steady is null && Framework is { Launches: 0, Tasks.Count: 0 };
         var mayChangeId = Expected.Kind != FrameworkKind.Service || HasNoWork || isUnused;
         var absence = _presence.Look(mayChangeId);
-        _tasks = new(Framework, _simulator, _jobsAreReplicas);
+        _tasks = new TaskSurvey(Framework, _simulator, _jobsAreReplicas);
         HasJobs |= _tasks.Jobs.Count > 0;
         _calls.Sample(Now, Framework.Metrics.AllCalls);
-        var hasChanged = stream != _presence.Stream || running != _tasks.RunningFingerprint;
+        var hasChanged =
+            _presence.Stream != streamBefore || _tasks.RunningFingerprint != runningBefore;
         if (hasChanged || absence is not null || host.IsStopped)
         {
             _calmSince = Now;
@@ -200,7 +201,7 @@ internal sealed class Judge
             _healthy.KillsByDesign = true;
         }
 
-        Steady = new(_presence, _simulator, _tasks, _jobsAreReplicas, learnsWork);
+        Steady = new WorkComparison(_presence, _simulator, _tasks, _jobsAreReplicas, learnsWork);
         OnSteady();
         return Steady;
     }
@@ -216,7 +217,7 @@ internal sealed class Judge
     private void NoteUndone()
     {
         _missing = Problem is { Kind: ProblemKind.WorkMissing } ? Problem.Tasks : [];
-        _liveJobs = _tasks.Jobs.FindAll(job => !job.IsKillAsked && !Expected.IgnoresJobs);
+        _liveJobs = Expected.IgnoresJobs ? [] : _tasks.Jobs.FindAll(job => !job.IsKillAsked);
     }
 
     private Problem? ExamineService(Problem? absence)
@@ -401,8 +402,13 @@ internal sealed class Judge
             HasLaunched = Framework.Launches != _launchesWhenSteady,
         };
         var doubt = obstacles.Find(problem, _tasks, () => FindUnplaced(problem));
+        if (doubt is not null)
+        {
+            return doubt;
+        }
+
         var mayBeDone = problem.Kind == ProblemKind.NotSubscribed && HasJobs && HasNoWork;
-        return doubt is null && mayBeDone ? new(DoubtKind.MayBeDone, Name) : doubt;
+        return mayBeDone ? new Doubt(DoubtKind.MayBeDone, Name) : null;
     }
 
     /// <summary>The last tasks of the work that is missing, which show what it needs.</summary>
@@ -411,8 +417,11 @@ internal sealed class Judge
         var lost = Steady?.Lost ?? Framework.UnreachableTasks.Concat(Framework.CompletedTasks);
         var ended = _healthy.Tasks.Union(lost).Where(task => !Steadiness.IsLive(task)).ToList();
         var names = problem.Tasks.ToHashSet();
-        var named = ended.FindAll(task => names.Contains(task.Id.Value)
-            || names.Contains(WorkCensus.PieceOf(task, Steady?.Known)));
+        var named = ended.FindAll(IsNamedByProblem);
         return named is [] ? ended : named;
+
+        bool IsNamedByProblem(ClusterTask task) =>
+            names.Contains(task.Id.Value)
+            || names.Contains(WorkCensus.PieceOf(task, Steady?.Known));
     }
 }

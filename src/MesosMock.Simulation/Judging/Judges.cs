@@ -104,7 +104,8 @@ internal sealed class Judges(Simulator simulator)
         }
 
         AddNewcomers(learnsWork: false);
-        return _watched.Select(Decide).MaxBy(RankOf) ?? new(Verdict.Pass);
+        var worst = _watched.Select(Decide).MaxBy(RankOf);
+        return worst ?? new Judgement(Verdict.Pass);
     }
 
     /// <summary>The more tasks there are, the longer is the pause until the next look.</summary>

@@ -69,15 +69,17 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
             return new(DoubtKind.NoOffers, name, "frameworks heal all");
         }
 
-        var sizes = tasks.DistinctBy(task => (task.Resources.Quantities, HomeOf(task)))
-            .Take(SizesMax).ToList();
+        var samples = tasks
+            .DistinctBy(task => (task.Resources.Quantities, HomeOf(task)))
+            .Take(SizesMax)
+            .ToList();
         var active = simulator.AgentTable.All
             .Where(agent => agent is { IsReachable: true, IsDeactivated: false });
-        var withRoom = active.Where(agent => HasRoom(agent, sizes, countsAsFree: AnyOffer));
+        var withRoom = active.Where(agent => HasRoom(agent, samples, countsAsFree: AnyOffer));
         Doubt? lastObstacle = null;
         foreach (var agent in withRoom)
         {
-            var obstacle = FindObstacleAt(agent, sizes);
+            var obstacle = FindObstacleAt(agent, samples);
             if (obstacle is null)
             {
                 return null; // this agent can be offered
@@ -92,7 +94,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         }
 
         // Without a subject, the doubt says that no agent is alive and active.
-        var subject = sizes.Count > 0 && active.Any() ? Describe(sizes[0]) : "";
+        var subject = samples.Count > 0 && active.Any() ? Describe(samples[0]) : "";
         return new(DoubtKind.NoRoom, subject, FindWayToRoom());
 
         static bool AnyOffer(Offer _) => true;
@@ -134,11 +136,15 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         : $"{task.Info.Name} ({SizeOf(task)})";
 
     /// <summary>The agent that has a task's persistent volume; null if the task may move.</summary>
-    private static Agent? HomeOf(ClusterTask task) =>
-        task.Agent is { IsPresent: true, IsReplaced: false }
-        && !task.Resources.PersistentVolumes.IsEmpty
-            ? task.Agent
-            : null;
+    private static Agent? HomeOf(ClusterTask task)
+    {
+        if (!task.Agent.IsPresent || task.Agent.IsReplaced)
+        {
+            return null;
+        }
+
+        return task.Resources.PersistentVolumes.IsEmpty ? null : task.Agent;
+    }
 
     private static ResourceQuantities SizeOf(ClusterTask task)
     {
@@ -162,9 +168,11 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
     {
         // A fault that ends running tasks is no reason never to launch one again.
         var relevant = HasLaunched ? needs : needs & ~Blocks.Running;
-        var rule = simulator.Faults.Rules.FirstOrDefault(
-            rule => !rule.IsOver && (BlockedBy(rule) & relevant) != Blocks.Nothing);
-        return rule is null ? null : Doubt.Of(rule);
+        var blockingRule = simulator.Faults.Rules.FirstOrDefault(IsBlocking);
+        return blockingRule is null ? null : Doubt.Of(blockingRule);
+
+        bool IsBlocking(FaultRule rule) =>
+            !rule.IsOver && (BlockedBy(rule) & relevant) != Blocks.Nothing;
     }
 
     /// <summary>What a rule keeps the framework from doing.</summary>
@@ -187,13 +195,13 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
             return false;
         }
 
-        var hitsAll = rule.Options is { Probability: >= 1, Every: null, Cooldown.Ticks: 0 };
-        var excusedFor = hitsAll ? BackoffMax : RetryTime;
+        var hitsEveryAttempt = rule.Options is { Probability: >= 1, Every: null, Cooldown.Ticks: 0 };
+        var excusedFor = hitsEveryAttempt ? BackoffMax : RetryTime;
         var isRecent = simulator.Now - hit < excusedFor * simulator.Clock.Speed;
 
         // Only a task that has ended surely tells the framework to try again.
-        var mayNotKnow = hitsAll && rule.Fault.BlocksWhenFiring != Blocks.Running;
-        return isRecent || mayNotKnow;
+        var mayBeUnnoticed = hitsEveryAttempt && rule.Fault.BlocksWhenFiring != Blocks.Running;
+        return isRecent || mayBeUnnoticed;
     }
 
     private Doubt? FindSlowClock(Problem problem)

@@ -17,7 +17,7 @@ internal sealed class TaskSurvey
             Fingerprint += (long)task.GetHashCode() * NumberOfState(task);
             if (Steadiness.IsLive(task))
             {
-                Add(task, countsJobs || task.IsService(simulator));
+                Add(task, isService: countsJobs || task.IsService(simulator));
             }
         }
     }
