@@ -51,7 +51,9 @@ internal abstract class AcknowledgementRule : FrameworkRule
     /// <summary>The framework has tried to acknowledge, whatever became of its call.</summary>
     protected void OnAcknowledged(string id, Bytes uuid)
     {
-        if (_pending.Remove(id, out var status) && status.Uuid != uuid)
+        // Removing first saves a second lookup in the usual case, where the uuid matches.
+        var wasPending = _pending.Remove(id, out var status);
+        if (wasPending && status.Uuid != uuid)
         {
             // The call was about another status, so this one is still pending.
             _pending.Add(id, status);

@@ -26,10 +26,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
     // No finding that can be dropped ranks lower than this. It saves a search in a full table.
     private int _lowestRank = IgnoredRank;
 
-    public LintView View => _view ??= new(
-        [.. _kept.Values.OrderByDescending(RankOf).ThenBy(finding => finding.Number)],
-        _dropped,
-        IsEnabled: true);
+    public LintView View => _view ??= CreateView();
 
     /// <summary>Whether some rule has several findings for one framework.</summary>
     private bool HasRepeatedKinds => _countsByKind.Count < _kept.Count;
@@ -100,7 +97,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
 
     public IReadOnlyList<LintNews> TakeNews()
     {
-        LintNews[] taken = _news.Count == 0 ? [] : [.. _news];
+        var taken = _news.ToArray();
         _news.Clear();
         return taken;
     }
@@ -135,6 +132,15 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
         return $"{text[..length]}{TruncationMark}";
     }
 
+    private LintView CreateView()
+    {
+        var worstFirst = _kept.Values.OrderByDescending(RankOf).ThenBy(finding => finding.Number);
+        return new LintView([.. worstFirst], _dropped, IsEnabled: true);
+    }
+
+    private bool IsIgnored(LintRuleInfo rule, string name) => _ignored.Any(pattern =>
+        pattern.Rule.Matches(rule.Id, ignoreCase: true) && pattern.Framework.Matches(name));
+
     private Finding Create(LintRuleInfo rule, string name, Claim claim, Severity severity) => new()
     {
         Number = 0,
@@ -150,9 +156,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
         Last = simulator.Now,
         LastEntry = simulator.Journal.Last,
         Evidence = [.. claim.Evidence.Where(entry => entry > 0).Distinct().Order()],
-        IsIgnored = _ignored.Any(
-            pattern => pattern.Rule.Matches(rule.Id, ignoreCase: true)
-                && pattern.Framework.Matches(name)),
+        IsIgnored = IsIgnored(rule, name),
     };
 
     /// <summary>

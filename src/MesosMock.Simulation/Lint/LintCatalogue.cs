@@ -61,10 +61,14 @@ public static class LintCatalogue
     {
         ArgumentNullException.ThrowIfNull(pattern);
         var glob = new Glob(pattern);
-        return All.Any(rule => glob.Matches(rule.Id, ignoreCase: true))
-            ? null
-            : $"\"{pattern}\" is no rule of the linter"
-                + NearestName.Suggest(pattern.ToUpperInvariant(), All.Select(rule => rule.Id));
+        if (All.Any(rule => glob.Matches(rule.Id, ignoreCase: true)))
+        {
+            return null;
+        }
+
+        var ids = All.Select(rule => rule.Id);
+        var suggestion = NearestName.Suggest(pattern.ToUpperInvariant(), ids);
+        return $"\"{pattern}\" is no rule of the linter{suggestion}";
     }
 
     internal static IEnumerable<T> Create<T>() => Rules.Select(make => make()).OfType<T>();

@@ -136,10 +136,13 @@ internal sealed class LintTurn(Linter linter)
             return true;
         }
 
-        return message.Type == EventType.Rescind
-            || message.Update?.Status.Reason is TaskStatusReason.AgentRemoved
-                or TaskStatusReason.AgentReregistered or TaskStatusReason.AgentDisconnected
-                or TaskStatusReason.AgentRemovedByOperator or TaskStatusReason.InvalidOffers;
+        var isAboutAgentOrOffer = message.Update?.Status.Reason
+            is TaskStatusReason.AgentRemoved
+            or TaskStatusReason.AgentReregistered
+            or TaskStatusReason.AgentDisconnected
+            or TaskStatusReason.AgentRemovedByOperator
+            or TaskStatusReason.InvalidOffers;
+        return message.Type == EventType.Rescind || isAboutAgentOrOffer;
     }
 
     private void PassToLinter(Effect effect, long entry, bool isGenuine)

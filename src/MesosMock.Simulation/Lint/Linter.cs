@@ -213,12 +213,14 @@ public sealed class Linter
 
         // A framework gets events even if a fault has dropped its SUBSCRIBED.
         var framework = stream.Framework ?? FindByRecord(streamId);
-        var arrives = stream is { Framework: not null, Shape.Discards: false, IsCorrupted: false };
-        framework?.OnEvent(seen with
+        if (framework is null)
         {
-            IsGenuine = seen.IsGenuine && arrives,
-            Task = seen.Status is { } status ? framework.Tasks.Find(status.TaskId) : null,
-        });
+            return;
+        }
+
+        var arrives = stream is { Framework: not null, Shape.Discards: false, IsCorrupted: false };
+        var task = seen.Status is { } status ? framework.Tasks.Find(status.TaskId) : null;
+        framework.OnEvent(seen with { IsGenuine = seen.IsGenuine && arrives, Task = task });
     }
 
     internal void OnShape(string streamId, StreamShape shape, long entry)
@@ -401,7 +403,8 @@ public sealed class Linter
         {
             if (_names.Count >= RememberedMax)
             {
-                _names.Remove(_names.MinBy(entry => entry.Value.LastAttemptAt).Key);
+                var oldest = _names.MinBy(entry => entry.Value.LastAttemptAt);
+                _names.Remove(oldest.Key);
             }
 
             name = new WatchedName(info.Name, Findings);
@@ -426,7 +429,8 @@ public sealed class Linter
         var away = _frameworks.Values.Where(framework => framework.Stream is null)
             .OrderByDescending(framework => framework.LastStream.EndedAt).ToArray();
         var removed = away.Where(framework => framework.Record.UnregisteredAt is not null);
-        var oldestRemoved = removed.Skip(Simulator.Options.CompletedFrameworksMax + 1);
+        var removedToKeep = Simulator.Options.CompletedFrameworksMax + 1;
+        var oldestRemoved = removed.Skip(removedToKeep);
         var oldestAway = away.Skip(RememberedMax);
         foreach (var framework in oldestRemoved.Concat(oldestAway))
         {

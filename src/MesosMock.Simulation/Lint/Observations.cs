@@ -180,7 +180,7 @@ public abstract record SeenRequest(string? StreamId)
 internal sealed record Attempt(FrameworkInfo Info, TimeSpan At, long Entry)
 {
     /// <summary>The id that it came with; null without one.</summary>
-    public string? Id => Info.Id is { Value: { Length: > 0 } id } ? id : null;
+    public string? Id => string.IsNullOrEmpty(Info.Id?.Value) ? null : Info.Id?.Value;
 
     /// <summary>The framework that it subscribed; null if it failed.</summary>
     public WatchedFramework? Framework { get; init; }

@@ -59,6 +59,7 @@ internal sealed class RecentMap<T>
     {
         if (_newGeneration.Count >= Kept)
         {
+            // The full generation becomes the old one, whose dictionary is reused.
             (_newGeneration, _oldGeneration) = (_oldGeneration, _newGeneration);
             _newGeneration.Clear();
         }

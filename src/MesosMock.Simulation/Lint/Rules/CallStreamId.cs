@@ -18,20 +18,20 @@ internal sealed class CallStreamId : FrameworkRule
 
     public override void OnCall(in SeenCall seen)
     {
-        var sent = seen.StreamId;
-        if (seen.Reply.Status != 400 || Framework.Stream is not { } stream || sent == stream.Id)
+        var sentId = seen.StreamId;
+        if (seen.Reply.Status != 400 || Framework.Stream is not { } stream || sentId == stream.Id)
         {
             return;
         }
 
-        if (sent is null)
+        if (sentId is null)
         {
             Report(
                 seen.TypeName,
                 $"{seen.TypeName} of {Name} was refused, since it has no Mesos-Stream-Id",
                 seen.Entry);
         }
-        else if (Framework.HasReceived(stream.SubscribedAt) && IsOwnFormerStream(sent))
+        else if (Framework.HasReceived(stream.SubscribedAt) && IsOwnFormerStream(sentId))
         {
             Report(
                 seen.TypeName,

@@ -48,7 +48,8 @@ internal sealed class CallUnknownId : FrameworkRule
             return Framework.HasReceived(stream.SubscribedAt);
         }
 
-        return Now - Framework.LastStream.EndedAt > Grace
+        return Framework.LastStream.EndedAt is { } endedAt
+            && Now - endedAt > Grace
             && Now - Framework.Caller.LastAttemptAt > Grace;
     }
 }

@@ -10,7 +10,7 @@ internal sealed class KillReconnected : FrameworkRule
     private static readonly TimeSpan Window = Seconds(10);
 
     private readonly Dictionary<string, (TaskInfo Info, TimeSpan Age, long Entry)> _killed = [];
-    private Dictionary<string, int>? _copies;
+    private Dictionary<string, int>? _taskCountsByName;
     private int _runningBefore;
     private Suspicion? _suspicion;
 
@@ -40,7 +40,7 @@ internal sealed class KillReconnected : FrameworkRule
     {
         _killed.Clear();
         _runningBefore = HasReconnected ? CountRunning() : 0;
-        _copies = null;
+        _taskCountsByName = null;
     }
 
     public override void OnCall(in SeenCall seen)
@@ -54,9 +54,13 @@ internal sealed class KillReconnected : FrameworkRule
         {
             OnKill(kill.TaskId, stream, seen);
         }
-        else if (seen.IsAccepted && HasJustKilledHalf(stream)
-            && seen.Launches.FirstOrDefault(IsKilledWork) is { } relaunch)
+        else if (seen.IsAccepted && HasJustKilledHalf(stream))
         {
+            if (seen.Launches.FirstOrDefault(IsKilledWork) is not { } relaunch)
+            {
+                return;
+            }
+
             var (_, age, entry) = _killed[relaunch.Name];
             var message = $"{Name} killed {_killed.Count} of {_runningBefore} healthy tasks "
                 + "after it reconnected, and launches them anew";
@@ -148,15 +152,17 @@ internal sealed class KillReconnected : FrameworkRule
     private void NoteKill(SeenTask task, TimeSpan age, SeenStream stream, long entry)
     {
         // Tasks that came back with an agent while it was away are known only to the master.
-        _copies ??= Framework.Record.Tasks.Concat(Framework.Record.UnreachableTasks)
-            .CountBy(known => known.Info.Name).ToDictionary();
+        _taskCountsByName ??= Framework.Record.Tasks
+            .Concat(Framework.Record.UnreachableTasks)
+            .CountBy(known => known.Info.Name)
+            .ToDictionary();
         if (task.Name is not { } name || task.IsDisturbed)
         {
             return;
         }
 
         var ranBefore = task.State == TaskState.Running && task.StateSince < stream.SubscribedAt;
-        var isOnlyCopy = _copies.GetValueOrDefault(name) == 1;
+        var isOnlyCopy = _taskCountsByName.GetValueOrDefault(name) == 1;
         var record = Framework.Record.Tasks.Find(task.Id);
         if (ranBefore && isOnlyCopy && record is { Healthy: true or null })
         {

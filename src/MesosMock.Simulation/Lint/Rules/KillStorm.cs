@@ -27,7 +27,6 @@ internal sealed class KillStorm : FrameworkRule
 
         var id = SubjectOf(kill.TaskId);
         var kills = _kills.Find(id).Increment(Now, seen.Entry, Repeats.Minute);
-        _kills.Set(id, kills.ResetIfReached(KillsMin));
         if (kills is { Count: KillsMin, PausesGrow: false })
         {
             Report(
@@ -36,5 +35,7 @@ internal sealed class KillStorm : FrameworkRule
                 kills.FirstEntry,
                 seen.Entry);
         }
+
+        _kills.Set(id, kills.ResetIfReached(KillsMin));
     }
 }
