@@ -195,7 +195,8 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
             return false;
         }
 
-        var hitsEveryAttempt = rule.Options is { Probability: >= 1, Every: null, Cooldown.Ticks: 0 };
+        var hitsEveryAttempt =
+            rule.Options is { Probability: >= 1, Every: null, Cooldown.Ticks: 0 };
         var excusedFor = hitsEveryAttempt ? BackoffMax : RetryTime;
         var isRecent = simulator.Now - hit < excusedFor * simulator.Clock.Speed;
 
