@@ -22,14 +22,14 @@ internal sealed class SeenOffers(WatchedFramework framework)
     public SeenOffer? Find(OfferId id)
     {
         ref var offer = ref Locate(id);
-        return Unsafe.IsNullRef(ref offer) ? null : WithFate(offer);
+        return Unsafe.IsNullRef(ref offer) ? null : WithCurrentFate(offer);
     }
 
     /// <summary>Finds the record of an offer that the master has.</summary>
     public SeenOffer? Find(Offer known)
     {
         ref var offer = ref _currentMaster.Locate(known.Number);
-        return Unsafe.IsNullRef(ref offer) ? null : WithFate(offer);
+        return Unsafe.IsNullRef(ref offer) ? null : WithCurrentFate(offer);
     }
 
     public void OnEvent(in SeenEvent seen)
@@ -83,10 +83,16 @@ internal sealed class SeenOffers(WatchedFramework framework)
         _ => [],
     };
 
-    private SeenOffer WithFate(in SeenOffer offer) =>
-        offer.Fate == OfferFate.Open && offer.Subscription != _endedSubscriptions
-            ? offer with { Fate = OfferFate.Void }
-            : offer;
+    private SeenOffer WithCurrentFate(in SeenOffer offer)
+    {
+        var hasSubscriptionEnded = offer.Subscription != _endedSubscriptions;
+        if (offer.Fate == OfferFate.Open && hasSubscriptionEnded)
+        {
+            return offer with { Fate = OfferFate.Void };
+        }
+
+        return offer;
+    }
 
     private void MakeRoom()
     {
@@ -123,7 +129,7 @@ internal sealed class SeenOffers(WatchedFramework framework)
             return;
         }
 
-        if (replaces || WithFate(offer).Fate == OfferFate.Open)
+        if (replaces || WithCurrentFate(offer).Fate == OfferFate.Open)
         {
             offer = offer with { Fate = fate, FateAt = framework.Now, FateEntry = entry };
         }

@@ -219,8 +219,8 @@ internal sealed class SeenTask(TaskId id)
         }
 
         // Answers to RECONCILE and KILL call the same end by other names.
-        var isSameEnd = IsEnded && status.Reason == TaskStatusReason.Reconciliation
-            && status.State is TaskState.Lost or TaskState.Gone or TaskState.Unknown;
+        var isMissing = status.State is TaskState.Lost or TaskState.Gone or TaskState.Unknown;
+        var isSameEnd = IsEnded && isMissing && status.Reason == TaskStatusReason.Reconciliation;
         if (status.State != State && !isSameEnd)
         {
             State = status.State;

@@ -66,7 +66,8 @@ internal sealed class WatchedFramework
     public SeenStream LastStream => _streams[^1];
 
     /// <summary>The framework's subscription; null while it has none.</summary>
-    public SeenStream? Stream => _streams is [.., { EndedAt: null } open] ? open : null;
+    public SeenStream? Stream =>
+        _streams.Count > 0 && LastStream.EndedAt is null ? LastStream : null;
 
     /// <inheritdoc cref="Linter.IsAnyStarved"/>
     public bool IsAnyStarved => _linter.IsAnyStarved;

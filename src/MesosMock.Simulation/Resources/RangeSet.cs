@@ -42,7 +42,8 @@ internal sealed class RangeSet : IEquatable<RangeSet>
             var sorted = Joined;
             for (var i = 0; i < sorted.RangeCount; i++)
             {
-                count = unchecked(count + sorted.EndOf(i) - sorted.BeginOf(i) + 1);
+                var length = unchecked(sorted.EndOf(i) - sorted.BeginOf(i) + 1);
+                count = unchecked(count + length);
             }
 
             return count;

@@ -52,7 +52,8 @@ internal sealed class ReconStorm : FrameworkRule
         // A call that was not answered may be repeated, so the count starts anew.
         var earlier = isAnswered ? _calls.Find(id) : default;
         var calls = earlier.Increment(Now, entry, Repeats.Minute);
-        _calls.Set(id, calls.ResetIfReached(CallsMin));
+        var carriedOver = calls.ResetIfReached(CallsMin);
+        _calls.Set(id, carriedOver);
         if (calls is { Count: CallsMin, PausesGrow: false })
         {
             var tasks = id == AllTasks ? "all tasks" : id;

@@ -61,11 +61,12 @@ internal sealed class ReservationLeak : FrameworkRule
             return;
         }
 
-        if (Framework.Offers.Find(accept.OfferIds[0]) is not { Agent: var agent })
+        if (Framework.Offers.Find(accept.OfferIds[0]) is not { } offer)
         {
             return;
         }
 
+        var agent = offer.Agent;
         var reserved = Sum(accept, operation => operation.Reserve?.Resources);
         var unreserved = Sum(accept, operation => operation.Unreserve?.Resources);
         var launched = FindLaunchedTasks(seen);

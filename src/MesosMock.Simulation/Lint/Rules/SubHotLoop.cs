@@ -66,7 +66,8 @@ internal sealed class SubHotLoop : AttemptRule
         var master = attempt.Follower?.Master ?? Leader;
         var failures = _failures.GetValueOrDefault(master)
             .Increment(attempt.At, attempt.Entry, Window);
-        _failures[master] = failures.ResetIfReached(FailuresMin);
+        var carriedOver = failures.ResetIfReached(FailuresMin);
+        _failures[master] = carriedOver;
         if (failures.Count != FailuresMin || failures.PausesGrow)
         {
             return;

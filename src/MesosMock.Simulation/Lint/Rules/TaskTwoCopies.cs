@@ -6,7 +6,7 @@ internal sealed class TaskTwoCopies : FrameworkRule
 {
     private static readonly TimeSpan SearchInterval = Seconds(5);
 
-    private readonly Dictionary<SeenTask, Return> _returned = [];
+    private readonly Dictionary<SeenTask, Comeback> _returned = [];
     private TimeSpan _searchedAt;
 
     public override LintRuleInfo Info => field ??= new()
@@ -28,7 +28,7 @@ internal sealed class TaskTwoCopies : FrameworkRule
         if (seen.GenuineStatus is { State: TaskState.Running }
             && seen.Task is { State: TaskState.Unreachable or TaskState.Lost, Name: not null } task)
         {
-            _returned[task] = new Return(task.StateSince, task.StateEntry, Now, seen.Entry);
+            _returned[task] = new Comeback(task.StateSince, task.StateEntry, Now, seen.Entry);
         }
     }
 
@@ -41,7 +41,7 @@ internal sealed class TaskTwoCopies : FrameworkRule
         }
 
         Dictionary<string, SeenTask[]>? byName = null;
-        Dictionary<string, SeenTask[]>? byId = null;
+        Dictionary<string, SeenTask[]>? byWork = null;
         foreach (var (old, back) in _returned)
         {
             if (Framework.Since(back.At) <= Repeats.Minute)
@@ -60,8 +60,8 @@ internal sealed class TaskTwoCopies : FrameworkRule
             var copy = FindReplacement(old, back, old.Name, byName);
             if (copy is null)
             {
-                byId ??= FindPairs(task => task.Work);
-                copy = FindReplacement(old, back, old.Work, byId);
+                byWork ??= FindPairs(task => task.Work);
+                copy = FindReplacement(old, back, old.Work, byWork);
             }
 
             if (copy is null)
@@ -97,9 +97,10 @@ internal sealed class TaskTwoCopies : FrameworkRule
 
     /// <summary>The one other live task of a key, if no two ever shared the key.</summary>
     private SeenTask? FindReplacement(
-        SeenTask old, Return back, string? key, Dictionary<string, SeenTask[]> pairs)
+        SeenTask old, Comeback back, string? key, Dictionary<string, SeenTask[]> pairs)
     {
-        var others = pairs.GetValueOrDefault(key ?? "", []).Where(task => task != old).ToArray();
+        var tasksOfKey = pairs.GetValueOrDefault(key ?? "", []);
+        var others = tasksOfKey.Where(task => task != old).ToArray();
         var earlier = others.Where(task => task.LaunchedAt < back.LostAt);
 
         // An earlier task ran beside the old one if it is still live, or ended after that launch.
@@ -130,5 +131,6 @@ internal sealed class TaskTwoCopies : FrameworkRule
     private bool Runs(SeenTask task) => task is { State: TaskState.Running, IsKillAsked: false }
         && Framework.Tasks.FindRunning(task) is not null;
 
-    private readonly record struct Return(TimeSpan LostAt, long LostEntry, TimeSpan At, long Entry);
+    private readonly record struct Comeback(
+        TimeSpan LostAt, long LostEntry, TimeSpan At, long Entry);
 }
