@@ -145,9 +145,8 @@ internal sealed class AgentRegistration(Simulator simulator)
                 when Find(id) is { IsConnected: true } agent:
                 Losses.Disconnect(agent);
                 break;
-            case Command.LoseAgent { AgentId: var id, Message: var message }
-                when Find(id) is { IsRegistered: true } agent:
-                Losses.MarkUnreachable(agent, message);
+            case Command.LoseAgent lose when Find(lose.AgentId) is { IsRegistered: true } agent:
+                Losses.MarkUnreachable(agent, lose.Message);
                 break;
             case Command.ReturnAgent { AgentId: var id } when Find(id) is { } agent:
                 Return(agent);
@@ -162,9 +161,9 @@ internal sealed class AgentRegistration(Simulator simulator)
             case Command.DrainAgent drain when Find(drain.AgentId) is { IsPresent: true } agent:
                 BeginDrain(agent, drain.MaxGracePeriod, drain.MarkGone);
                 break;
-            case Command.SetAgentActive { AgentId: var id, IsActive: var isActive }
-                when Find(id) is { IsPresent: true } agent:
-                SetActive(agent, isActive);
+            case Command.SetAgentActive change
+                when Find(change.AgentId) is { IsPresent: true } agent:
+                SetActive(agent, change.IsActive);
                 break;
             case Command.EndExecutor end when Find(end.AgentId) is { } agent:
                 simulator.Executors.End(agent, end.FrameworkId, end.ExecutorId, end.Status);
@@ -490,8 +489,8 @@ internal static class AgentArrivals
 
     private static void Join(AgentFactory factory, int number, Simulator simulator)
     {
-        var delay = simulator.AgentRatios.DelayAgentRegistration.Sample(
-            simulator.Random.Uniform("agent_registration", (ulong)number, 0));
+        var draw = simulator.Random.Uniform("agent_registration", (ulong)number, 0);
+        var delay = simulator.AgentRatios.DelayAgentRegistration.Sample(draw);
         if (delay == TimeSpan.Zero)
         {
             simulator.Agents.Arrive(factory.Make(number));

@@ -32,7 +32,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
 
         var subscribe = call.Subscribe!; // validated before it got here
         var info = subscribe.FrameworkInfo;
-        var id = info.Id is { Value.Length: > 0 } given ? given : (FrameworkId?)null;
+        var id = string.IsNullOrEmpty(info.Id?.Value) ? null : info.Id;
         simulator.Metrics.Count(id is null
             ? MasterCounter.MessagesRegisterFramework
             : MasterCounter.MessagesReregisterFramework);

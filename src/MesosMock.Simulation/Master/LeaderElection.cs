@@ -59,7 +59,8 @@ internal sealed class LeaderElection(Simulator simulator)
     {
         // If an election is still running, it ends first, and its winner is the master that fails.
         Group.Elect();
-        Group.Leader.Note(Group.Leader.Deposed is null ? "fails" : "is deposed, and goes on");
+        var change = Group.Leader.Deposed is null ? "fails" : "is deposed, and goes on";
+        Group.Leader.Note(change);
         Term++;
         IsRecovering = true;
         simulator.Timers.Cancel(_giveUp);

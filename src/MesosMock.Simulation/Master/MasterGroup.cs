@@ -220,8 +220,10 @@ internal sealed class MasterProcess
             new Effect.Note(NoteLevel.Information, $"Master {name} {words}") { IsOfMaster = true });
     }
 
-    private MasterInfo Describe() => MasterInfos.Of(
-        _simulator.Options,
-        _simulator.Random.UuidText("master", (ulong)(Number - 1), Restarts),
-        _port);
+    private MasterInfo Describe()
+    {
+        var index = Number - 1;
+        var id = _simulator.Random.UuidText("master", (ulong)index, Restarts);
+        return MasterInfos.Of(_simulator.Options, id, _port);
+    }
 }

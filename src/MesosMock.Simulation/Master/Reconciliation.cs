@@ -64,8 +64,8 @@ internal sealed class Reconciliation(Simulator simulator)
     public void AnswerKnown(Framework framework, ClusterTask task)
     {
         var lastStatus = task.Statuses.Count > 0 ? task.Statuses[^1] : null;
-        var status = simulator.Statuses.Reconciled(
-            task.Id, task.Agent.Id, task.StatusUpdateState ?? task.State) with
+        var state = task.StatusUpdateState ?? task.State;
+        var status = simulator.Statuses.Reconciled(task.Id, task.Agent.Id, state) with
         {
             Healthy = lastStatus?.Healthy,
             CheckStatus = lastStatus?.CheckStatus,
@@ -82,7 +82,7 @@ internal sealed class Reconciliation(Simulator simulator)
             return (TaskState.Unknown, UnknownTask, null);
         }
 
-        if (agent.IsRegistered && LostByDraw(framework, taskId, agent) is { } taskLostAt)
+        if (agent.IsRegistered && FindDrawnLossTime(framework, taskId, agent) is { } taskLostAt)
         {
             var unreachable = AnswerFor(AgentStatus.Unreachable);
             return (unreachable.State, unreachable.Text, taskLostAt);
@@ -97,7 +97,7 @@ internal sealed class Reconciliation(Simulator simulator)
     /// Differs from Mesos, where a task is unreachable only together with its agent: a random draw
     /// can lose a single task, and the answer has to match what was reported before.
     /// </summary>
-    private static Instant? LostByDraw(Framework framework, TaskId taskId, Agent agent)
+    private static Instant? FindDrawnLossTime(Framework framework, TaskId taskId, Agent agent)
     {
         var task = framework.UnreachableTasks.Find(taskId);
         if (task is null || !task.IsLostByDraw || task.Agent != agent)

@@ -84,13 +84,16 @@ internal sealed class ResourceLimits
         amounts.Items.All(amount => amount.Thousandths <= (Find(amount.Name) ?? long.MaxValue));
 
     /// <summary>What the limits still allow besides some amounts; never below 0.</summary>
-    public ResourceLimits Subtract(ResourceQuantities amounts) => new(
-        [
-            .. _items.Select(item => item with
-            {
-                Thousandths = Math.Max(item.Thousandths - amounts[item.Name], 0),
-            }),
-        ]);
+    public ResourceLimits Subtract(ResourceQuantities amounts)
+    {
+        return new ResourceLimits([.. _items.Select(Reduce)]);
+
+        ResourceQuantity Reduce(ResourceQuantity limit)
+        {
+            var remaining = limit.Thousandths - amounts[limit.Name];
+            return limit with { Thousandths = Math.Max(remaining, 0) };
+        }
+    }
 
     /// <summary>The limits as <c>cpus:1; mem:64</c>, or <c>{}</c>.</summary>
     public override string ToString() => IsEmpty

@@ -127,7 +127,8 @@ internal sealed class TaskTable(Simulator simulator)
         }
 
         AdoptAgentStatuses(task);
-        task.Earlier = [.. task.Earlier.TakeLast(StatusesMax), new(status, simulator.Now)];
+        var returned = new ReportedState(status, simulator.Now);
+        task.Earlier = [.. task.Earlier.TakeLast(StatusesMax), returned];
         Track(task);
         simulator.OperatorStreams?.Publish(OperatorEvents.TaskAdded(task), task);
         SendMasterUpdate(task, status);

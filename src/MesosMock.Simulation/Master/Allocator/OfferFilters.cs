@@ -177,8 +177,16 @@ internal sealed record OfferFilter(ResourceSet Refused, FilterExpiry Expiry)
         return false;
     }
 
-    public OfferFilter? Without(OfferFilter expired) =>
-        ReferenceEquals(this, expired) ? Next : this with { Next = Next?.Without(expired) };
+    public OfferFilter? Without(OfferFilter expired)
+    {
+        if (ReferenceEquals(this, expired))
+        {
+            return Next;
+        }
+
+        var olderFilters = Next?.Without(expired);
+        return this with { Next = olderFilters };
+    }
 }
 
 /// <summary>How long `Filters.refuse_seconds` blocks offers.</summary>

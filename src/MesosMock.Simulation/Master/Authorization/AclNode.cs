@@ -116,8 +116,10 @@ internal sealed record AclNode(JsonTokenType Kind, int Line, string Name)
     private static string Describe(string text, int line, int offset)
     {
         const int ShownMax = 20;
-        var bytes = Encoding.UTF8.GetBytes(text.Split('\n').ElementAtOrDefault(line) ?? "");
-        var rest = Encoding.UTF8.GetString(bytes.AsSpan(Math.Min(offset, bytes.Length))).Trim();
+        var lineText = text.Split('\n').ElementAtOrDefault(line) ?? "";
+        var bytes = Encoding.UTF8.GetBytes(lineText);
+        var start = Math.Min(offset, bytes.Length);
+        var rest = Encoding.UTF8.GetString(bytes.AsSpan(start)).Trim();
         var shown = string.Concat(
             rest.Where(character => !char.IsControl(character)).Take(ShownMax));
         return shown switch

@@ -48,7 +48,7 @@ internal sealed class AclReader
             }
         }
 
-        Authorizer = Problems.Count == 0 ? new(isPermissive, rules) : null;
+        Authorizer = Problems.Count == 0 ? new Authorizer(isPermissive, rules) : null;
     }
 
     /// <summary>What the text means; null if there are problems.</summary>
@@ -124,7 +124,12 @@ internal sealed class AclReader
             CheckValues(members[key.Objects], $"{path}.{key.Objects}", objects.Values, key);
         }
 
-        return principals is null || objects is null ? null : new(principals, objects, node.Line);
+        if (principals is null || objects is null)
+        {
+            return null;
+        }
+
+        return new AclRule(principals, objects, node.Line);
     }
 
     private AclEntity? ReadEntity(
@@ -134,10 +139,10 @@ internal sealed class AclReader
         if (!entities.TryGetValue(name, out var node))
         {
             var givenKeys = rule.Children.Select(child => child.Name);
-            var ignoredKeys = givenKeys.Except(entities.Keys).Except([name]);
-            var given = NearestName.Find(name, ignoredKeys);
-            var hint = given is not null
-                ? $"; did you mean it by \"{given}\"?"
+            var unknownKeys = givenKeys.Except(entities.Keys).Except([name]);
+            var misspelt = NearestName.Find(name, unknownKeys);
+            var hint = misspelt is not null
+                ? $"; did you mean it by \"{misspelt}\"?"
                 : """; allowed: {"values": [...]}, {"type": "ANY"} or {"type": "NONE"}""";
             Refuse(rule, path, "is missing" + hint);
             return null;
@@ -160,7 +165,7 @@ internal sealed class AclReader
         var prefixes = values
             .Where(value => name == AclKey.Roles && value.EndsWith("/%", StringComparison.Ordinal))
             .Select(value => value[..^1]);
-        return new(type, values, [.. prefixes]);
+        return new AclEntity(type, values, [.. prefixes]);
     }
 
     private AclEntityType ReadType(AclNode? node, string path)

@@ -72,7 +72,8 @@ public sealed class Authorizer
     public string? Refuse(string? principal, AclAction action, string? value = null)
     {
         var rule = Find(principal, action, value);
-        if (rule?.Allows ?? IsPermissive)
+        var isAllowed = rule?.Allows ?? IsPermissive;
+        if (isAllowed)
         {
             return null;
         }

@@ -30,7 +30,8 @@ internal readonly struct Caller(Simulator simulator, Authorizer? authorizer, str
 
     public bool May(AclAction action, string? value = null)
     {
-        if (authorizer?.Refuse(principal, action, value) is not { } refusal)
+        var refusal = authorizer?.Refuse(principal, action, value);
+        if (refusal is null)
         {
             return true;
         }

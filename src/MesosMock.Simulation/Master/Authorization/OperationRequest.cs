@@ -60,12 +60,17 @@ internal sealed record OperationRequest(AclAction Action, string? Value, Resourc
             AllocationInfo = allocation,
         };
 
-        // An id is written as {"value":"..."}, which is the first member that is needed here.
-        var valueObject = WireCodec.ToJson(new TaskId(Value));
-        var valueMember = valueObject[1..^1];
+        var valueMember = ValueMemberJson(Value);
         var resourceMember = "\"resource\":" + WireCodec.ToJson(resource);
         var json = "{" + valueMember + "," + resourceMember + "}";
         return $"perform action {NameOf(Action)} on object {json}";
+    }
+
+    /// <summary>Writes <c>"value":"..."</c>: the JSON of any id, without its braces.</summary>
+    private static string ValueMemberJson(string value)
+    {
+        var idInBraces = WireCodec.ToJson(new TaskId(value));
+        return idInBraces[1..^1];
     }
 
     /// <summary>
@@ -76,9 +81,9 @@ internal sealed record OperationRequest(AclAction Action, string? Value, Resourc
     {
         var from = ReservationsOf(source);
         var to = ReservationsOf(target);
-        var common = from.Zip(to).TakeWhile(pair => pair.First == pair.Second).Count();
-        var removed = from.Skip(common).Reverse();
-        var added = to.Skip(common);
+        var commonCount = from.Zip(to).TakeWhile(pair => pair.First == pair.Second).Count();
+        var removed = from.Skip(commonCount).Reverse();
+        var added = to.Skip(commonCount);
         var unreserves = removed.Select(reservation => Unreserve(reservation, source));
         var reserves = added.Select(reservation =>
             new OperationRequest(AclAction.ReserveResources, reservation.Role, target));

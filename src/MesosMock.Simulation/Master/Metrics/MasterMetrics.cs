@@ -10,14 +10,18 @@ internal sealed class MasterMetrics
 {
     private const string Agent = WireNames.AgentInMetrics;
 
+    private static readonly int HighestCallType = (int)Enum.GetValues<CallType>().Max();
+    private static readonly int HighestEventType = (int)Enum.GetValues<EventType>().Max();
+
+    // Each array is indexed by the values of an enum.
     private readonly long[] _counters = new long[Enum.GetValues<MasterCounter>().Length];
     private readonly Dictionary<(TaskState, TaskStatusSource, TaskStatusReason), long> _reasons =
         [];
 
     private readonly SortedDictionary<TaskState, long> _ends = [];
     private readonly Dictionary<(OfferOperationType, OperationState), long> _operations = [];
-    private readonly long[] _calls = new long[(int)Enum.GetValues<CallType>().Max() + 1];
-    private readonly long[] _events = new long[(int)Enum.GetValues<EventType>().Max() + 1];
+    private readonly long[] _calls = new long[HighestCallType + 1];
+    private readonly long[] _events = new long[HighestEventType + 1];
     private readonly ResourceTotals _offered = new();
     private readonly RoleHoldings _roleHoldings = new();
 

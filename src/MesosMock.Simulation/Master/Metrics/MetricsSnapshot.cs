@@ -65,10 +65,11 @@ internal static class MetricsSnapshot
 internal static class MetricNames
 {
     private const string Master = "master/";
+    private const string ReservedOrUnsafe = "$&+,/:;=?@ \"<>#%{}|\\^~[]`";
 
     // libprocess src/http.cpp, http::encode: all but reserved and unsafe characters.
     private static readonly SearchValues<char> Plain =
-        SearchValues.Create([.. AsciiFromSpace().Except("$&+,/:;=?@ \"<>#%{}|\\^~[]`")]);
+        SearchValues.Create([.. AsciiFromSpace().Except(ReservedOrUnsafe)]);
 
     public static string OfMaster(string name) => Master + name;
 
@@ -106,7 +107,16 @@ internal static class MetricNames
         var encoded = new StringBuilder(text.Length);
         foreach (var unit in Encoding.UTF8.GetBytes(text))
         {
-            encoded.Append(Plain.Contains((char)unit) ? $"{(char)unit}" : $"%{unit:X2}");
+            var character = (char)unit;
+            if (Plain.Contains(character))
+            {
+                encoded.Append(character);
+            }
+            else
+            {
+                var escape = $"%{unit:X2}";
+                encoded.Append(escape);
+            }
         }
 
         return encoded.ToString();

@@ -58,12 +58,12 @@ internal sealed class RoleMetrics(Simulator simulator)
     /// <summary>What a role consumes also counts for its parent roles.</summary>
     private void Consume(string role, string name, long amount)
     {
-        for (var above = role; above.Length > 0; above = RoleNames.ParentOf(above))
+        for (var consumer = role; consumer.Length > 0; consumer = RoleNames.ParentOf(consumer))
         {
-            if (!_consumed.TryGetValue(above, out var sums))
+            if (!_consumed.TryGetValue(consumer, out var sums))
             {
                 sums = new SortedDictionary<string, long>(StringComparer.Ordinal);
-                _consumed.Add(above, sums);
+                _consumed.Add(consumer, sums);
             }
 
             sums[name] = sums.GetValueOrDefault(name) + amount;

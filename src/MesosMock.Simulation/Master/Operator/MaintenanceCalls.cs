@@ -84,7 +84,8 @@ internal static class MaintenanceCalls
                 return CallReply.BadRequest(problem);
             }
 
-            if (!caller.May(mustBeDown ? AclAction.StopMaintenances : AclAction.StartMaintenances))
+            var action = mustBeDown ? AclAction.StopMaintenances : AclAction.StartMaintenances;
+            if (!caller.May(action))
             {
                 return Authorizer.Forbidden;
             }

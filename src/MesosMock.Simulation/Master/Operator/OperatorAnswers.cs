@@ -119,7 +119,7 @@ public static class OperatorAnswers
             Operations =
             [
                 .. cluster.Agents.SelectMany(agent => agent.Operations)
-                    .Where(cluster.Rights.Sees).Select(Write),
+                    .Where(cluster.Rights.Sees).Select(ToMessage),
             ],
         };
     }
@@ -128,7 +128,7 @@ public static class OperatorAnswers
     public static Repeated<Operation> OperationsOf(AgentView agent)
     {
         ArgumentNullException.ThrowIfNull(agent);
-        return [.. agent.Operations.Select(Write)];
+        return [.. agent.Operations.Select(ToMessage)];
     }
 
     /// <summary>
@@ -167,7 +167,7 @@ public static class OperatorAnswers
         };
     }
 
-    private static Operation Write(OperationView operation) => new()
+    private static Operation ToMessage(OperationView operation) => new()
     {
         FrameworkId = operation.FrameworkId,
         AgentId = operation.AgentId,
@@ -240,9 +240,9 @@ public static class LargeAnswers
             List("unreachable_tasks", framework => framework.UnreachableTasks),
             List("completed_tasks", framework => framework.CompletedTasks));
 
-        AnswerPart.Items List(string name, Func<FrameworkView, IEnumerable<TaskView>> select) =>
+        AnswerPart.Items List(string name, Func<FrameworkView, IEnumerable<TaskView>> tasksOf) =>
             AnswerPart.Items.Of(
-                name, StateItems.TaskViews(cluster, format, select), TaskMessage.Of);
+                name, StateItems.TaskViews(cluster, format, tasksOf), TaskMessage.Of);
     }
 
     private static AnswerPart.Message Executors(ClusterView cluster) => new(
@@ -329,14 +329,20 @@ public abstract class AnswerPart
             _write(source, format, output);
 
         internal static Items Of<T>(string name, IEnumerable<T> items)
-            where T : class, IWireMessage<T> => Of(name, items, static item => item);
+            where T : class, IWireMessage<T> => Of(name, items, make: static item => item);
 
         internal static Items Of<TSource, T>(
             string name, IEnumerable<TSource> sources, Func<TSource, T> make)
             where TSource : class
-            where T : IWireMessage<T> => new(
-                name,
-                sources,
-                (source, format, output) => WireCodec.Write(make((TSource)source), format, output));
+            where T : IWireMessage<T>
+        {
+            return new Items(name, sources, WriteItem);
+
+            void WriteItem(object source, WireFormat format, IBufferWriter<byte> output)
+            {
+                var item = make((TSource)source);
+                WireCodec.Write(item, format, output);
+            }
+        }
     }
 }

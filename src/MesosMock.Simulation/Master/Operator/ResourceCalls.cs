@@ -107,10 +107,10 @@ internal static class ResourceCalls
 
         Rescind(operation, agent, simulator);
         var free = simulator.Allocator.FreeOf(agent);
-        var (_, missing) = ResourceConversions.Apply(free, operation, allocatedRole: null);
-        if (missing is not null)
+        var (_, error) = ResourceConversions.Apply(free, operation, allocatedRole: null);
+        if (error is not null)
         {
-            return CallReply.Conflict(missing);
+            return CallReply.Conflict(error);
         }
 
         foreach (var conversion in ResourceConversions.Of(operation))
@@ -141,8 +141,8 @@ internal static class ResourceCalls
             required = required.Subtract(offer.Resources);
             recovered = recovered.Add(offer.Resources);
             simulator.Offers.Rescind(offer, RefusalPeriod.Of(filters: null));
-            var (_, missing) = ResourceConversions.Apply(recovered, operation, allocatedRole: null);
-            if (missing is null)
+            var (_, error) = ResourceConversions.Apply(recovered, operation, allocatedRole: null);
+            if (error is null)
             {
                 break;
             }

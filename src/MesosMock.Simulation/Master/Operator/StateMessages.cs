@@ -45,14 +45,14 @@ internal static class StateItems
     public static IEnumerable<TaskRecord> Tasks(
         ClusterView cluster,
         WireFormat format,
-        Func<FrameworkView, IEnumerable<TaskView>> select) =>
-        TaskViews(cluster, format, select).Select(TaskMessage.Of);
+        Func<FrameworkView, IEnumerable<TaskView>> tasksOf) =>
+        TaskViews(cluster, format, tasksOf).Select(TaskMessage.Of);
 
     /// <summary>The snapshots that <see cref="Tasks"/> are made of.</summary>
     public static IEnumerable<TaskView> TaskViews(
         ClusterView cluster,
         WireFormat format,
-        Func<FrameworkView, IEnumerable<TaskView>> select)
+        Func<FrameworkView, IEnumerable<TaskView>> tasksOf)
     {
         var rights = cluster.Rights;
 
@@ -61,7 +61,7 @@ internal static class StateItems
             ? cluster.CompletedFrameworks.Where(framework => rights.Sees(framework.Info))
             : cluster.CompletedFrameworks.Where(framework => !rights.Sees(framework.Info));
         var frameworks = rights.Filter(cluster.Frameworks).Concat(completed);
-        return frameworks.SelectMany(framework => rights.Filter(select(framework), framework));
+        return frameworks.SelectMany(framework => rights.Filter(tasksOf(framework), framework));
     }
 
     private static IEnumerable<ExecutorView> VisibleExecutors(

@@ -15,7 +15,7 @@ internal static class AcceptHandler
         CountLaunches(call.Operations, simulator);
         var offers = new List<Offer>(call.OfferIds.Count);
         var invalid = OfferList.ReadInto(offers, call.OfferIds, framework, simulator)
-            ?? OfferList.FindLost(call.Operations, offers, simulator);
+            ?? OfferList.ValidateStillAvailable(call.Operations, offers, simulator);
         if (invalid is not null)
         {
             InvalidOffers.Handle(call, invalid, framework, simulator);
@@ -60,8 +60,8 @@ internal static class AcceptHandler
         foreach (var offer in offers)
         {
             simulator.Offers.Remove(offer);
-            resources = resources.Add(
-                offer.Resources.Subtract(simulator.Allocator.LostSince(offer)));
+            var stillAvailable = offer.Resources.Subtract(simulator.Allocator.LostSince(offer));
+            resources = resources.Add(stillAvailable);
         }
 
         framework.Metrics.OffersAccepted += offers.Count;
@@ -173,7 +173,7 @@ internal static class OfferList
     /// has taken a port that the operations need, the offer is reported as no longer valid.
     /// </summary>
     /// <returns>Mesos's error message; null if all is still there.</returns>
-    public static string? FindLost(
+    public static string? ValidateStillAvailable(
         Repeated<OfferOperation> operations, List<Offer> offers, Simulator simulator)
     {
         foreach (var offer in offers)

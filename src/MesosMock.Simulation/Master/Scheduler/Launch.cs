@@ -169,9 +169,19 @@ internal static class LaunchGroupOperation
         OfferOperationLaunchGroup launch,
         ILaunchFault[] faults,
         OfferedResources grant,
-        Simulator simulator) =>
-        launch.TaskGroup.Tasks.Any(task => FaultInjector.DropsLaunch(
-            faults, TaskLauncher.RecordOf(task, executor: null, grant, simulator.Now)));
+        Simulator simulator)
+    {
+        foreach (var task in launch.TaskGroup.Tasks)
+        {
+            var record = TaskLauncher.RecordOf(task, executor: null, grant, simulator.Now);
+            if (FaultInjector.DropsLaunch(faults, record))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     /// <summary>A task without its own executor gets the group's.</summary>
     private static OfferOperationLaunchGroup WithDefaults(OfferOperationLaunchGroup launch)
@@ -401,9 +411,9 @@ internal static class ResourceOperation
             RescindVolumes(ResourceSet.FromWire(destroy.Volumes), grant.Agent, simulator);
         }
 
-        if (Refuse(operation, grant) is { } missing)
+        if (Refuse(operation, grant) is { } refusal)
         {
-            simulator.Operations.RefuseInvalid(grant.Framework, operation, missing);
+            simulator.Operations.RefuseInvalid(grant.Framework, operation, refusal);
             return;
         }
 

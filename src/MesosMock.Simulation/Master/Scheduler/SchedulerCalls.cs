@@ -21,7 +21,8 @@ internal static class SchedulerCalls
             return LeaderElection.Refusal;
         }
 
-        if (call.FrameworkId is not { Value: not null } id
+        if (call.FrameworkId is not { } id
+            || id.Value is null
             || !simulator.FrameworkTable.TryFind(id, out var framework))
         {
             return CallReply.BadRequest(UnknownFramework);

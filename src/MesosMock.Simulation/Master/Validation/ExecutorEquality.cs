@@ -27,11 +27,13 @@ internal static class ExecutorEquality
         && SameDiscovery(left.Discovery, right.Discovery);
 
     private static bool SameCommand(CommandInfo? left, CommandInfo? right) =>
-        HaveSame(left?.Uris, right?.Uris, static uri =>
+        SameItems(left?.Uris, right?.Uris, keyOf: static uri =>
             (uri.Value, uri.Executable ?? false, uri.Extract, OrEmpty(uri.OutputFile)))
         && (left?.Arguments ?? default) == (right?.Arguments ?? default)
-        && HaveSame(left?.Environment?.Variables, right?.Environment?.Variables, static variable =>
-            (variable.Name, OrEmpty(variable.Value)))
+        && SameItems(
+            left?.Environment?.Variables,
+            right?.Environment?.Variables,
+            keyOf: static variable => (variable.Name, OrEmpty(variable.Value)))
         && OrEmpty(left?.Value) == OrEmpty(right?.Value)
         && OrEmpty(left?.User) == OrEmpty(right?.User)
         && (left?.Shell ?? true) == (right?.Shell ?? true);
@@ -40,7 +42,7 @@ internal static class ExecutorEquality
     private static bool SameContainer(ContainerInfo? left, ContainerInfo? right) =>
         (left?.Type ?? ContainerInfoType.Docker) == (right?.Type ?? ContainerInfoType.Docker)
         && OrEmpty(left?.Hostname) == OrEmpty(right?.Hostname)
-        && HaveSame(left?.Volumes, right?.Volumes, static volume =>
+        && SameItems(left?.Volumes, right?.Volumes, keyOf: static volume =>
             (volume.ContainerPath, OrEmpty(volume.HostPath), volume.Mode))
         && SameDocker(left?.Docker, right?.Docker);
 
@@ -50,9 +52,9 @@ internal static class ExecutorEquality
             == (right?.Network ?? ContainerInfoDockerInfoNetwork.Host)
         && (left?.Privileged ?? false) == (right?.Privileged ?? false)
         && (left?.ForcePullImage ?? false) == (right?.ForcePullImage ?? false)
-        && HaveSame(left?.PortMappings, right?.PortMappings, static mapping =>
+        && SameItems(left?.PortMappings, right?.PortMappings, keyOf: static mapping =>
             (mapping.HostPort, mapping.ContainerPort, OrEmpty(mapping.Protocol)))
-        && HaveSame(left?.Parameters, right?.Parameters, static parameter => parameter);
+        && SameItems(left?.Parameters, right?.Parameters, keyOf: static parameter => parameter);
 
     private static bool SameDiscovery(DiscoveryInfo? left, DiscoveryInfo? right) =>
         (left?.Visibility ?? default) == (right?.Visibility ?? default)
@@ -60,16 +62,16 @@ internal static class ExecutorEquality
         && OrEmpty(left?.Environment) == OrEmpty(right?.Environment)
         && OrEmpty(left?.Location) == OrEmpty(right?.Location)
         && OrEmpty(left?.Version) == OrEmpty(right?.Version)
-        && HaveSame(left?.Ports?.Items, right?.Ports?.Items, static port =>
+        && SameItems(left?.Ports?.Items, right?.Ports?.Items, keyOf: static port =>
             (port.Number, OrEmpty(port.Name), OrEmpty(port.Protocol), port.Visibility ?? default))
-        && HaveSame(left?.Labels?.Items, right?.Labels?.Items, static label =>
+        && SameItems(left?.Labels?.Items, right?.Labels?.Items, keyOf: static label =>
             (label.Key, OrEmpty(label.Value)));
 
     /// <summary>
     /// Whether two lists are as long as each other and each item of the first is in the second.
     /// Repeated items are not counted, as in Mesos.
     /// </summary>
-    private static bool HaveSame<TItem, TKey>(
+    private static bool SameItems<TItem, TKey>(
         Repeated<TItem>? left, Repeated<TItem>? right, Func<TItem, TKey> keyOf)
     {
         var items = left ?? default;

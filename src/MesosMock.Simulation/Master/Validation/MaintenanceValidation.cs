@@ -34,10 +34,16 @@ internal static class MaintenanceValidation
             }
         }
 
-        return Errors.First(down, id => seen.Contains(MachineKey.Of(id))
-            ? null
-            : $"Machine '{WireCodec.ToJson(id)}' is deactivated and cannot be removed from the "
-                + "schedule");
+        foreach (var id in down)
+        {
+            if (!seen.Contains(MachineKey.Of(id)))
+            {
+                return $"Machine '{WireCodec.ToJson(id)}' is deactivated and cannot be removed "
+                    + "from the schedule";
+            }
+        }
+
+        return null;
     }
 
     /// <summary>Checks the form of a list of machines that are to go down or to come up.</summary>

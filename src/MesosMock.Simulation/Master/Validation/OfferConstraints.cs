@@ -18,10 +18,10 @@ internal sealed class OfferConstraintsFilter
     /// <param name="constraints">Valid constraints; null excludes nothing.</param>
     public OfferConstraintsFilter(OfferConstraints? constraints)
     {
-        foreach (var (role, own) in constraints?.RoleConstraints ?? [])
+        foreach (var (role, ofRole) in constraints?.RoleConstraints ?? [])
         {
             groupsByRole[role] =
-                [.. own.Groups.Select(group => Compile(group.AttributeConstraints))];
+                [.. ofRole.Groups.Select(group => Compile(group.AttributeConstraints))];
         }
     }
 
@@ -158,10 +158,17 @@ internal sealed class AttributeConstraintMatcher(AttributeConstraint constraint)
         || predicate.TextEquals is not null || predicate.TextNotEquals is not null
         || predicate.TextMatches is not null || predicate.TextNotMatches is not null;
 
-    // Text predicates, even negated ones, hold for every attribute that is not a text.
-    private bool MatchesAttribute(AgentAttribute attribute) => attribute.Type == ValueKind.Text
-        ? MatchesText(attribute.Text?.Value ?? "")
-        : predicate.NotExists is null;
+    private bool MatchesAttribute(AgentAttribute attribute)
+    {
+        if (attribute.Type == ValueKind.Text)
+        {
+            return MatchesText(attribute.Text?.Value ?? "");
+        }
+
+        // Text predicates, even negated ones, hold for every attribute that is not a text.
+        var mustBeAbsent = predicate.NotExists is not null;
+        return !mustBeAbsent;
+    }
 
     // Null means that the agent has no such property.
     private bool MatchesText(string? text) => predicate switch
@@ -222,13 +229,18 @@ internal static class ConstraintRegex
     private static string Failure(string pattern, string why) =>
         $"Failed to construct regex from pattern '{pattern}': {why}";
 
+    private static string FromFirstBracket(string pattern)
+    {
+        var start = pattern.IndexOf('[', StringComparison.Ordinal);
+        return pattern[start..];
+    }
+
     // RE2's messages (re2/re2.cc, the code texts) for common mistakes.
     private static string Explain(RegexParseError error, string pattern) => error switch
     {
         RegexParseError.InsufficientClosingParentheses => $"missing ): {pattern}",
         RegexParseError.InsufficientOpeningParentheses => $"unexpected ): {pattern}",
-        RegexParseError.UnterminatedBracket =>
-            $"missing ]: {pattern[pattern.IndexOf('[', StringComparison.Ordinal)..]}",
+        RegexParseError.UnterminatedBracket => $"missing ]: {FromFirstBracket(pattern)}",
         RegexParseError.ReversedCharacterRange => $"invalid character class range: {pattern}",
         RegexParseError.QuantifierAfterNothing =>
             $"no argument for repetition operator: {pattern}",

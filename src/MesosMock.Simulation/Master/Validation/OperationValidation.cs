@@ -90,8 +90,7 @@ internal static class OperationShapeValidation
             ? Errors.First(launch.TaskInfos, ValidateTask)
             : Missing("A LAUNCH offer", "launch"),
         OfferOperationType.LaunchGroup => operation.LaunchGroup is { } group
-            ? ResourceValidation.Validate(group.Executor.Resources)
-                ?? Errors.First(group.TaskGroup.Tasks, ValidateTask)
+            ? ValidateGroup(group)
             : Missing("A LAUNCH_GROUP offer", "launch_group"),
         OfferOperationType.Reserve => operation.Reserve is { } reserve
             ? ValidateReserve(reserve)
@@ -132,6 +131,10 @@ internal static class OperationShapeValidation
         var name = EnumNames<OfferOperationType>.Name(type);
         return $"The `id` field cannot be set on {name} operations";
     }
+
+    private static string? ValidateGroup(OfferOperationLaunchGroup group) =>
+        ResourceValidation.Validate(group.Executor.Resources)
+        ?? Errors.First(group.TaskGroup.Tasks, ValidateTask);
 
     private static string? ValidateTask(TaskInfo task) =>
         ResourceValidation.Validate(task.Resources)

@@ -81,13 +81,13 @@ internal static class QuotaValidation
         var parts = role.Split('/');
         var parent = parts[^2];
         var isParentTopLevel = parts.Length == 2;
-        var guaranteed = isParentTopLevel
+        var parentGuarantees = isParentTopLevel
             ? roles.QuotaOf(parent).Guarantees
             : ResourceQuantities.None;
-        return guaranteed.Contains(guarantee)
+        return parentGuarantees.Contains(guarantee)
             ? null
             : $"Invalid quota configuration. Parent role '{parent}' with guarantees "
-                + $"({guaranteed}) does not contain the sum of its children's guarantees "
+                + $"({parentGuarantees}) does not contain the sum of its children's guarantees "
                 + $"({guarantee})";
     }
 
@@ -142,10 +142,10 @@ internal static class QuotaValidation
 
     private static string? ValidateMagnitude((string Name, double Value) amount)
     {
-        const double Exabyte = 1_099_511_627_776;
+        const double MegabytesPerExabyte = 1_099_511_627_776;
         const double Trillion = 1_000_000_000_000;
         var isMegabytes = amount.Name is "mem" or "disk";
-        var max = isMegabytes ? Exabyte : Trillion;
+        var max = isMegabytes ? MegabytesPerExabyte : Trillion;
         var words = isMegabytes ? "1 exabyte (1099511627776)" : "1 trillion (1000000000000)";
         return amount.Value > max
             ? $"{{'{amount.Name}': {Print(amount.Value)}}} is invalid: values greater than {words} "

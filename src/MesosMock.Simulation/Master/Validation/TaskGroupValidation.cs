@@ -26,7 +26,7 @@ internal static class TaskGroupValidation
         foreach (var task in group.Tasks)
         {
             var refusal = TaskValidation.ValidateTask(task, context)
-                ?? MasterRefusal.FromError(ValidateTask(task));
+                ?? MasterRefusal.FromError(ValidateGroupMember(task));
             if (refusal is null && !ids.Add(task.TaskId))
             {
                 // Differs from Mesos, whose master aborts on a group that uses one id twice.
@@ -59,7 +59,7 @@ internal static class TaskGroupValidation
         return MasterRefusal.FromError(cgroupsError);
     }
 
-    private static string? ValidateTask(TaskInfo task) => task switch
+    private static string? ValidateGroupMember(TaskInfo task) => task switch
     {
         { Executor: null } => "'TaskInfo.executor' must be set",
         {

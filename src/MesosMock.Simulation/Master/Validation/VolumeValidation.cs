@@ -126,14 +126,14 @@ internal static class VolumeResizeValidation
     public static string? Validate(
         OfferOperationGrowVolume grow, OperationValidationContext context)
     {
-        if (ResourceValidation.Validate(grow.Volume) is { } volumeShape)
+        if (ResourceValidation.Validate(grow.Volume) is { } volumeError)
         {
-            return $"Invalid resource in the 'GrowVolume.volume' field: {volumeShape}";
+            return $"Invalid resource in the 'GrowVolume.volume' field: {volumeError}";
         }
 
-        if (ResourceValidation.Validate(grow.Addition) is { } additionShape)
+        if (ResourceValidation.Validate(grow.Addition) is { } additionError)
         {
-            return $"Invalid resource in the 'GrowVolume.addition' field: {additionShape}";
+            return $"Invalid resource in the 'GrowVolume.addition' field: {additionError}";
         }
 
         var volume = RequestedResource.Read(grow.Volume, context.OfferRole);
