@@ -63,17 +63,20 @@ internal static class ResourceConversions
         new(ResourceSet.FromWire(source), ResourceSet.FromWire(target));
 
     /// <summary>One by one: removes the innermost reservation.</summary>
-    public static IReadOnlyList<ResourceConversion> Unreserve(Repeated<Resource> resources) =>
-        [.. Each(resources).Select(set => new ResourceConversion(set, set.PopReservation()))];
+    public static IReadOnlyList<ResourceConversion> Unreserve(Repeated<Resource> resources)
+    {
+        var sets = OneSetEach(resources);
+        return [.. sets.Select(set => new ResourceConversion(set, set.PopReservation()))];
+    }
 
     /// <summary>One by one: disk space becomes a volume.</summary>
     public static IReadOnlyList<ResourceConversion> Create(Repeated<Resource> volumes) =>
-        [.. Each(volumes).Select(set => new ResourceConversion(set.WithoutVolumes(), set))];
+        [.. OneSetEach(volumes).Select(set => new ResourceConversion(set.WithoutVolumes(), set))];
 
     /// <summary>One by one: a volume becomes disk space.</summary>
     public static IReadOnlyList<ResourceConversion> Destroy(Repeated<Resource> volumes)
     {
-        var steps = Each(volumes).Select(
+        var steps = OneSetEach(volumes).Select(
             set => new ResourceConversion(set, set.WithoutVolumes(), DestroysVolume: true));
         return [.. steps];
     }
@@ -96,7 +99,7 @@ internal static class ResourceConversions
         return new(ResourceSet.Of(original), shrunk.Add(freed));
     }
 
-    private static IEnumerable<ResourceSet> Each(Repeated<Resource> resources) =>
+    private static IEnumerable<ResourceSet> OneSetEach(Repeated<Resource> resources) =>
         resources.Select(resource => ResourceSet.FromWire([resource]))
             .Where(set => !set.IsEmpty);
 }

@@ -337,20 +337,22 @@ internal static class AttributesText
             return (null, $"\"{token.Trim()}\" is not NAME:VALUE");
         }
 
-        var (value, error) = ValueText.Parse(pair[1]);
+        var name = pair[0];
+        var valueText = pair[1];
+        var (value, error) = ValueText.Parse(valueText);
         if (value is null)
         {
-            return (null, $"\"{pair[1]}\" of {pair[0]}: {error}");
+            return (null, $"\"{valueText}\" of {name}: {error}");
         }
 
         if (value.Type == ValueKind.Set)
         {
-            return (null, $"{pair[0]} is a set, which attributes cannot be");
+            return (null, $"{name} is a set, which attributes cannot be");
         }
 
         var attribute = new AgentAttribute
         {
-            Name = pair[0],
+            Name = name,
             Type = value.Type,
             Scalar = value.Scalar,
             Ranges = value.Ranges,

@@ -160,8 +160,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             return _view.Story;
         }
 
-        var ofJudge = End.Conclude(IsFollowed);
-        var line = WithMistake(ofJudge) ?? WithOwed(ofJudge, owed);
+        var conclusion = End.Conclude(IsFollowed);
+        var line = WithMistake(conclusion) ?? WithOwed(conclusion, owed);
         var isStillWaiting = delay is not null;
         var knowsNoTask = _states.Count == 0;
         var hasNoEffect = cause.Ratios.Count > 0 ? isStillWaiting : knowsNoTask;
@@ -189,15 +189,22 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         : judgement;
 
     /// <summary>A story stays open while the linter waits for something.</summary>
-    private static LastLine WithOwed(LastLine line, string? owed) => line switch
+    private static LastLine WithOwed(LastLine line, string? owed)
     {
-        _ when owed is null => line,
-        { Outcome: StoryOutcome.Recovered } =>
-            new(StoryOutcome.Open, $"{owed}; {line.Text}", new(Verdict.Open)),
-        { Outcome: StoryOutcome.Unharmed } => new(StoryOutcome.Open, owed, new(Verdict.Open)),
-        { Judgement.Problem.Kind: ProblemKind.StreamSilent } => line with { Text = owed },
-        _ => line with { Text = $"{line.Text}; {owed}" },
-    };
+        if (owed is null)
+        {
+            return line;
+        }
+
+        if (line.Outcome is StoryOutcome.Recovered or StoryOutcome.Unharmed)
+        {
+            var text = line.Outcome == StoryOutcome.Recovered ? $"{owed}; {line.Text}" : owed;
+            return new LastLine(StoryOutcome.Open, text, new Judgement(Verdict.Open));
+        }
+
+        var isStreamSilent = line.Judgement.Problem?.Kind == ProblemKind.StreamSilent;
+        return line with { Text = isStreamSilent ? owed : $"{line.Text}; {owed}" };
+    }
 
     /// <summary>Neither a recovery nor a doubt hides a finding or a lapse.</summary>
     /// <returns>Null if there is neither.</returns>

@@ -132,12 +132,12 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     private void OnProblem(Problem problem)
     {
-        var now = simulator.Observers.RealTime.Now;
+        var realNow = simulator.Observers.RealTime.Now;
         _problemSeenAt = simulator.Now;
         if (Judgement.Doubt is null)
         {
-            _blamedSince ??= (simulator.Now, now);
-            _blamedFor = now - _blamedSince.Value.RealTime;
+            _blamedSince ??= (At: simulator.Now, RealTime: realNow);
+            _blamedFor = realNow - _blamedSince.Value.RealTime;
         }
         else
         {

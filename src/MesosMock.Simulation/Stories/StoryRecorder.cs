@@ -123,7 +123,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
 
         FaultRule[] rules = [.. simulator.Faults.Rules.Where(rule => rule.Number > _lastOldRule)];
         var story = new StoryStart(action, result, simulator).Begin(rules);
-        var earlier = _followed.Find(followed => followed.End.Problem is not null)?.End.Judgement;
+        var storyWithProblem = _followed.Find(followed => followed.End.Problem is not null);
+        var earlierJudgement = storyWithProblem?.End.Judgement;
         Add(story);
         foreach (var rule in rules)
         {
@@ -132,12 +133,12 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
 
         Remember(result.Sequence, story);
         Follow(story);
-        if (earlier is not null)
+        if (earlierJudgement is not null)
         {
             // If this action ends an earlier problem at once, its story also shows a recovery.
             foreach (var followed in _followed)
             {
-                followed.OnJudgement(earlier, simulator.Now, running: null, _followed);
+                followed.OnJudgement(earlierJudgement, simulator.Now, running: null, _followed);
             }
         }
 
@@ -574,9 +575,12 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     private bool IsDecided(StoryDraft story, Judgement judgement)
     {
         var sinceLastEffect = Now - story.LastEffect;
-        return judgement.Verdict is Verdict.Pass or Verdict.Weak or Verdict.Fail
-            ? sinceLastEffect >= Steadiness.CalmTime
-            : judgement.Doubt is { IsFinal: true } && sinceLastEffect >= Limits.Usual.Prompt;
+        if (judgement.Verdict is Verdict.Pass or Verdict.Weak or Verdict.Fail)
+        {
+            return sinceLastEffect >= Steadiness.CalmTime;
+        }
+
+        return judgement.Doubt is { IsFinal: true } && sinceLastEffect >= Limits.Usual.Prompt;
     }
 
     /// <returns>Null without a framework.</returns>

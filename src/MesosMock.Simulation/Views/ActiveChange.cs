@@ -142,11 +142,12 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
             var text = value is RatioValue.Share { Value: var share }
                 ? string.Create(CultureInfo.InvariantCulture, $"{NameOf(name)} {share * 100:0.##}%")
                 : $"{name} {value}";
-            var line = ActionRequest.ToLine("ratio set", targets: null, [new(name, $"{usual}")]);
+            var reset = KeyValuePair.Create(name, $"{usual}");
+            var line = ActionRequest.ToLine("ratio set", targets: null, [reset]);
+            var temporaries = view.TemporaryRatios.Where(ratio => ratio.Name == name);
             yield return new(ActiveChangeKind.Ratio, text, line)
             {
-                Until = view.TemporaryRatios.Where(ratio => ratio.Name == name)
-                    .Max(ratio => (Instant?)ratio.Until),
+                Until = temporaries.Max(ratio => (Instant?)ratio.Until),
             };
         }
     }

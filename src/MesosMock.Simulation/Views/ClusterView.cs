@@ -259,7 +259,8 @@ public interface IClusterConsole
     void Foretell(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take)
     {
         ArgumentNullException.ThrowIfNull(take);
-        take([.. lines.Select(static _ => (string?)null)]);
+        var allUncertain = new string?[lines.Count];
+        take(allUncertain);
     }
 
     /// <summary>Runs a line of the action language.</summary>

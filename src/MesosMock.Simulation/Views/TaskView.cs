@@ -97,9 +97,7 @@ public sealed partial class TaskView
 
             // Both lists may overlap, so only the states after the last earlier one are added.
             var lastEarlier = _earlier[^1];
-            var later = current
-                .Where(state => state.Time + ReportedState.Rounding > lastEarlier.Time)
-                .Where(state => state.Status.State != lastEarlier.Status.State);
+            var later = current.Where(state => state.Follows(lastEarlier));
             return [.. _earlier, .. later];
         }
     }
@@ -127,6 +125,10 @@ internal sealed record ReportedState(TaskStatusInfo Status, Instant Time)
 {
     /// <summary>The tolerance for times of statuses, which are rounded to a double.</summary>
     public static readonly TimeSpan Rounding = TimeSpan.FromMilliseconds(1);
+
+    /// <summary>Whether this is another state, and no older within the tolerance.</summary>
+    public bool Follows(ReportedState other) =>
+        Time + Rounding > other.Time && Status.State != other.Status.State;
 }
 
 /// <summary>A custom or default executor that the master lists. Immutable.</summary>

@@ -115,11 +115,13 @@ public sealed partial class TaskView
         StatusUpdateUuid = codec.BytesOrNull(source?.StatusUpdateUuid);
         HoldsResources = codec.Flag(source?.HoldsResources);
         _earlier = codec.List(source?._earlier, RecordCopies.Of);
-        Process = codec.PartOrNull<ProcessView>(source?.Process, (part, process) => new(
-            part.TextOrNull(process?.Sandbox),
-            part.NumberOrNull(process?.Id),
-            part.Flag(process?.IsPaused)));
+        Process = codec.PartOrNull(source?.Process, CopyProcess);
     }
+
+    private static ProcessView CopyProcess(ViewCodec codec, ProcessView? process) => new(
+        codec.TextOrNull(process?.Sandbox),
+        codec.NumberOrNull(process?.Id),
+        codec.Flag(process?.IsPaused));
 }
 
 public sealed partial class OfferView

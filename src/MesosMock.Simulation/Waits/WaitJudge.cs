@@ -52,15 +52,15 @@ internal sealed class WaitJudge(Simulator simulator, Judges judges) : IJudgesLis
             return new(verdict, unsteady.Problem, unsteady.Doubt);
         }
 
-        var steady = awaited.Steady ?? awaited.Learn();
-        var problem = _otherFailure ?? FindUnlearned(awaited, steady);
+        var baseline = awaited.Steady ?? awaited.Learn();
+        var problem = _otherFailure ?? FindUnlearned(awaited, baseline);
         if (problem is not null)
         {
             return new(Verdict.Open, problem);
         }
 
         _isPinned = true;
-        steady.MayGrow = false;
+        baseline.MayGrow = false;
         return new(Verdict.Pass);
     }
 
@@ -109,16 +109,16 @@ internal sealed class WaitJudge(Simulator simulator, Judges judges) : IJudgesLis
     }
 
     /// <summary>Why the framework's baseline is not known yet; null if it is.</summary>
-    private static Problem? FindUnlearned(Judge judge, WorkComparison steady)
+    private static Problem? FindUnlearned(Judge judge, WorkComparison baseline)
     {
         var name = judge.Framework.Info.Name;
-        if (steady.Replicas == 0 && !judge.HasJobs)
+        if (baseline.Replicas == 0 && !judge.HasJobs)
         {
             return new(ProblemKind.NoTask, name);
         }
 
         var learningTime = Steadiness.LearningTime;
-        if (steady.MayGrow && judge.CalmFor < learningTime)
+        if (baseline.MayGrow && judge.CalmFor < learningTime)
         {
             return new(ProblemKind.RecentChange, name) { Expected = learningTime.TotalSeconds };
         }
