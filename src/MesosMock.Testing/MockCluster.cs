@@ -479,9 +479,8 @@ public sealed class MockCluster : IAsyncDisposable
     {
         try
         {
-            await Task.WhenAll(
-                Expectations.Frameworks.Select(started => started.DisposeAsync().AsTask()))
-                .ConfigureAwait(false);
+            var stops = Expectations.Frameworks.Select(started => started.DisposeAsync().AsTask());
+            await Task.WhenAll(stops).ConfigureAwait(false);
         }
         finally
         {

@@ -41,7 +41,11 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
 
         // setsid would turn a missing program into an exit code, but callers expect an exception.
         var path = FindExecutable(start.FileName);
-        start.FileName = path ?? start.FileName;
+        if (path is not null)
+        {
+            start.FileName = path;
+        }
+
         _process = new ChildProcess(start, settings, TimeProvider.System, new()
         {
             OnOutput = Append,

@@ -93,7 +93,7 @@ internal static class ServerOptions
 
         if (options.Masters != Defaults.Masters)
         {
-            var anyFreePorts = Enumerable.Repeat(0, options.Masters - 1);
+            var anyFreePorts = Enumerable.Repeat(element: 0, count: options.Masters - 1);
             cluster = cluster with { FollowerPorts = [.. anyFreePorts] };
         }
 

@@ -79,10 +79,10 @@ internal static class TestRun
     /// </summary>
     public static string Quote(string text)
     {
-        var special = OperatingSystem.IsWindows() ? "$`\"" : "$`\"\\!";
-        var apostrophe = OperatingSystem.IsWindows() ? "''" : @"'\''";
-        return text.AsSpan().ContainsAny(special)
-            ? $"'{text.Replace("'", apostrophe, StringComparison.Ordinal)}'"
+        var expandedInDoubleQuotes = OperatingSystem.IsWindows() ? "$`\"" : "$`\"\\!";
+        var escapedApostrophe = OperatingSystem.IsWindows() ? "''" : @"'\''";
+        return text.AsSpan().ContainsAny(expandedInDoubleQuotes)
+            ? $"'{text.Replace("'", escapedApostrophe, StringComparison.Ordinal)}'"
             : $"\"{text}\"";
     }
 
