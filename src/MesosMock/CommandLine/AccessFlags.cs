@@ -65,12 +65,13 @@ internal static class AccessFlags
             CertFile = ValueOfProperty(nameof(ClientAccess.CertFile)),
             KeyFile = ValueOfProperty(nameof(ClientAccess.KeyFile)),
             Insecure = isInsecure,
-            NameOf = property => property == nameof(ClientAccess.Insecure)
-                ? Insecure
-                : SourceOf(FlagOf(property)),
+            NameOf = NameOfProperty,
         }.WithEnvironment();
 
         string? ValueOfProperty(string property) => valueOf(FlagOf(property).Name);
+
+        string NameOfProperty(string property) =>
+            property == nameof(ClientAccess.Insecure) ? Insecure : SourceOf(FlagOf(property));
 
         // A message names the variable if the value may have come from there.
         string SourceOf(Flag flag)

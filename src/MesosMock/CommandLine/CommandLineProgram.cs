@@ -89,7 +89,8 @@ internal static class CommandLineProgram
         }
 
         var run = new Command("run", "Run the mock master. This is the default command.");
-        foreach (var command in (Command[])[root, run])
+        Command[] runCommands = [root, run];
+        foreach (var command in runCommands)
         {
             options.AddTo(command);
             command.SetAction(

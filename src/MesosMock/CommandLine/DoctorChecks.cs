@@ -6,8 +6,8 @@ using System.Runtime.InteropServices;
 namespace MesosMock.CommandLine;
 
 /// <summary>Checks everything that a run needs.</summary>
-/// <param name="variable">Reads an environment variable.</param>
-internal sealed class DoctorChecks(Func<string, string?> variable)
+/// <param name="readVariable">Reads an environment variable.</param>
+internal sealed class DoctorChecks(Func<string, string?> readVariable)
 {
     /// <summary>Open files that a run with many frameworks may need.</summary>
     private const int FilesWanted = 4096;
@@ -26,7 +26,7 @@ internal sealed class DoctorChecks(Func<string, string?> variable)
             .. ExaminePorts(loaded.Settings?.Server),
             .. ExamineAccess(),
             ExamineFiles(),
-            .. new TerminalChecks(variable).Examine(),
+            .. new TerminalChecks(readVariable).Examine(),
         ];
 
     private static Finding[] ExamineConfiguration(
@@ -112,8 +112,8 @@ internal sealed class DoctorChecks(Func<string, string?> variable)
 }
 
 /// <summary>Checks the terminal for the console. Problems here never prevent a run.</summary>
-/// <param name="variable">Reads an environment variable.</param>
-internal sealed class TerminalChecks(Func<string, string?> variable)
+/// <param name="readVariable">Reads an environment variable.</param>
+internal sealed class TerminalChecks(Func<string, string?> readVariable)
 {
     private const int WidthWanted = 80;
     private const int HeightWanted = 24;
@@ -121,7 +121,7 @@ internal sealed class TerminalChecks(Func<string, string?> variable)
     /// <summary>Checks terminal type, colours, size and characters.</summary>
     public IReadOnlyList<Finding> Examine()
     {
-        if (TerminalCapabilities.FindProblem(variable("TERM")) is { } reason)
+        if (TerminalCapabilities.FindProblem(readVariable("TERM")) is { } reason)
         {
             return
             [
@@ -134,14 +134,14 @@ internal sealed class TerminalChecks(Func<string, string?> variable)
 
         return
         [
-            Finding.Ok("terminal", $"TERM={variable("TERM")}"),
+            Finding.Ok("terminal", $"TERM={readVariable("TERM")}"),
             ExamineColors(),
             ExamineSize(),
             ExamineCharacters(),
         ];
     }
 
-    private Finding ExamineColors() => TerminalCapabilities.ColorsOf(variable) switch
+    private Finding ExamineColors() => TerminalCapabilities.ColorsOf(readVariable) switch
     {
         ColorDepth.Mono => Finding.Warn(
             "colours", "none; if the terminal supports them, set TERM=xterm-256color"),
@@ -166,7 +166,7 @@ internal sealed class TerminalChecks(Func<string, string?> variable)
                 + $"{WidthWanted}x{HeightWanted}: make the window larger");
     }
 
-    private Finding ExamineCharacters() => TerminalCapabilities.IsAscii(variable)
+    private Finding ExamineCharacters() => TerminalCapabilities.IsAscii(readVariable)
         ? Finding.Warn("characters", "ASCII only; set LANG=C.UTF-8 for lines and graphs")
         : Finding.Ok("characters", "UTF-8");
 }

@@ -136,8 +136,8 @@ internal sealed class FrameworkOptions
         }
 
         // PowerShell hands a script block on as these words.
-        if (framework is [_, .. var words] && words.Contains("-encodedCommand")
-            && words.Contains("-inputFormat"))
+        var arguments = framework?.Skip(1).ToArray() ?? [];
+        if (arguments.Contains("-encodedCommand") && arguments.Contains("-inputFormat"))
         {
             yield return "--: PowerShell took braces for a script block; write '{url}' in quotes";
         }

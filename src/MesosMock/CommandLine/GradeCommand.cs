@@ -64,9 +64,8 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         List<string> warnings = [];
 
         // Reading a pipe may block; this lets Ctrl-C stop it.
-        var (plan, baseline) = await Task.Run(
-            () => (_options.Read(line, problems, warnings), ReadBaseline(line, problems)),
-            CancellationToken.None).WaitAsync(cancellationToken);
+        var reading = Task.Run(() => ReadInputs(line, problems, warnings), CancellationToken.None);
+        var (plan, baseline) = await reading.WaitAsync(cancellationToken);
         var failOn = TextOptions.Read(line, _failOn, FailOn, problems) ?? Verdict.Fail;
         var idToShow = line.GetValue(_show);
         var shown = CheckCatalogue.All.FirstOrDefault(check => check.Id == idToShow);
@@ -182,6 +181,14 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
             Duration = time.GetElapsedTime(start),
             Again = check => [.. _options.RerunCommandOf(line, plan, check, framework)],
         };
+    }
+
+    private (GradePlan Plan, Baseline Baseline) ReadInputs(
+        ParseResult line, List<string> problems, List<string> warnings)
+    {
+        var plan = _options.Read(line, problems, warnings);
+        var baseline = ReadBaseline(line, problems);
+        return (plan, baseline);
     }
 
     /// <summary>Also reads the file of <c>--write-baseline</c>, to keep the reasons in it.

@@ -57,9 +57,11 @@ internal sealed class RealTaskFlags
     /// </param>
     public IEnumerable<string> FindProblems(ParseResult line, MasterServerOptions? server)
     {
-        foreach (var option in (Option[])[_environment, _sandboxes])
+        Option[] dependentOptions = [_environment, _sandboxes];
+        foreach (var option in dependentOptions)
         {
-            if (!RunsTasks(line) && line.GetResult(option) is { Implicit: false })
+            var isGiven = line.GetResult(option) is { Implicit: false };
+            if (isGiven && !RunsTasks(line))
             {
                 yield return $"{option.Name}: needs {_run.Name}";
             }

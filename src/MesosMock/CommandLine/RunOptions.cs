@@ -75,53 +75,56 @@ internal sealed class RunOptions
 
     private readonly ConsoleFlags _console = new();
 
-    private readonly (Option<string?> Option, string Key, bool IsNumber)[] _overrides =
+    private readonly KeyOption[] _overrides =
     [
-        (new Option<string?>("--log-level", "-logLevel", "--logLevel")
-        {
-            Description = "panic, fatal, error, warn, info, debug or trace.",
-            HelpName = "LEVEL",
-        }, Key: "log.level", IsNumber: false),
-        (new Option<string?>("--seed")
-        {
-            Description = "Seed of all IDs and random draws.",
-            HelpName = "N",
-        }, Key: "seed", IsNumber: true),
-        (new Option<string?>("--ip")
-        {
-            Description = $"Address to listen on. Default ${IpVariable}, else 127.0.0.1.",
-            HelpName = "IP",
-        }, Key: IpKey, IsNumber: false),
-        (new Option<string?>("--hostname")
-        {
-            Description = "Name that clients reach the mock by, such as that of its container.",
-            HelpName = "NAME",
-        }, Key: "hostname", IsNumber: false),
-        (new Option<string?>("--port")
-        {
-            Description = "Port to listen on; 0 picks a free one.",
-            HelpName = "PORT",
-        }, Key: "port", IsNumber: true),
-        (new Option<string?>("--agent-port")
-        {
-            Description = "Port of the first agent's HTTP API; 0 picks free ones.",
-            HelpName = "PORT",
-        }, Key: "agent_port", IsNumber: true),
-        (new Option<string?>("--zk")
-        {
-            Description = "Register the masters in ZooKeeper: zk://HOST:PORT/PATH, or file://FILE.",
-            HelpName = "URL",
-        }, Key: "master.zk", IsNumber: false),
-        (new Option<string?>("--speed")
-        {
-            Description = "Speed of simulated time.",
-            HelpName = "X",
-        }, Key: "speed", IsNumber: true),
-        (new Option<string?>("--theme")
-        {
-            Description = "Name or path of the console's theme.",
-            HelpName = "THEME",
-        }, Key: "console.theme", IsNumber: false),
+        new KeyOption(
+            new Option<string?>("--log-level", "-logLevel", "--logLevel")
+            {
+                Description = "panic, fatal, error, warn, info, debug or trace.",
+                HelpName = "LEVEL",
+            },
+            Key: "log.level",
+            IsNumber: false),
+        new KeyOption(
+            TextOptions.Create("--seed", "N", "Seed of all IDs and random draws."),
+            Key: "seed",
+            IsNumber: true),
+        new KeyOption(
+            TextOptions.Create(
+                "--ip", "IP", $"Address to listen on. Default ${IpVariable}, else 127.0.0.1."),
+            Key: IpKey,
+            IsNumber: false),
+        new KeyOption(
+            TextOptions.Create(
+                "--hostname",
+                "NAME",
+                "Name that clients reach the mock by, such as that of its container."),
+            Key: "hostname",
+            IsNumber: false),
+        new KeyOption(
+            TextOptions.Create("--port", "PORT", "Port to listen on; 0 picks a free one."),
+            Key: "port",
+            IsNumber: true),
+        new KeyOption(
+            TextOptions.Create(
+                "--agent-port", "PORT", "Port of the first agent's HTTP API; 0 picks free ones."),
+            Key: "agent_port",
+            IsNumber: true),
+        new KeyOption(
+            TextOptions.Create(
+                "--zk",
+                "URL",
+                "Register the masters in ZooKeeper: zk://HOST:PORT/PATH, or file://FILE."),
+            Key: "master.zk",
+            IsNumber: false),
+        new KeyOption(
+            TextOptions.Create("--speed", "X", "Speed of simulated time."),
+            Key: "speed",
+            IsNumber: true),
+        new KeyOption(
+            TextOptions.Create("--theme", "THEME", "Name or path of the console's theme."),
+            Key: "console.theme",
+            IsNumber: false),
     ];
 
     public void AddTo(Command command)
@@ -240,21 +243,26 @@ internal sealed class RunOptions
     }
 
     /// <summary>Adds the options that are no keys of a file.</summary>
-    private Settings Complete(Settings settings, ParseResult result) => settings with
+    private Settings Complete(Settings settings, ParseResult result)
     {
-        IsHeadless = result.GetValue(_headless) || result.GetValue(_json),
-        PortFile = result.GetValue(_portFile),
-        FailOn = Severities.Find(result.GetValue(_failOn)),
-        PrintsJson = result.GetValue(_json),
-        Server = _realTasks.Apply(result, settings.Server with
+        var cluster = result.GetValue(_keepsTasks)
+            ? settings.Cluster.KeepingTasksRunning()
+            : settings.Cluster;
+        var server = settings.Server with
         {
             RecordFile = result.GetValue(_record),
-            Cluster = result.GetValue(_keepsTasks)
-                ? settings.Cluster.KeepingTasksRunning()
-                : settings.Cluster,
-        }),
-        File = result.GetValue(_config),
-    };
+            Cluster = cluster,
+        };
+        return settings with
+        {
+            IsHeadless = result.GetValue(_headless) || result.GetValue(_json),
+            PortFile = result.GetValue(_portFile),
+            FailOn = Severities.Find(result.GetValue(_failOn)),
+            PrintsJson = result.GetValue(_json),
+            Server = _realTasks.Apply(result, server),
+            File = result.GetValue(_config),
+        };
+    }
 
     /// <summary>A file that the run writes must not be another of its files.</summary>
     private IEnumerable<string> FindSharedFiles(
@@ -313,10 +321,9 @@ internal sealed class RunOptions
 
         var keys = ImportedConfiguration.KeysOf(state)
             .Select(key => new FlagValue(key.Key, StateOption.Name, key.Value, IsNumber: false));
-        var loaded = KeyLines.Check(ConfigurationLoader.Load(
-            path,
-            [.. flags, .. keys, .. fallbacks],
-            AgentGroups.Of(state.Agents, withIds: state.KeepsIds)));
+        FlagValue[] values = [.. flags, .. keys, .. fallbacks];
+        var agents = AgentGroups.Of(state.Agents, withIds: state.KeepsIds);
+        var loaded = KeyLines.Check(ConfigurationLoader.Load(path, values, agents));
         var notes = state.Notes.Lines.Select(line => $"{StateOption.Name}: {line}");
         var settings = loaded.Settings;
         if (settings is not null)
@@ -327,4 +334,7 @@ internal sealed class RunOptions
 
         return loaded with { Warnings = [.. loaded.Warnings, .. notes], Settings = settings };
     }
+
+    /// <summary>An option that stands for a key of the configuration file.</summary>
+    private sealed record KeyOption(Option<string?> Option, string Key, bool IsNumber);
 }

@@ -158,8 +158,12 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         var loaded = paths.Select(path => ScenarioReader.Load(path, overrides)).ToArray();
         string[] known = [.. loaded.SelectMany(file => file.Variables)];
         problems.AddRange(loaded.SelectMany(file => file.Problems));
-        problems.AddRange(values.Keys.Except(known).Select(name =>
-            $"{_set.Name}: no file has a variable \"{name}\"{NearestName.Suggest(name, known)}"));
+        foreach (var unknown in values.Keys.Except(known))
+        {
+            var suggestion = NearestName.Suggest(unknown, known);
+            problems.Add($"{_set.Name}: no file has a variable \"{unknown}\"{suggestion}");
+        }
+
         Print(context.Error, loaded.SelectMany(file => file.Warnings).Select(SafeText.Of));
         return [.. loaded.Select(file => file.Scenario).OfType<Scenario>()];
     }

@@ -64,8 +64,8 @@ internal sealed class ConfigurationWatcher : IDisposable
     {
         try
         {
-            var file = new FileInfo(
-                File.ResolveLinkTarget(_path, returnFinalTarget: true)?.FullName ?? _path);
+            var linkTarget = File.ResolveLinkTarget(_path, returnFinalTarget: true);
+            var file = new FileInfo(linkTarget?.FullName ?? _path);
             return (file.LastWriteTimeUtc, file.Length);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)

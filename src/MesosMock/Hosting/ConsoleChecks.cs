@@ -94,11 +94,7 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
     {
         if (_runs is [.., var last] && last.Owns(sequence))
         {
-            ChangeLast(run => run with
-            {
-                OtherActions =
-                    [.. run.OtherActions.TakeLast(StoryRecorder.StoriesMax - 1), sequence],
-            });
+            ChangeLast(run => WithOtherAction(run, sequence));
         }
     }
 
@@ -114,6 +110,12 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
 
         await Playing.WaitAsync(EndTimeMax, live.Time)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    private static CheckRun WithOtherAction(CheckRun run, long sequence)
+    {
+        var kept = run.OtherActions.TakeLast(StoryRecorder.StoriesMax - 1);
+        return run with { OtherActions = [.. kept, sequence] };
     }
 
     private static CheckEntry EntryOf((Check Check, string? Obstacle) row) =>

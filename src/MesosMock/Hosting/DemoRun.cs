@@ -52,6 +52,14 @@ internal sealed class DemoRun(
         }
     }
 
+    /// <summary>What an error message points to for a property of the access.</summary>
+    private static string SettingOf(string property) => property switch
+    {
+        nameof(ClientAccess.Insecure) => "ctl --insecure",
+        nameof(ClientAccess.Credential) or nameof(ClientAccess.Token) => "[master] and the faults",
+        _ => "[tls]",
+    };
+
     private DemoOptions CreateOptions()
     {
         var first = new Uri(setup.Masters[0]);
@@ -70,13 +78,7 @@ internal sealed class DemoRun(
                 Credential = setup.CredentialOf(DemoOptions.NameDefault),
                 CaFile = setup.CaFile,
                 CertFile = setup.CertFile,
-                NameOf = property => property switch
-                {
-                    nameof(ClientAccess.Insecure) => "ctl --insecure",
-                    nameof(ClientAccess.Credential) or nameof(ClientAccess.Token) =>
-                        "[master] and the faults",
-                    _ => "[tls]",
-                },
+                NameOf = SettingOf,
             },
             Pace = settings.Server.Speed,
         };

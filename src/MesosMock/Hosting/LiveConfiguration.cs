@@ -5,12 +5,13 @@ internal sealed class LiveConfiguration(MasterServer server, LiveOptions configu
 {
     private readonly Lock _lock = new();
     private readonly List<TaskRuleOptions> _added = [];
+    private LiveOptions _configured = configured;
 
     public Task ApplyAsync(LiveOptions options)
     {
         lock (_lock)
         {
-            configured = options;
+            _configured = options;
             return server.ReconfigureAsync(
                 options with { TaskRules = [.. options.TaskRules, .. _added] });
         }
@@ -21,7 +22,7 @@ internal sealed class LiveConfiguration(MasterServer server, LiveOptions configu
         lock (_lock)
         {
             _added.AddRange(rules);
-            return ApplyAsync(configured);
+            return ApplyAsync(_configured);
         }
     }
 }

@@ -215,15 +215,14 @@ internal sealed class ConsoleLogSink(ConsoleHost host) : ILogEventSink
         var error = logEvent.Exception is { } exception
             ? $": {exception.GetType().Name}: {exception.Message}"
             : "";
-        host.Log(new LogLine(
-            TimeOnly.FromDateTime(logEvent.Timestamp.DateTime),
-            logEvent.Level switch
-            {
-                LogEventLevel.Fatal or LogEventLevel.Error => Tone.Failed,
-                LogEventLevel.Warning => Tone.Changing,
-                LogEventLevel.Information => Tone.Text,
-                _ => Tone.Dim,
-            },
-            $"{text}{error}".ReplaceLineEndings(" ")));
+        var time = TimeOnly.FromDateTime(logEvent.Timestamp.DateTime);
+        var tone = logEvent.Level switch
+        {
+            LogEventLevel.Fatal or LogEventLevel.Error => Tone.Failed,
+            LogEventLevel.Warning => Tone.Changing,
+            LogEventLevel.Information => Tone.Text,
+            _ => Tone.Dim,
+        };
+        host.Log(new LogLine(time, tone, $"{text}{error}".ReplaceLineEndings(" ")));
     }
 }

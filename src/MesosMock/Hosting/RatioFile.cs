@@ -29,7 +29,8 @@ internal sealed class RatioFile(string path)
             if (valueInFile != value)
             {
                 document = WithValue(document, key, TextOf(value, written));
-                saved.Add(new(key, OptionTypes.Emulated(value).Format(value)));
+                var rowText = OptionTypes.Emulated(value).Format(value);
+                saved.Add(KeyValuePair.Create(key, rowText));
             }
         }
 
@@ -97,8 +98,8 @@ internal sealed class RatioFile(string path)
     private static string TextOf(RatioValue value, TomlValue? written) => value switch
     {
         RatioValue.Share share => Number(share.Value),
-        RatioValue.Delay { Value: var delay } when delay.IsConstant && written is not TomlString =>
-            Number(delay.Sample(0).TotalSeconds),
+        RatioValue.Delay delay when delay.Value.IsConstant && written is not TomlString =>
+            Number(delay.Value.Sample(0).TotalSeconds),
         RatioValue.Delay delay => OptionTypes.Distribution.Format(delay.Value),
         _ => value.ToString(),
     };

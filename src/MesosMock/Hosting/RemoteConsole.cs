@@ -7,6 +7,7 @@ namespace MesosMock.Hosting;
 internal static class RemoteConsole
 {
     private const ulong UnknownSeed = 0;
+    private const int Unauthorized = 401;
 
     /// <summary>Runs the console until the user quits.</summary>
     /// <param name="settings">Settings of the console.</param>
@@ -84,7 +85,7 @@ internal static class RemoteConsole
             return (await client.GetStateAsync("seed", cancellationToken: cancellationToken)).Seed;
         }
         catch (Exception error) when (error is JsonException
-            or ControlException { Status: not 401 })
+            or ControlException { Status: not Unauthorized })
         {
             // Another server answers; the console reports that.
             return UnknownSeed;

@@ -264,7 +264,7 @@ internal static class RunCommand
         RunLoggers loggers,
         bool reloadsOnHangUp)
     {
-        if (settings is not { File: { } path, Read: { } read } || ratios is null)
+        if (settings.File is null || settings.Read is null || ratios is null)
         {
             return null;
         }
@@ -272,10 +272,10 @@ internal static class RunCommand
         var logger = loggers.CreateLogger("MesosMock.Configuration");
         var reload = new ConfigurationReload(settings, ratios, level, logger)
         {
-            Read = read,
+            Read = settings.Read,
             Reconfigure = live.ApplyAsync,
         };
         return new ConfigurationWatcher(
-            path, reloadsOnHangUp, TimeProvider.System, reload.ReloadAsync);
+            settings.File, reloadsOnHangUp, TimeProvider.System, reload.ReloadAsync);
     }
 }

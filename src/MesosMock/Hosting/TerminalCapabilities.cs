@@ -29,10 +29,10 @@ internal static class TerminalCapabilities
         };
     }
 
-    public static ColorDepth ColorsOf(Func<string, string?> variable)
+    public static ColorDepth ColorsOf(Func<string, string?> readVariable)
     {
         // no-color.org: any value but an empty one.
-        if (!string.IsNullOrEmpty(variable("NO_COLOR")))
+        if (!string.IsNullOrEmpty(readVariable("NO_COLOR")))
         {
             return ColorDepth.Mono;
         }
@@ -42,10 +42,10 @@ internal static class TerminalCapabilities
             return ColorDepth.TrueColor;
         }
 
-        var term = variable("TERM") ?? "";
-        if (variable("COLORTERM") is "truecolor" or "24bit"
+        var term = readVariable("TERM") ?? "";
+        if (readVariable("COLORTERM") is "truecolor" or "24bit"
             || term.EndsWith("-direct", StringComparison.Ordinal)
-            || TrueColorPrograms.Contains(variable("TERM_PROGRAM")))
+            || TrueColorPrograms.Contains(readVariable("TERM_PROGRAM")))
         {
             return ColorDepth.TrueColor;
         }
@@ -60,16 +60,17 @@ internal static class TerminalCapabilities
         return isMono ? ColorDepth.Mono : ColorDepth.Ansi16;
     }
 
-    public static bool IsAscii(Func<string, string?> variable)
+    public static bool IsAscii(Func<string, string?> readVariable)
     {
         if (OperatingSystem.IsWindows())
         {
             return false;
         }
 
-        foreach (var name in (string[])["LC_ALL", "LC_CTYPE", "LANG"])
+        string[] localeVariables = ["LC_ALL", "LC_CTYPE", "LANG"];
+        foreach (var name in localeVariables)
         {
-            if (variable(name) is { Length: > 0 } locale)
+            if (readVariable(name) is { Length: > 0 } locale)
             {
                 return !locale.Contains("UTF-8", StringComparison.OrdinalIgnoreCase)
                     && !locale.Contains("UTF8", StringComparison.OrdinalIgnoreCase);

@@ -29,7 +29,7 @@ internal sealed class PageWriter
         var writer = new PageWriter();
         foreach (var block in Markdown.Parse(markdown, Pipeline))
         {
-            writer.WriteBlock(block, first: Step, indent: Step);
+            writer.WriteBlock(block, firstIndent: Step, indent: Step);
         }
 
         return writer._text.ToString().TrimEnd() + '\n';
@@ -82,9 +82,9 @@ internal sealed class PageWriter
         string.Join(' ', cell.OfType<LeafBlock>().Select(block => TextOf(block.Inline))).Trim();
 
     /// <param name="block">The block.</param>
-    /// <param name="first">What stands before its first line.</param>
+    /// <param name="firstIndent">What stands before its first line.</param>
     /// <param name="indent">What stands before its other lines.</param>
-    private void WriteBlock(Block block, string first, string indent)
+    private void WriteBlock(Block block, string firstIndent, string indent)
     {
         switch (block)
         {
@@ -92,7 +92,7 @@ internal sealed class PageWriter
                 WriteHeading(heading);
                 break;
             case ParagraphBlock paragraph:
-                WriteParagraph(paragraph, first, indent);
+                WriteParagraph(paragraph, firstIndent, indent);
                 break;
             case CodeBlock code:
                 foreach (var line in code.Lines.ToString().TrimEnd().Split('\n'))
@@ -111,7 +111,7 @@ internal sealed class PageWriter
             case ContainerBlock container:
                 foreach (var (index, child) in container.Index())
                 {
-                    WriteBlock(child, index == 0 ? first : indent, indent);
+                    WriteBlock(child, index == 0 ? firstIndent : indent, indent);
                 }
 
                 break;
@@ -132,12 +132,12 @@ internal sealed class PageWriter
         _text.Append(underline, title.Length).Append('\n');
     }
 
-    private void WriteParagraph(ParagraphBlock paragraph, string first, string indent)
+    private void WriteParagraph(ParagraphBlock paragraph, string firstIndent, string indent)
     {
         var text = TextOf(paragraph.Inline).Trim();
         if (text.Length > 0)
         {
-            Wrap(text, first, indent);
+            Wrap(text, firstIndent, indent);
             _text.Append('\n');
         }
     }
@@ -201,9 +201,9 @@ internal sealed class PageWriter
         }
     }
 
-    private void Wrap(string text, string first, string indent)
+    private void Wrap(string text, string firstIndent, string indent)
     {
-        var line = first;
+        var line = firstIndent;
         var isEmpty = true;
         foreach (var word in text.Split(' ', StringSplitOptions.RemoveEmptyEntries))
         {

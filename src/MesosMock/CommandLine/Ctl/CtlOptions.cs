@@ -14,24 +14,8 @@ internal sealed class CtlOptions
 
     public CtlOptions(CtlQuery query, IReadOnlyList<string> words)
     {
-        var rest = CtlArguments.ExtractOptions(words, IsOption, (option, value) =>
-        {
-            var name = option["--".Length..];
-            if (!query.OptionNames.Contains(name))
-            {
-                Problem ??= $"unknown option {option} of {query.Name}; allowed: "
-                    + string.Join(", ", query.OptionNames)
-                    + NearestName.Suggest(name, query.OptionNames);
-            }
-            else if (value is null)
-            {
-                Problem ??= $"{option} needs a value";
-            }
-            else
-            {
-                _values[name] = value;
-            }
-        });
+        var rest = CtlArguments.ExtractOptions(
+            words, IsOption, (option, value) => ReadOption(query, option, value));
         _expression = rest.Count > 0 ? string.Join(' ', rest) : null;
         Problem ??= FindProblem(query, rest);
         if (_values.Remove(CtlLint.FailOn, out var severity))
@@ -85,6 +69,25 @@ internal sealed class CtlOptions
 
     private static bool TryParseNumber(string text, out long number) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out number);
+
+    private void ReadOption(CtlQuery query, string option, string? value)
+    {
+        var name = option["--".Length..];
+        if (!query.OptionNames.Contains(name))
+        {
+            Problem ??= $"unknown option {option} of {query.Name}; allowed: "
+                + string.Join(", ", query.OptionNames)
+                + NearestName.Suggest(name, query.OptionNames);
+        }
+        else if (value is null)
+        {
+            Problem ??= $"{option} needs a value";
+        }
+        else
+        {
+            _values[name] = value;
+        }
+    }
 
     private string? FindProblem(CtlQuery query, List<string> rest)
     {

@@ -40,9 +40,15 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
     /// </summary>
     private int PrintOutput(ControlResponse answer) => PrintWith(answer, root =>
     {
-        TaskOutput.LinesOf($"{root.GetProperty("stdout")}").ToList().ForEach(WriteLine);
-        TaskOutput.LinesOf($"{root.GetProperty("stderr")}").ToList()
-            .ForEach(Context.Error.WriteLine);
+        foreach (var line in TaskOutput.LinesOf(root.GetProperty("stdout").ToString()))
+        {
+            WriteLine(line);
+        }
+
+        foreach (var line in TaskOutput.LinesOf(root.GetProperty("stderr").ToString()))
+        {
+            Context.Error.WriteLine(line);
+        }
     });
 
     private int PrintLint(CtlRequest request, ControlResponse answer)
@@ -193,7 +199,7 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
             var isPrintedAlready = error.Contains($"\"{near}\"", StringComparison.Ordinal);
             if (!isPrintedAlready)
             {
-                Context.Error.WriteLine($"  {SafeText.Of($"{near}")}");
+                Context.Error.WriteLine($"  {SafeText.Of(near.ToString())}");
             }
         }
     }

@@ -33,6 +33,9 @@ internal sealed class CtlSender(ControlClient client, TimeProvider time)
         return client.SendAsync(request.Path, request.Body, cancellationToken);
     }
 
+    private static bool IsConnectionRefused(HttpRequestException error) =>
+        error.InnerException is SocketException { SocketErrorCode: SocketError.ConnectionRefused };
+
     private static bool TryReadTimeout(JsonObject body, out TimeSpan timeout)
     {
         if (body["timeout"] is { } given)
@@ -54,8 +57,7 @@ internal sealed class CtlSender(ControlClient client, TimeProvider time)
             {
                 return await client.SendAsync(CtlQuery.Wait, body, cancellationToken);
             }
-            catch (HttpRequestException error) when (error.InnerException
-                is SocketException { SocketErrorCode: SocketError.ConnectionRefused })
+            catch (HttpRequestException error) when (IsConnectionRefused(error))
             {
                 // Nothing listens yet, so no mock has seen the request.
                 await Task.Delay(RetryInterval, time, cancellationToken);

@@ -105,13 +105,16 @@ internal static partial class ComposeFlags
         {
             YamlMappingNode mapping =>
                 from pair in PairsOf(mapping)
-                where pair.Value is YamlScalarNode { Value: not (null or "" or "~" or "null") }
+                where HasValue(pair.Value)
                 select WordOf($"{pair.Key}=", pair.Value),
             var other => ItemsOf(other).Where(word => word.Text.Contains('=')),
         };
         var flags = CommandKeys.SelectMany(key => ArgumentsOf(Find(service, key)));
         return [.. variables.Concat(flags).Where(word => MesosPrefix().IsMatch(word.Text))];
     }
+
+    private static bool HasValue(YamlNode node) =>
+        node is YamlScalarNode scalar && scalar.Value is not (null or "" or "~" or "null");
 
     private static IEnumerable<SavedWord> ArgumentsOf(YamlNode? command)
     {

@@ -21,6 +21,22 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
     private const string ShellSyntax = "[#&|;<]|[0-9]?>";
     private const string NextProgram = @"\S*mesos-master|(exec|nohup|sudo|env|setsid)[ \t]";
     private const string EndOfLineOrCommand = @"\\?[ \t]*(\n|\z)|;(\s|\z)";
+    private const string NotAfterBlank = @"(?<![ \t])";
+    private const string BlanksThenEnd = $@"(?>[ \t]*)({EndOfLineOrCommand})";
+    private const string BlanksThenNextItem =
+        $@"[ \t]+({NextAssignment}|{ShellSyntax}|{NextProgram})";
+
+    // What stands between words.
+    private const string BlanksOrListMarks = @"[ \t\[\],]+";
+    private const string Comment = "#.*";
+    private const string LineContinuation = $@"\\[ \t]*\n([ \t]*{Comment}\n)*";
+    private const string AfterIndentation = @"(?<=(\A|\n)[ \t]*)";
+    private const string SystemdComment = $"{AfterIndentation};.*";
+
+    // What stands before a value.
+    private const string OptionalQuote = """(?<quote>["'])?""";
+    private const string VariableName = @"(?<name>(MESOS|LIBPROCESS_SSL|SSL)_\w+)";
+    private const string BlanksAfterEnvName = @"(?<=ENV[ \t]+\w+)[ \t]+";
 
     // All other options of docker run take a value.
     private static readonly string[] DockerSwitches =
@@ -143,14 +159,15 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
     private void UpdateOuterQuote(string word)
     {
         var closesQuote = _outerQuote is { } quote && word.Contains(quote);
-        var opensQuote = IsQuote(word[0]) && !word[1..].Contains(word[0]);
+        var first = word[0];
+        var opensQuote = IsQuote(first) && !word[1..].Contains(first);
         if (closesQuote)
         {
             _outerQuote = null;
         }
         else if (opensQuote)
         {
-            _outerQuote = word[0];
+            _outerQuote = first;
         }
     }
 
@@ -322,8 +339,7 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
         }
     }
 
-    // Blanks, a line that goes on, a comment (also of systemd), or the punctuation of a list.
-    [GeneratedRegex(@"\G([ \t\[\],]+|\\[ \t]*\n([ \t]*#.*\n)*|#.*|(?<=(\A|\n)[ \t]*);.*)")]
+    [GeneratedRegex($@"\G({BlanksOrListMarks}|{LineContinuation}|{Comment}|{SystemdComment})")]
     private static partial Regex Gap();
 
     [GeneratedRegex(@"\G[\n;|&]")]
@@ -339,11 +355,10 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
     // Matches a variable up to its value, such as MESOS_QUORUM= or Environment="MESOS_QUORUM=.
     // A Dockerfile also has the form ENV NAME VALUE.
     [GeneratedRegex(
-        """\G(Environment=|--env=)?(?<quote>["'])?(?<name>(MESOS|LIBPROCESS_SSL|SSL)_\w+)"""
-        + @"(=|(?<=ENV[ \t]+\w+)[ \t]+)")]
+        $@"\G(Environment=|--env=)?{OptionalQuote}{VariableName}(=|{BlanksAfterEnvName})")]
     private static partial Regex VariableStart();
 
-    [GeneratedRegex("""\G(?<quote>["'])?(?<name>--[a-z][a-z0-9_-]*=?)""")]
+    [GeneratedRegex($@"\G{OptionalQuote}(?<name>--[a-z][a-z0-9_-]*=?)")]
     private static partial Regex FlagStart();
 
     [GeneratedRegex("""mesos-master(\.sh)?["']?\z|\Amaster\z""")]
@@ -359,9 +374,7 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
     private static partial Regex WordEnd();
 
     // A value without quotes may contain blanks, as in --cluster=My Cluster. This finds its end.
-    [GeneratedRegex(
-        @"(?<![ \t])([ \t]+(" + NextAssignment + "|" + ShellSyntax + "|" + NextProgram + ")"
-        + @"|(?>[ \t]*)(" + EndOfLineOrCommand + "))")]
+    [GeneratedRegex($"{NotAfterBlank}({BlanksThenNextItem}|{BlanksThenEnd})")]
     private static partial Regex ValueEnd();
 
     // Matches the start of $NAME, ${NAME}, $(command) or `command`, unless it is escaped.
