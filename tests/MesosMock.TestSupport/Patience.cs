@@ -13,6 +13,10 @@ internal static class Patience
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
 
+    // A look may start a program, so a long wait looks less often.
+    private static readonly TimeSpan LongWait = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan LongInterval = TimeSpan.FromMilliseconds(250);
+
     /// <summary>Looks again and again.</summary>
     /// <param name="missing">What is missing; null once nothing is.</param>
     /// <param name="isOver">Whether it cannot come any more, also before <see cref="Max"/>.</param>
@@ -23,6 +27,11 @@ internal static class Patience
         while (await missing() is { } what)
         {
             Assert.False(isOver?.Invoke() == true || Stopwatch.GetElapsedTime(start) > Max, what);
+            if (Stopwatch.GetElapsedTime(start) > LongWait)
+            {
+                timer.Period = LongInterval;
+            }
+
             await timer.WaitForNextTickAsync();
         }
     }
