@@ -95,6 +95,14 @@ public sealed class ForecastTests
         Assert.Null(Foretell(line));
 
     [Fact]
+    public void A_kill_is_foretold_for_tasks_under_a_rule_too()
+    {
+        var cluster = new Stories.HandRun().Cluster;
+
+        Assert.Equal("ends 3 tasks as TASK_KILLED", cluster.Predict(["tasks kill all"])[0]);
+    }
+
+    [Fact]
     public void Nobody_knows_what_a_draw_will_decide()
     {
         _cluster.Simulator.AgentRatios = _cluster.Simulator.AgentRatios with

@@ -152,7 +152,7 @@ internal sealed class TaskAction(ActionInfo info)
 
     private static string? ForecastKill(IReadOnlyList<ClusterTask> tasks)
     {
-        if (tasks.Any(task => task.Plan?.KilledAs is not null))
+        if (tasks.Any(task => task.Plan is { KilledAs: not TaskState.Killed }))
         {
             return null;
         }
