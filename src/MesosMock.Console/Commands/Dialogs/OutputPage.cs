@@ -63,7 +63,7 @@ internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
             context.Send(new Intent.ReadOutput(task, OnOutput));
         }
 
-        base.Select(_isFollowing ? Count : Selected);
+        UpdateSelection();
     }
 
     public override void Fit(int width, Func<string, int, IReadOnlyList<string>> wrap)
@@ -89,13 +89,20 @@ internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
             Add(Tone.Text, output.Stderr);
         }
 
-        base.Select(_isFollowing ? Count : Selected);
+        UpdateSelection();
 
         void Add(Tone tone, string text)
         {
             var lines = TaskOutput.LinesOf(text).SelectMany(line => wrap(line, width));
             _rows.AddRange(lines.Select(line => (tone, line)));
         }
+    }
+
+    /// <summary>Follows the last row, or keeps the selection within the rows.</summary>
+    private void UpdateSelection()
+    {
+        var lastRow = Count - 1;
+        base.Select(_isFollowing ? lastRow : Selected);
     }
 
     private void OnOutput(TaskOutput? output)

@@ -143,7 +143,11 @@ internal sealed class LogPage(ConsoleContext context) : Page
         base.Select(place);
     }
 
-    public override void Synchronize() => base.Select(_isFollowing ? Count : Selected);
+    public override void Synchronize()
+    {
+        var lastRow = Count - 1;
+        base.Select(_isFollowing ? lastRow : Selected);
+    }
 
     public override void Fit(int width, Func<string, int, IReadOnlyList<string>> wrap)
     {

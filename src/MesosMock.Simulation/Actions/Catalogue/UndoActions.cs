@@ -35,7 +35,13 @@ internal sealed class UndoAction : ClusterAction
         if (context.Arguments.Text(Number) is { } text)
         {
             var (found, refusal) = Find(NumberIn(text), context);
-            return refusal ?? ActionRefusal.FromReason(Refuse(found!, context)); // it was found
+            if (found is null)
+            {
+                return refusal;
+            }
+
+            var reason = Refuse(found, context);
+            return ActionRefusal.FromReason(reason);
         }
 
         if (context.Arguments.Flag(IfLast))
@@ -162,7 +168,8 @@ internal sealed class UndoAction : ClusterAction
             return $"{line} is over already";
         }
 
-        var reason = context.Simulator.Actions.Check(undoLine)[0]?.Message;
+        var refusalsByLine = context.Simulator.Actions.Check(undoLine);
+        var reason = refusalsByLine.Single()?.Message;
         return reason is null ? null : $"{line} cannot be undone now: {reason}";
     }
 
