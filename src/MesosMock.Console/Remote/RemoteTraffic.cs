@@ -89,16 +89,16 @@ internal sealed class RemoteTraffic : IClusterTraffic
 
     private void DropOldest()
     {
-        var count = 0;
-        while (IsOverLimit(_records.Count - count))
+        var dropped = 0;
+        while (IsOverLimit(records: _records.Count - dropped, _bytes))
         {
-            _bytes -= CostOf(_records[count]);
-            count++;
+            _bytes -= CostOf(_records[dropped]);
+            dropped++;
         }
 
-        _records.RemoveRange(0, count);
+        _records.RemoveRange(0, dropped);
     }
 
-    private bool IsOverLimit(int records) =>
-        records > RecordsMax || (_bytes > BytesMax && records > 1);
+    private static bool IsOverLimit(int records, long bytes) =>
+        records > RecordsMax || (bytes > BytesMax && records > 1);
 }

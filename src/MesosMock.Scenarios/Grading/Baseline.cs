@@ -10,8 +10,10 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
     // The mildest comes first. A known failure also excuses all milder ones.
     private static readonly string[] Scale = [Weak, "wrong", "twice", "lost", "dead", AnyFailure];
 
+    private static readonly string[] AllowedWords = [.. Scale, CheckResult.Unclear];
+
     private static readonly OptionType<string> Word =
-        OptionTypes.Choice([.. Scale.Append(CheckResult.Unclear).Select(word => (word, word))]);
+        OptionTypes.Choice([.. AllowedWords.Select(word => (Word: word, Meaning: word))]);
 
     public static Baseline None { get; } = new(new Dictionary<string, KnownFailure>());
 

@@ -156,7 +156,7 @@ internal static class ParameterValues
     }
 
     private static TextType<string> ChoiceOf(string[] words) =>
-        TextTypes.Choice(Array.ConvertAll(words, word => (word, word)));
+        TextTypes.Choice(Array.ConvertAll(words, word => (Word: word, Meaning: word)));
 
     /// <summary>A number that may have a unit after it.</summary>
     private static TextType<double> WithUnit(string unit, TextType<double> type) => type with

@@ -100,17 +100,22 @@ internal static partial class ComposeFlags
 
     private static List<SavedWord> WordsOf(YamlMappingNode service)
     {
-        // A name without a value is left out, because Compose takes it from the user's shell.
-        var variables = Find(service, "environment") switch
-        {
-            YamlMappingNode mapping =>
-                from pair in PairsOf(mapping)
-                where HasValue(pair.Value)
-                select WordOf($"{pair.Key}=", pair.Value),
-            var other => ItemsOf(other).Where(word => word.Text.Contains('=')),
-        };
+        var variables = VariablesOf(Find(service, "environment"));
         var flags = CommandKeys.SelectMany(key => ArgumentsOf(Find(service, key)));
         return [.. variables.Concat(flags).Where(word => MesosPrefix().IsMatch(word.Text))];
+    }
+
+    // A name without a value is left out, because Compose takes it from the user's shell.
+    private static IEnumerable<SavedWord> VariablesOf(YamlNode? environment)
+    {
+        if (environment is YamlMappingNode mapping)
+        {
+            return PairsOf(mapping)
+                .Where(pair => HasValue(pair.Value))
+                .Select(pair => WordOf($"{pair.Key}=", pair.Value));
+        }
+
+        return ItemsOf(environment).Where(word => word.Text.Contains('='));
     }
 
     private static bool HasValue(YamlNode node) =>
