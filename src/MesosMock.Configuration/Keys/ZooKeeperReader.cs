@@ -10,7 +10,7 @@ internal static class ZooKeeperReader
 
     private static readonly OptionType<string?> PlainUrl = OptionTypes.OptionalText(
         "a URL such as \"zk://host:2181/mesos\", \"file://\" and a file that has one, or \"\"",
-        text => IsUrl(text) ? FindProblem(text) : null);
+        text => IsMeantAsUrl(text) ? FindProblem(text) : null);
 
     private static readonly OptionType<string?> MaskedUrl = PlainUrl with
     {
@@ -51,7 +51,7 @@ internal static class ZooKeeperReader
         };
     }
 
-    private static bool IsUrl(string text) => text.Length > 0 && !IsFile(text);
+    private static bool IsMeantAsUrl(string text) => text.Length > 0 && !IsFile(text);
 
     private static bool IsFile(string text) =>
         text.StartsWith(NamedFile.Scheme, StringComparison.Ordinal);

@@ -82,8 +82,9 @@ internal sealed class TextLine
         get
         {
             var words = Span.TrimStart(Signs).TrimStart();
-            var prefix = Span[..^words.Length];
-            return prefix.EndsWith(' ') ? words : Span;
+            var prefixLength = Span.Length - words.Length;
+            var isPrefixSetApart = Span[..prefixLength].EndsWith(' ');
+            return isPrefixSetApart ? words : Span;
         }
     }
 

@@ -123,5 +123,9 @@ internal static class TrafficTexts
     }
 
     /// <summary>Quotes for a shell: <c>it's</c> becomes <c>'it'\''s'</c>.</summary>
-    private static string Quote(string text) => $"'{text.Replace("'", "'\\''")}'";
+    private static string Quote(string text)
+    {
+        var escaped = text.Replace("'", @"'\''");
+        return $"'{escaped}'";
+    }
 }

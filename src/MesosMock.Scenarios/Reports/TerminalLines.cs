@@ -156,9 +156,17 @@ internal static partial class TerminalLines
 
     /// <summary>Double quotes suit cmd.exe too, but PowerShell expands some signs in them.
     /// </summary>
-    private static string QuoteForWindows(string word) => word.AsSpan().ContainsAny("$`\"")
-        ? $"'{word.Replace("'", "''", StringComparison.Ordinal)}'"
-        : $"\"{word}\"";
+    private static string QuoteForWindows(string word)
+    {
+        var needsSingleQuotes = word.AsSpan().ContainsAny('$', '`', '"');
+        if (!needsSingleQuotes)
+        {
+            return $"\"{word}\"";
+        }
+
+        var escaped = word.Replace("'", "''", StringComparison.Ordinal);
+        return $"'{escaped}'";
+    }
 
     private static string Escape(char character) => character switch
     {

@@ -186,7 +186,10 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
         }
 
         // The lowest rank is dropped first, and within a rank the highest number.
-        var (key, mildest) = candidates.MinBy(entry => (RankOf(entry.Value), -entry.Value.Number));
+        var (key, mildest) = candidates
+            .OrderBy(entry => RankOf(entry.Value))
+            .ThenByDescending(entry => entry.Value.Number)
+            .First();
         _lowestRank = RankOf(mildest);
         if (!mustBeKept && RankOf(finding) <= _lowestRank)
         {

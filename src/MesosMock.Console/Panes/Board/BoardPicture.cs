@@ -68,7 +68,9 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
     {
         var inSameRow = _spots
             .Where(spot => spot.Row == from.Row && IsAhead(spot.X, from.X, step))
-            .MinBy(spot => (Math.Abs(spot.X - from.X), Math.Abs(spot.Y - from.Y)));
+            .OrderBy(spot => Math.Abs(spot.X - from.X))
+            .ThenBy(spot => VerticalDistance(from, spot))
+            .FirstOrDefault();
         if (inSameRow is not null)
         {
             return inSameRow;
@@ -80,7 +82,9 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
     /// <summary>The next spot above or below, in the same column if there is one.</summary>
     public BoardSpot? FindBelow(BoardSpot from, int step) => _spots
         .Where(spot => IsAhead(spot.Y, from.Y, step))
-        .MinBy(spot => (HorizontalDistance(from, spot), Math.Abs(spot.Y - from.Y)));
+        .OrderBy(spot => HorizontalDistance(from, spot))
+        .ThenBy(spot => VerticalDistance(from, spot))
+        .FirstOrDefault();
 
     public BoardSpot? FindAt(int x, int y) =>
         _spots.Find(spot => spot.Y == y && x >= spot.X && x < spot.X + spot.Width);
@@ -97,6 +101,9 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
 
     private static bool IsAhead(int position, int origin, int step) =>
         step > 0 ? position > origin : position < origin;
+
+    private static int VerticalDistance(BoardSpot first, BoardSpot second) =>
+        Math.Abs(second.Y - first.Y);
 
     /// <summary>The distance of the nearest edges; 0 if the spots share a column.</summary>
     private static int HorizontalDistance(BoardSpot first, BoardSpot second)
