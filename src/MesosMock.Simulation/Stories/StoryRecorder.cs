@@ -155,7 +155,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
             return;
         }
 
-        if (IsChange(entry))
+        if (StoryEntries.IsChange(entry))
         {
             NoteChange(entry.Time);
             foreach (var story in _followed)
@@ -166,7 +166,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
 
         WatchForLapses(entry);
         var cause = TakeDoomingStory(entry) ?? FindCause(entry);
-        if (cause is not null && PassesCauseOn(entry))
+        if (cause is not null && StoryEntries.PassesCauseOn(entry))
         {
             Remember(entry.Sequence, cause);
         }
@@ -243,22 +243,6 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
             _hasChanged = false;
         }
     }
-
-    /// <summary>Whether an entry may mean that tasks or streams have changed.</summary>
-    private static bool IsChange(in JournalEntry entry) => entry.Kind switch
-    {
-        JournalKind.Stream or JournalKind.End or JournalKind.Note => true,
-        JournalKind.Event => entry.Type is "UPDATE" or "SUBSCRIBED",
-        _ => false,
-    };
-
-    /// <summary>Whether the effects of an entry count as effects of its own cause.</summary>
-    private static bool PassesCauseOn(in JournalEntry entry) => entry.Kind switch
-    {
-        JournalKind.Timer or JournalKind.Fault or JournalKind.Draw => true,
-        JournalKind.Note => entry.Type == ProcessEntries.Type,
-        _ => false,
-    };
 
     private bool HasJobGivenUp() =>
         Now - _lastFollowedUntil < Steadiness.RecoveryTimeout
@@ -424,7 +408,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
 
         foreach (var story in _followed)
         {
-            if (IsRelevant(entry, story.Knows(task)))
+            if (StoryEntries.IsRelevant(entry, story.Knows(task)))
             {
                 return true;
             }
@@ -498,20 +482,13 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         var stories = isKnown ? _followed.Where(story => story.Knows(task)) : _followed;
         foreach (var story in stories)
         {
-            if (IsRelevant(update, story.Knows(task)) && story.TryChange(task, update.State))
+            var isRelevant = StoryEntries.IsRelevant(update, story.Knows(task));
+            if (isRelevant && story.TryChange(task, update.State))
             {
                 story.Add(update.Time, text, isCaused: false);
             }
         }
     }
-
-    /// <summary>Whether an update without a known cause is more than a task's usual life.</summary>
-    private static bool IsRelevant(in JournalEntry update, bool isKnown) => update.State switch
-    {
-        "TASK_STAGING" or "TASK_STARTING" or "TASK_KILLING" => false,
-        "TASK_RUNNING" or "TASK_KILLED" or "TASK_FINISHED" => isKnown,
-        _ => true,
-    };
 
     private void NoteDoomed(ClusterTask task)
     {

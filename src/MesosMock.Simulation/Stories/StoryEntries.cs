@@ -1,0 +1,29 @@
+namespace MesosMock.Simulation.Stories;
+
+/// <summary>What an entry of the journal means for stories.</summary>
+internal static class StoryEntries
+{
+    /// <summary>Whether an entry may mean that tasks or streams have changed.</summary>
+    public static bool IsChange(in JournalEntry entry) => entry.Kind switch
+    {
+        JournalKind.Stream or JournalKind.End or JournalKind.Note => true,
+        JournalKind.Event => entry.Type is "UPDATE" or "SUBSCRIBED",
+        _ => false,
+    };
+
+    /// <summary>Whether the effects of an entry count as effects of its own cause.</summary>
+    public static bool PassesCauseOn(in JournalEntry entry) => entry.Kind switch
+    {
+        JournalKind.Timer or JournalKind.Fault or JournalKind.Draw => true,
+        JournalKind.Note => entry.Type == ProcessEntries.Type,
+        _ => false,
+    };
+
+    /// <summary>Whether an update without a known cause is more than a task's usual life.</summary>
+    public static bool IsRelevant(in JournalEntry update, bool isKnown) => update.State switch
+    {
+        "TASK_STAGING" or "TASK_STARTING" or "TASK_KILLING" => false,
+        "TASK_RUNNING" or "TASK_KILLED" or "TASK_FINISHED" => isKnown,
+        _ => true,
+    };
+}
