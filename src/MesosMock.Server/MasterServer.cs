@@ -311,13 +311,17 @@ public sealed class MasterServer : IAsyncDisposable
         opened.Add(agents);
         var realTime = cluster.Simulator.Observers.RealTime;
         var isSystemClock = time == TimeProvider.System;
+        var lint = options.Lint.IsEnabled
+            ? new LintDriver(cluster.StartLinter(options.Lint), hub, realTime, logger)
+            : null;
         var loop = new ClusterLoop(cluster, clock, hub, fault, log, waits)
         {
             Agents = agents,
             Processes = processes,
             RealTime = new RealTimeDriver(realTime, time, detectsStalls: isSystemClock),
-            Lint = options.Lint.IsEnabled
-                ? new LintDriver(cluster.StartLinter(options.Lint), hub, realTime, logger)
+            Lint = lint,
+            Scheduler = options.Scheduler is { } scheduler
+                ? new SchedulerDriver(scheduler, cluster.Simulator, journal, lint)
                 : null,
             Files = new FileEffects(options.SaveRatios, journal),
         };

@@ -105,6 +105,12 @@ public abstract record Effect
     /// <summary>Deletes the data of a persistent volume.</summary>
     internal sealed record DeleteDirectory(string Path) : OfProcesses;
 
+    /// <summary>Stops or starts the framework's process.</summary>
+    internal sealed record ChangeScheduler(SchedulerChange Change) : Effect;
+
+    /// <summary>Plays a story again on a fresh cluster; null for the one that failed.</summary>
+    internal sealed record ReplayStory(long? Story) : Effect;
+
     /// <summary>Writes settings to the configuration file.</summary>
     public sealed record SaveRatios(IReadOnlyList<SavedRatio> Values) : Effect;
 

@@ -11,6 +11,7 @@ namespace MesosMock.Simulation;
 internal sealed class Observers
 {
     private readonly Simulator _simulator;
+    private readonly RelatedActions _related;
 
     // The journal entry of the command that is being applied.
     private long _commandEntry;
@@ -19,9 +20,11 @@ internal sealed class Observers
     {
         _simulator = simulator;
         RealTime = new RealTime(simulator);
+        Scheduler = new SchedulerWatch(simulator);
 
         var judges = new Judges(simulator);
         Stories = new StoryRecorder(simulator, judges);
+        _related = new RelatedActions(simulator, Stories.Drafts);
         WaitJudge = new WaitJudge(simulator, judges);
         judges.Listener = WaitJudge;
     }
@@ -34,6 +37,8 @@ internal sealed class Observers
     public WaitJudge WaitJudge { get; }
 
     public RealTime RealTime { get; }
+
+    public SchedulerWatch Scheduler { get; }
 
     /// <summary>Whether an observer waits for real time to pass.</summary>
     public bool NeedsTurns => Linter is { IsWatching: true } || Stories.IsFollowing;
@@ -64,12 +69,22 @@ internal sealed class Observers
     }
 
     /// <summary>An action is about to run.</summary>
-    public void OnAction(ActionInfo action) => Stories.BeforeAction(action);
+    public void OnAction(ActionInfo action)
+    {
+        _related.BeforeAction();
+        Stories.BeforeAction(action);
+    }
 
     /// <param name="action">The action that has run.</param>
     /// <param name="result">What it did; null if it was refused.</param>
-    public void OnActionEnded(ParsedAction action, ActionResult? result) =>
+    public void OnActionEnded(ParsedAction action, ActionResult? result)
+    {
         Stories.AfterAction(action, result);
+        if (result is not null)
+        {
+            _related.AfterAction(result);
+        }
+    }
 
     /// <summary>A fault decides what happens to the current call.</summary>
     public void OnCallIntercepted() => Linter?.Turn.OnIntercepted();

@@ -183,9 +183,9 @@ internal sealed class Simulator
     /// </summary>
     public Action<Framework, Event, Interference>? Intercepted { get; set; }
 
-    /// <summary>Has the host carry out an effect that needs a file, and returns why that failed.
-    /// Null if the host has no files.</summary>
-    public Func<Effect, string?>? WriteFile { get; set; }
+    /// <summary>Has the host carry out an effect on a file or on the framework's process, and
+    /// returns why that failed. Null without a host.</summary>
+    public Func<Effect, string?>? CarryOutNow { get; set; }
 
     /// <summary>Which master leads, and what it knows.</summary>
     public LeaderElection Masters { get; }
@@ -278,12 +278,16 @@ internal sealed class Simulator
         return refusal;
     }
 
+    /// <summary>A record has the host's answer, so that its replay gets the same.</summary>
+    public ActionRefusal? AskHost(Effect effect) =>
+        ActionRefusal.FromReason(CarryOutNow?.Invoke(effect));
+
     /// <summary>Writes a file at once, so that the action reports what really happened.</summary>
     public ActionRefusal? Write(Effect effect)
     {
-        if (WriteFile?.Invoke(effect) is { } failure)
+        if (AskHost(effect) is { } refusal)
         {
-            return ActionRefusal.Impossible(failure);
+            return refusal;
         }
 
         // The host has done its part, but the digests of records include the effect.

@@ -15,7 +15,7 @@ public sealed class LongTestsFirst : ITestCollectionOrderer
     private static readonly string[] LongTests =
     [
         nameof(GradeTests), nameof(SampleTests), nameof(Page.BrowserTests), nameof(ManualTests),
-        nameof(RecipeTests), nameof(ReadmeScriptTests),
+        nameof(RecipeTests), nameof(ReadmeScriptTests), nameof(Terminal.ReplayTerminalTests),
     ];
 
     public IEnumerable<ITestCollection> OrderTestCollections(

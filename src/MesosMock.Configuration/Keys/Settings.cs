@@ -31,6 +31,10 @@ internal sealed record Settings
     /// <summary>Whether to run the demo framework as well. Command <c>demo</c>.</summary>
     public bool IsDemo { get; init; }
 
+    /// <summary>The framework's program and arguments, after <c>--</c>.</summary>
+    /// <value>Default null: somebody else starts the framework.</value>
+    public IReadOnlyList<string>? Framework { get; init; }
+
     /// <summary>Whether the agents are those of a saved state.</summary>
     public bool IsCopy { get; init; }
 

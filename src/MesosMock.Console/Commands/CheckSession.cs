@@ -169,6 +169,11 @@ internal sealed class CheckSession(ConsoleContext context)
     /// <summary>What the user can do next; null if the console can play no check.</summary>
     public ToneText? Suggest()
     {
+        if (SuggestForScheduler() is { } hint)
+        {
+            return hint;
+        }
+
         if (Framework is null && Runs.Count > 0)
         {
             return ToneText.Of(Tone.Dim, "the next check needs a connected framework");
@@ -209,6 +214,32 @@ internal sealed class CheckSession(ConsoleContext context)
     private static ToneText Hint(string keys, string text) =>
         new TextLine().Add(Tone.Key, keys).Add(Tone.Dim, $" {text}").Finish();
 
+    /// <summary>The next step from a failure to its test; null if there is none.</summary>
+    private ToneText? SuggestForScheduler()
+    {
+        if (context.IsReadOnly || context.View is not { Scheduler: { } scheduler } view)
+        {
+            return null;
+        }
+
+        if (Playing is { } playing)
+        {
+            return playing.Entry.IsReplay ? Hint($"{Key} Enter", "cancels the replay") : null;
+        }
+
+        if (Current is { Entry.IsReplay: true, State: CheckState.Pass })
+        {
+            return Hint(context.KeyOf(GlobalKeys.Export, context.Everywhere), "keeps it as a test");
+        }
+
+        var hasFailed = Current is { } run
+            ? run.State is CheckState.Fail or CheckState.Weak
+            : view.Stories is [.., { Outcome: StoryOutcome.Failed or StoryOutcome.Disturbed }];
+        return hasFailed || scheduler.State == SchedulerState.Exited
+            ? SchedulerKeys.HintAfterFailure(context)
+            : null;
+    }
+
     private void ReadRuns()
     {
         var playingBefore = Playing?.Number;
@@ -232,7 +263,7 @@ internal sealed class CheckSession(ConsoleContext context)
     {
         if (Playing is { } other)
         {
-            return $"check {other.Entry.Id} still plays; {Key} Enter cancels it";
+            return $"{CheckText.NameOf(other.Entry)} still plays; {Key} Enter cancels it";
         }
 
         if (check.Obstacle is { } obstacle)
@@ -266,7 +297,7 @@ internal sealed class CheckSession(ConsoleContext context)
     private void Conclude(CheckRun run)
     {
         var text = CheckText.TextOf(run);
-        if (!context.IsReadOnly && Next is { } check)
+        if (!context.IsReadOnly && !run.Entry.IsReplay && Next is { } check)
         {
             text += $" · {Key} Enter plays {check.Id}";
         }

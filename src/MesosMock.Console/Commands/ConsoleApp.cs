@@ -44,6 +44,20 @@ internal sealed class ConsoleApp
     /// <summary>Whether rendering costs are shown.</summary>
     public bool ShowsFrameTimes { get; set; }
 
+    /// <summary>A console for a fresh cluster, with the user's settings and the log.</summary>
+    public ConsoleApp CreateSuccessor(Func<ConsoleSources, IReadOnlyList<Pane>> createPanes)
+    {
+        var successor = new ConsoleApp(createPanes, Context.Time) { IsMouseOn = IsMouseOn };
+        successor.Context.Facts = Context.Facts;
+        successor.Context.IsReadOnly = Context.IsReadOnly;
+        foreach (var line in Context.LogLines)
+        {
+            successor.Context.Log(line);
+        }
+
+        return successor;
+    }
+
     /// <summary>Handles a key by name; false if a text field should handle it.</summary>
     public bool Press(string key)
     {

@@ -16,6 +16,9 @@ internal abstract class Pane(char number, string title)
     /// <summary>Kind of target under the cursor; null if there are no actions on it.</summary>
     public abstract TargetKind? Targets { get; }
 
+    /// <summary>Whether it has a tab now.</summary>
+    public virtual bool IsListed => true;
+
     /// <summary>Its filter; null if it takes none.</summary>
     public virtual string? Filter => null;
 

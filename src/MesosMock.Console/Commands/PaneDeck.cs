@@ -15,6 +15,8 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
 
     public IReadOnlyList<Pane> Panes => panes;
 
+    public IReadOnlyList<Pane> Tabs => [.. panes.Where(pane => pane.IsListed || pane == Focused)];
+
     public Pane Focused { get; private set; } = panes[0];
 
     /// <summary>Whether the focused pane fills the terminal, however large it is.</summary>
@@ -66,8 +68,9 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
 
     public void Step(int count)
     {
-        var place = panes.IndexOrEnd(pane => pane == Focused);
-        Show(panes[(place + count + panes.Count) % panes.Count]);
+        var tabs = Tabs;
+        var place = tabs.IndexOrEnd(pane => pane == Focused);
+        Show(tabs[(place + count + tabs.Count) % tabs.Count]);
     }
 
     public bool GoBack()

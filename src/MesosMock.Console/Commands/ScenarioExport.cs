@@ -5,6 +5,9 @@ internal static class ScenarioExport
 {
     public const string Command = "scenario export";
 
+    private const string OneStory = "story";
+    private const string WholeRun = "all";
+
     /// <summary>Runs a typed line; without a file it opens the form.</summary>
     /// <param name="rest">What follows the word <c>scenario</c>.</param>
     /// <param name="marked">The numbers of the marked entries; empty for all.</param>
@@ -17,7 +20,7 @@ internal static class ScenarioExport
                 context.Open(FormOf(marked, context));
                 break;
             case ["export", var path]:
-                Send(Unquote(path), marked, context);
+                Send(Unquote(path), marked, story: null, context);
                 break;
             default:
                 context.Refuse($"scenario {rest}", $"allowed here: {Command} FILE");
@@ -27,11 +30,35 @@ internal static class ScenarioExport
 
     public static Form FormOf(IReadOnlySet<long> marked, ConsoleContext context)
     {
+        var failed = context.View is { } view ? StoryChoice.FindFailed(view) : null;
+        if (marked.Count == 0 && failed is not null)
+        {
+            return FormOf(failed, context);
+        }
+
         var scope = marked.Count > 0 ? "the marked" : "all";
         return new Form(
             $"export {scope} actions as a scenario",
-            [new FormField("file", "a new file, for mesosmock scenario run", FindFreeName())],
-            texts => Send(texts[0], marked, context));
+            [CreateFileField()],
+            texts => Send(texts[0], marked, story: null, context));
+    }
+
+    public static Form FormOf(StoryChoice story, ConsoleContext context)
+    {
+        var help = $"{OneStory}: with what was in force; {WholeRun}: every action so far";
+        FormField[] fields = [CreateFileField(), new("actions", help, OneStory)];
+        return new Form($"keep as a test: {story.Title}", fields, texts =>
+        {
+            var scope = texts[1].ToLowerInvariant();
+            if (scope is not (OneStory or WholeRun))
+            {
+                context.Refuse(Command, $"actions: allowed are {OneStory} and {WholeRun}");
+                return;
+            }
+
+            long? number = scope == OneStory ? story.Sequence : null;
+            Send(texts[0], marked: new HashSet<long>(), number, context);
+        });
     }
 
     /// <summary>Shows the file that was written; it begins with how to run it.</summary>
@@ -51,11 +78,15 @@ internal static class ScenarioExport
         return isQuoted ? text[1..^1] : text;
     }
 
+    private static FormField CreateFileField() =>
+        new("file", "a new file, for mesosmock scenario run", FindFreeName());
+
     private static string FindFreeName() => Enumerable.Range(1, int.MaxValue)
         .Select(number => number == 1 ? "scenario.toml" : $"scenario-{number}.toml")
         .First(name => !Path.Exists(name));
 
-    private static void Send(string path, IReadOnlySet<long> marked, ConsoleContext context)
+    private static void Send(
+        string path, IReadOnlySet<long> marked, long? story, ConsoleContext context)
     {
         if (context.View is not { } view || context.Sources.Journal is not { } journal)
         {
@@ -67,7 +98,8 @@ internal static class ScenarioExport
         }
         else
         {
-            context.Send(new Intent.Export(new ScenarioSource(path, view, journal, marked)));
+            var source = new ScenarioSource(path, view, journal, marked) { Story = story };
+            context.Send(new Intent.Export(source));
         }
     }
 }

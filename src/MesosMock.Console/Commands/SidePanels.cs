@@ -1,4 +1,5 @@
 using System.Drawing;
+using MesosMock.Simulation.Judging;
 
 namespace MesosMock.Console.Commands;
 
@@ -18,6 +19,11 @@ internal sealed class SidePanels(
             return [];
         }
 
+        if (view.Scheduler is { State: SchedulerState.Exited } exited && !IsExitInStory(view))
+        {
+            return WriteExit(exited, size.Height);
+        }
+
         if (Context.Checks.Current is { } run)
         {
             return WriteCheck(run, view, size);
@@ -30,6 +36,12 @@ internal sealed class SidePanels(
 
         var hasStories = view.Stories.Count > 0;
         var warningsMax = hasStories ? size.Height / 3 : size.Height;
+        if (IsExitInStory(view))
+        {
+            // The stack trace says more than the calls that a dead process owes.
+            warningsMax = 0;
+        }
+
         List<ToneText> lines = [.. WriteWarnings(view, size.Width).Take(warningsMax)];
         if (!hasStories && lines.Count == 0)
         {
@@ -40,7 +52,9 @@ internal sealed class SidePanels(
         var nextCheck = Context.Checks.Suggest();
         var isOver = hasStories
             && view.Stories[^1].Outcome is StoryOutcome.Recovered or StoryOutcome.Unharmed;
-        var reservesLastLine = nextCheck is not null && isOver && size.Height > 3;
+        var mayReplay = view.Scheduler is not null
+            && view.Stories is [.., { Outcome: StoryOutcome.Failed or StoryOutcome.Disturbed }];
+        var reservesLastLine = nextCheck is not null && (isOver || mayReplay) && size.Height > 3;
         var height = reservesLastLine ? size.Height - 1 : size.Height;
 
         AddStories(lines, view, size with { Height = height });
@@ -67,6 +81,25 @@ internal sealed class SidePanels(
             .Finish());
         var more = shown < all.Count ? $"and {all.Count - shown} more" : "";
         return [.. lines, ToneText.Of(Tone.Dim, more)];
+    }
+
+    private static bool IsExitInStory(ClusterView view) =>
+        view.Stories is [.., { Judgement.Problem.Kind: ProblemKind.ProcessEnded }];
+
+    /// <summary>The last lines of a process that has exited outside the newest story.</summary>
+    private List<ToneText> WriteExit(SchedulerView scheduler, int height)
+    {
+        var text = $"the process has exited with code {scheduler.ExitCode}";
+        var end = scheduler.ExitCode == 0
+            ? ToneText.Of(Tone.Dim, $"  ◌ {text}")
+            : ToneText.Of(Tone.Failed, $"  ✖ {text}");
+        List<ToneText> lines = [.. scheduler.LastLines.Select(StoryText.OutputLineOf), end];
+        if (height > 1 && Context.Checks.Suggest() is { } hint)
+        {
+            lines.Add(hint);
+        }
+
+        return [.. lines.TakeLast(height)];
     }
 
     private void AddStories(List<ToneText> lines, ClusterView view, Size size)
@@ -229,6 +262,15 @@ internal sealed class SidePanels(
             yield return ToneText.Of(Tone.Dim, "This panel then shows how the framework reacted, "
                 + "and whether it recovered.");
             yield return Context.Checks.Suggest() ?? ToneText.Of(Tone.Dim, "");
+            yield break;
+        }
+
+        if (view.Scheduler is { } scheduler)
+        {
+            yield return ToneText.Of(Tone.Text, $"{scheduler.Command} has not subscribed yet");
+            yield return new TextLine().Add(Tone.Key, app.KeyOf(SchedulerKeys.Output))
+                .Add(Tone.Dim, $" shows its output; {{url}} in a command stands for {url}")
+                .Finish();
             yield break;
         }
 

@@ -36,7 +36,10 @@ internal static class CheckText
     };
 
     public static string TextOf(CheckRun run) =>
-        $"{SignOf(run.State)} check {run.Entry.Id}, {WordOf(run.State)}: {SentenceOf(run)}";
+        $"{SignOf(run.State)} {NameOf(run.Entry)}, {WordOf(run.State)}: {SentenceOf(run)}";
+
+    public static string NameOf(CheckEntry check) =>
+        check.IsReplay ? check.Id : $"check {check.Id}";
 
     /// <summary>The last line of the check's story.</summary>
     public static ToneText LineOf(CheckRun run) =>

@@ -18,6 +18,11 @@ internal static class StoryText
 
     public static ToneText LineOf(StoryStep step)
     {
+        if (step.Kind == StoryStepKind.Output)
+        {
+            return OutputLineOf(step.Text);
+        }
+
         var time = string.Create(
             CultureInfo.InvariantCulture, $"{step.After.TotalSeconds,7:+0.0}s");
         var link = step.IsCaused ? " → " : " · ";
@@ -30,6 +35,9 @@ internal static class StoryText
         };
         return new TextLine().Add(Tone.Dim, time).Add(link).Add(tone, step.Text).Finish();
     }
+
+    public static ToneText OutputLineOf(string text) =>
+        new TextLine().Add(Tone.Dim, "  │ ").Add(Tone.Text, text).Finish();
 
     /// <summary>The end with its sign, and the actions that overlap.</summary>
     public static string EndOf(ActionStory story)

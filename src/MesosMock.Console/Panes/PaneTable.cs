@@ -18,6 +18,7 @@ internal static class PaneTable
             new TrafficPane(sources),
             timeline,
             new LintPane(sources, timeline),
+            new OutputPane(),
         ];
     }
 }

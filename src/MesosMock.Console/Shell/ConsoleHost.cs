@@ -85,12 +85,12 @@ internal sealed class ConsoleHost : IDisposable
     private readonly ConsoleOptions _options;
     private readonly ITerminalKeeper _terminal;
     private readonly TimeProvider _time;
-    private readonly ConsoleApp _app;
     private readonly ConcurrentQueue<Action> _calls = new();
     private readonly ConcurrentQueue<LogLine> _log = new();
     private readonly TaskCompletionSource _ended =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Thread _thread;
+    private ConsoleApp _app;
     private volatile bool _isStopped;
     private volatile bool _hasStoppedItself;
     private bool _isSuspended;
@@ -141,6 +141,17 @@ internal sealed class ConsoleHost : IDisposable
         _app.Context.Sources.Traffic = traffic;
         _app.Context.Sources.Journal = journal;
         _app.Context.Sources.Url = url;
+    });
+
+    /// <summary>Forgets all about the cluster, because a fresh one is about to start.</summary>
+    public void Detach() => Post(() =>
+    {
+        _cluster = null;
+        _views = null;
+        _app = _app.CreateSuccessor(PaneTable.Create);
+
+        // The library's views belong to the old panes.
+        Leave(isSuspended: false);
     });
 
     /// <summary>Lets a key start the demo framework.</summary>

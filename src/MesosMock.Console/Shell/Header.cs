@@ -4,6 +4,9 @@ namespace MesosMock.Console.Shell;
 /// important keys.</summary>
 internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
 {
+    // Most titles are no longer than this.
+    private const int TitleMedium = 6;
+
     // The shortest titles that still differ.
     private const int TitleShort = 3;
     private const int TitleMin = 2;
@@ -24,7 +27,7 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
 
     public bool WriteTabs(TextLine line)
     {
-        var panes = app.Deck.Panes;
+        var panes = app.Deck.Tabs;
         var titlesWidth = panes.Sum(pane => pane.Title.Length);
         var isWide = titlesWidth + (WideTabExtra * panes.Count) <= line.Room;
         var lengthMax = TitleLengthMax(titlesWidth, panes.Count, line.Room);
@@ -174,6 +177,11 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
         if (titlesWidth < roomForTitles)
         {
             return int.MaxValue;
+        }
+
+        if (TitleMedium * tabs <= roomForTitles)
+        {
+            return TitleMedium;
         }
 
         return TitleShort * tabs < roomForTitles ? TitleShort : TitleMin;

@@ -20,7 +20,7 @@ internal sealed class PastRun
     ];
 
     private readonly List<DoneAction> _actions = [];
-    private readonly List<Change> _changes = [];
+    private readonly List<PastChange> _changes = [];
     private readonly Dictionary<(string? Framework, string Task), string?> _states = [];
     private JournalEntry? _pendingAction;
     private int _unreplacedTasks;
@@ -59,7 +59,7 @@ internal sealed class PastRun
     public IReadOnlyList<DoneAction> Actions => _actions;
 
     /// <summary>What frameworks were told, the oldest first.</summary>
-    public IReadOnlyList<Change> Changes => _changes;
+    public IReadOnlyList<PastChange> Changes => _changes;
 
     /// <summary>Whether the journal has forgotten entries.</summary>
     public bool HasGaps { get; }
@@ -157,7 +157,7 @@ internal sealed record DoneAction(JournalEntry Entry, ParsedAction Parsed, Actio
     public string Line => Entry.Detail ?? "";
 }
 
-internal sealed record Change(ChangeKind Kind, JournalEntry Entry);
+internal sealed record PastChange(ChangeKind Kind, JournalEntry Entry);
 
 internal enum ChangeKind
 {

@@ -23,43 +23,25 @@ internal static class ScenarioWriter
     /// <returns>The text, or why there is none.</returns>
     public static (ScenarioText? Scenario, string Problem) Write(ScenarioSource source)
     {
-        var run = new PastRun(source.Journal, source.View);
-        var view = source.View;
-        var steps = new StepList(run, view, source.Marked);
-        var isMarked = source.Marked.Count > 0;
-        var bugs = new SeenBugs(steps, run, view, isMarked);
-        var count = steps.Steps.Count(step => step.Line is not null);
-        var testsWithoutAction = bugs.HasAny && !isMarked;
-        if (count == 0 && !testsWithoutAction)
+        if (source.Story is not { } number)
         {
-            return (Scenario: null, Problem: ExplainEmpty(steps, run, isMarked));
+            return Write(source, new ExportScope(source.Marked, Stories: []), title: null);
         }
 
-        var flags = view.Options.RunsTasks ? "--run-tasks " : "";
-        var runLine =
-            $"mesosmock scenario run {ShellWord(source.Path)} {flags}-- YOUR-FRAMEWORK '{{url}}'";
+        if (source.View.Scheduler?.Played is { } played && played.HasMade(number))
+        {
+            return (AddHead(played.Body, played.Title, source), Problem: "");
+        }
 
-        // An integer in TOML is signed, so the highest bit is dropped.
-        var seed = view.Options.Seed & long.MaxValue;
-        string[] lines =
-        [
-            "# Exported from the console. To run it ({url} is the address of the mock):",
-            Comment($"  {runLine}"),
-            .. bugs.Describe().Concat(WarningsOf(run, view)).Select(Comment),
-            $"seed = {seed}",
-            .. TimeoutOf(steps.RealTime + bugs.RealTime),
-            "",
-            "step = [",
-            .. OpeningOf(bugs, run, view).Select(line => $"  {line}"),
-            .. StepsOf(steps, bugs, run, view).Select(line => $"  {line}"),
-            "]",
-            .. ClusterTables.LinesOf(view),
-        ];
-        var noun = isMarked ? "marked action" : "action";
-        var what = count == 0 ? "a run without actions" : Counts.Of(count, noun);
-        var text = string.Join('\n', lines) + "\n";
-        return (new ScenarioText(text, what, runLine), Problem: "");
+        var story = source.View.Stories.FirstOrDefault(known => known.Sequence == number);
+        return story is null
+            ? (Scenario: null, Problem: $"there is no story {number}")
+            : Write(source, ExportScope.Of(story, source.View), StoryChoice.Of(story).Title);
     }
+
+    /// <summary>An integer in TOML is signed, so the highest bit is dropped.</summary>
+    public static string SeedLineOf(ClusterView view) =>
+        $"seed = {view.Options.Seed & long.MaxValue}";
 
     /// <summary>A TOML string on one line, in which nothing is invisible.</summary>
     public static string Quote(string text)
@@ -81,6 +63,53 @@ internal static class ScenarioWriter
     /// <summary>A duration in seconds, rounded to 0.1 s.</summary>
     public static string Seconds(TimeSpan span) =>
         string.Create(CultureInfo.InvariantCulture, $"{span.TotalSeconds:0.#}s");
+
+    private static (ScenarioText? Scenario, string Problem) Write(
+        ScenarioSource source, ExportScope scope, string? title)
+    {
+        var view = source.View;
+        var run = new PastRun(source.Journal, view);
+        var steps = new StepList(run, view, scope);
+        var bugs = new SeenBugs(steps, run, view, scope);
+        var count = steps.Steps.Count(step => step.Line is not null);
+        var isMarked = !scope.IsWholeRun && title is null;
+        var testsWithoutAction = bugs.HasAny && scope.IsWholeRun;
+        if (count == 0 && !testsWithoutAction)
+        {
+            return (Scenario: null, Problem: ExplainEmpty(steps, run, isMarked));
+        }
+
+        string[] lines =
+        [
+            .. bugs.Describe().Concat(WarningsOf(run, view)).Select(Comment),
+            SeedLineOf(view),
+            .. TimeoutOf(steps.RealTime + bugs.RealTime),
+            "",
+            "step = [",
+            .. OpeningOf(bugs, run, view).Select(line => $"  {line}"),
+            .. StepsOf(steps, bugs, run, view).Select(line => $"  {line}"),
+            "]",
+            .. ClusterTables.LinesOf(view),
+        ];
+        var noun = isMarked ? "marked action" : "action";
+        var what = count == 0 ? "a run without actions" : Counts.Of(count, noun);
+        var body = string.Join('\n', lines) + "\n";
+        return (AddHead(body, title ?? what, source), Problem: "");
+    }
+
+    private static ScenarioText AddHead(string body, string what, ScenarioSource source)
+    {
+        var flags = source.View.Options.RunsTasks ? "--run-tasks " : "";
+        var command = source.View.Scheduler?.Command ?? "YOUR-FRAMEWORK '{url}'";
+        var runLine = $"mesosmock scenario run {ShellWord(source.Path)} {flags}-- {command}";
+        string[] parts =
+        [
+            "# Exported from the console. To run it ({url} is the address of the mock):",
+            Comment($"  {runLine}"),
+            body,
+        ];
+        return new ScenarioText(string.Join('\n', parts), what, runLine) { Body = body };
+    }
 
     private static string EscapeIfInvisible(Rune rune)
     {
@@ -293,10 +322,13 @@ internal static class ScenarioWriter
             ("after", PauseOf(step.After - waited)),
             ("when", step.When),
             ("do", line),
+            ("down", PauseOf(step.Down)),
             ("id", id));
         if (step.Story is { } story)
         {
-            foreach (var seen in story.Steps.Take(SeenMax))
+            // The file is meant to be committed, and the framework's output may have secrets.
+            var ofCluster = story.Steps.Where(seen => seen.Kind != StoryStepKind.Output);
+            foreach (var seen in ofCluster.Take(SeenMax))
             {
                 yield return Comment($"  +{Seconds(seen.After)} {seen.Text}");
             }

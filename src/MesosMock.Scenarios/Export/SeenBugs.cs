@@ -31,20 +31,21 @@ internal sealed class SeenBugs
     /// <param name="steps">The actions of the run.</param>
     /// <param name="run">Its journal.</param>
     /// <param name="view">The cluster now.</param>
-    /// <param name="isMarked">Whether only some actions are exported.</param>
-    public SeenBugs(StepList steps, PastRun run, ClusterView view, bool isMarked)
+    /// <param name="scope">The part that is exported.</param>
+    public SeenBugs(StepList steps, PastRun run, ClusterView view, ExportScope scope)
     {
+        var isPart = !scope.IsWholeRun;
         _steps = steps;
         _written = [.. steps.Steps.Where(step => step.Line is not null)];
         var framework = steps.Framework;
         var firstActionAt = _written is [var first, ..] ? first.Action.Entry.Time : view.Now;
-        IEnumerable<Finding> findings = view.Lint.From(Severity.Warning);
+        var findings = scope.Narrow(view.Lint.From(Severity.Warning));
         if (framework is not null)
         {
             findings = findings.Where(finding => finding.Framework == framework.Info.Name);
         }
 
-        if (isMarked)
+        if (isPart)
         {
             findings = findings.Where(finding => finding.Last >= firstActionAt);
         }
@@ -58,7 +59,7 @@ internal sealed class SeenBugs
 
         var subscribed = run.FirstSubscription?.Time ?? view.StartedAt;
         var lastEarlyFinding =
-            isMarked ? null : _findings.LastOrDefault(finding => finding.First <= firstActionAt);
+            isPart ? null : _findings.LastOrDefault(finding => finding.First <= firstActionAt);
         Instant?[] earlyBugs = [lastEarlyFinding?.First, _frameworkLeftAt];
         if (earlyBugs.Max() is { } lastEarlyBugAt)
         {
@@ -72,7 +73,7 @@ internal sealed class SeenBugs
             return;
         }
 
-        LastPause = FindLastPause(lastStepAt, run, isMarked);
+        LastPause = FindLastPause(lastStepAt, run, isPart);
         if (Obstacle is not null)
         {
             // The obstacle lasts about as long as the user has watched it.
@@ -208,7 +209,7 @@ internal sealed class SeenBugs
     }
 
     /// <summary>The time from the last step until all changes and findings have come.</summary>
-    private TimeSpan FindLastPause(Instant end, PastRun run, bool isMarked)
+    private TimeSpan FindLastPause(Instant end, PastRun run, bool isPart)
     {
         var untilPlannedChanges = _written
             .Where(step => !_steps.IsEnded(step))
@@ -222,7 +223,7 @@ internal sealed class SeenBugs
             .Select(span => span + Moment);
 
         var pausesForFindings = _findings
-            .Select(finding => isMarked ? finding.Last : finding.First)
+            .Select(finding => isPart ? finding.Last : finding.First)
             .Where(time => time >= _written[0].Action.Entry.Time)
             .Select(time => Pad(Durations.Max(time - end, TimeSpan.Zero)));
 

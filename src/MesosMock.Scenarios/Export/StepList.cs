@@ -6,6 +6,14 @@ internal sealed class StepList
     private static readonly string[] DurationOptions =
         ["for", "return-after", "down", "gap", "detect"];
 
+    // The time that a framework gets after an action that only prepares the cluster.
+    private static readonly TimeSpan SettlingTime = TimeSpan.FromSeconds(15);
+
+    // A process that the user has not brought back stays away for at most this time.
+    private static readonly TimeSpan DownMax = TimeSpan.FromSeconds(30);
+
+    private readonly ExportScope _scope;
+    private readonly Dictionary<long, ActionStory> _stories;
     private readonly LastingNames _names;
     private readonly List<WrittenStep> _steps = [];
     private readonly List<DoneAction> _undoable = [];
@@ -20,14 +28,26 @@ internal sealed class StepList
     // The time of the cluster at which the newest step is over.
     private Instant? _lastStepEnd;
 
-    public StepList(PastRun run, ClusterView view, IReadOnlySet<long> marked)
+    // When the last fault of the steps so far comes or goes by itself.
+    private Instant _lastPlannedChange;
+
+    // When the preparations will have had their effects; null after any other step.
+    private Instant? _preparedAt;
+    private long _lastHealAll;
+
+    // The step that has killed or paused the framework's process; null while that runs.
+    private WrittenStep? _stop;
+
+    public StepList(PastRun run, ClusterView view, ExportScope scope)
     {
         bool IsExported(DoneAction action)
         {
-            var isChosen = marked.Count == 0 || marked.Contains(action.Entry.Sequence);
+            var isChosen = scope.Includes(action.Entry.Sequence);
             return isChosen && !action.Parsed.Action.Info.IsQuestion;
         }
 
+        _scope = scope;
+        _stories = view.Stories.ToDictionary(story => story.Sequence);
         _lowestSpeed = view.Options.Speed;
         _lastRule = view.Options.Faults.Count;
         var first = run.Actions.FirstOrDefault(IsExported);
@@ -42,11 +62,7 @@ internal sealed class StepList
             Add(action, IsExported(action));
         }
 
-        var stories = view.Stories.ToDictionary(story => story.Sequence);
-        foreach (var (sequence, step) in _written)
-        {
-            step.Story = stories.GetValueOrDefault(sequence);
-        }
+        _stop?.Down = Durations.Min(view.Now - _stop.Action.Entry.Time, DownMax);
     }
 
     public IReadOnlyList<WrittenStep> Steps => _steps;
@@ -72,9 +88,7 @@ internal sealed class StepList
     public bool IsEnded(WrittenStep step)
     {
         var isUndone = step.Id is not null;
-        var sequence = step.Action.Entry.Sequence;
-        var laterSteps = _steps.Where(other => other.Action.Entry.Sequence > sequence);
-        return isUndone || laterSteps.Any(later => later.Action.Name == "panic");
+        return isUndone || _lastHealAll > step.Action.Entry.Sequence;
     }
 
     private void Add(DoneAction action, bool isExported)
@@ -86,11 +100,13 @@ internal sealed class StepList
         }
         else
         {
-            _undoable.RemoveAll(done => ReferenceEquals(done, undone));
+            // Only the newest actions can be undone, so a search from the end is short.
+            _undoable.RemoveAt(_undoable.FindLastIndex(done => ReferenceEquals(done, undone)));
         }
 
         var rule = TrackAddedRule(action);
-        if (!isExported)
+        var isPartOfStop = TryEndStop(action, undone);
+        if (isPartOfStop || !isExported)
         {
             return;
         }
@@ -104,13 +120,46 @@ internal sealed class StepList
             return;
         }
 
-        _written[action.Entry.Sequence] = step;
+        var sequence = action.Entry.Sequence;
+        _written[sequence] = step;
+        if (!_scope.IsPreparation(sequence))
+        {
+            step.Story = _stories.GetValueOrDefault(sequence);
+        }
+
+        if (action.Name == "panic")
+        {
+            _lastHealAll = sequence;
+        }
+
         if (rule is { } number)
         {
             _newRuleNumbers[number] = _newRuleNumbers.Count + 1;
         }
 
         AdvanceTime(step);
+    }
+
+    /// <summary>A scenario has one step for a stop of the process and its end.</summary>
+    /// <returns>Whether the action does nothing but end that stop.</returns>
+    private bool TryEndStop(DoneAction action, DoneAction? undone)
+    {
+        if (_stop is not { } stop)
+        {
+            return false;
+        }
+
+        var isUndo = ReferenceEquals(undone, stop.Action);
+        if (!isUndo && action.Parsed.Action.Info.Noun != SchedulerActions.Noun)
+        {
+            return false;
+        }
+
+        _stop = null;
+        stop.Down = action.Entry.Time - stop.Action.Entry.Time;
+        RealTime += stop.Down;
+        var ownEnd = stop.Line == Step.Pause ? SchedulerActions.Resume : SchedulerActions.Restart;
+        return isUndo || action.Name == ownEnd;
     }
 
     /// <returns>Why the action cannot be a step; null if it is one now.</returns>
@@ -128,6 +177,15 @@ internal sealed class StepList
                 return "after needs the time to run"; // "after" is the key of a step
             case "messages send" or "messages drop":
                 return "the message has another number next time";
+            case SchedulerActions.Resume or SchedulerActions.Replay:
+                return "no exported step stops the process";
+            case SchedulerActions.Restart:
+                step.Line = Step.Restart;
+                return null;
+            case SchedulerActions.Kill or SchedulerActions.Pause:
+                step.Line = action.Name == SchedulerActions.Kill ? Step.Restart : Step.Pause;
+                _stop = step;
+                return null;
             case "time next":
                 step.Line = $"time step {DurationText.Format(action.Facts.TimeJump)}";
                 return null;
@@ -164,7 +222,7 @@ internal sealed class StepList
 
         if (action.Parsed.Arguments.Text("seq") is { } number)
         {
-            return _undoable.Find(done => $"{done.Entry.Sequence}" == number.TrimStart('0'));
+            return _undoable.FindLast(done => $"{done.Entry.Sequence}" == number.TrimStart('0'));
         }
 
         return _undoable.FindLast(done => done.Line == action.Facts.UndoneLine);
@@ -203,11 +261,20 @@ internal sealed class StepList
     private void AdvanceTime(WrittenStep step)
     {
         var action = step.Action;
-        if (_lastStepEnd is { } previousEnd && action.Entry.Time > previousEnd)
+        var due = action.Entry.Time;
+        if (_preparedAt is { } preparedAt && preparedAt < due)
         {
-            step.After = action.Entry.Time - previousEnd;
+            // The rest of the pause was only the user's.
+            due = preparedAt;
         }
 
+        if (_lastStepEnd is { } previousEnd && due > previousEnd)
+        {
+            step.After = due - previousEnd;
+        }
+
+        _lastPlannedChange = FindPlannedChanges(step).Append(_lastPlannedChange).Max();
+        _preparedAt = FindEndOfPreparation(action);
         _lastStepEnd = action.Entry.Time + action.Facts.TimeJump;
         RealTime += step.After / _lowestSpeed;
 
@@ -220,6 +287,20 @@ internal sealed class StepList
         {
             _lowestSpeed = Math.Min(_lowestSpeed, 1);
         }
+    }
+
+    /// <returns>Null if the pause after the action must stay as it was.</returns>
+    private Instant? FindEndOfPreparation(DoneAction action)
+    {
+        var sequence = action.Entry.Sequence;
+        if (!_scope.IsPreparation(sequence) || _stop is not null)
+        {
+            return null;
+        }
+
+        var recovery = _stories.GetValueOrDefault(sequence)?.RecoveredAfter ?? TimeSpan.Zero;
+        Instant[] effects = [action.Entry.Time + recovery, _lastPlannedChange];
+        return effects.Max() + SettlingTime;
     }
 
     /// <summary>A duration, or the 99th percentile of a distribution.</summary>
@@ -241,6 +322,9 @@ internal sealed class WrittenStep(DoneAction action)
     public string? Line { get; set; }
 
     public TimeSpan After { get; set; }
+
+    /// <summary>How long the framework's process stays killed or paused.</summary>
+    public TimeSpan Down { get; set; }
 
     /// <summary>What must hold first; null for nothing.</summary>
     public string? When { get; set; }

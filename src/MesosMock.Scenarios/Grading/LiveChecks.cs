@@ -19,15 +19,18 @@ internal sealed record LiveChecks(
             .ThenBy(PlaceInProfile),
     ];
 
+    /// <summary>Null unless the mock runs the framework.</summary>
+    public SchedulerHost? Scheduler { get; init; }
+
     public static bool MayEndFramework(Check check) =>
         check.Ending == Ending.Open && check != CheckCatalogue.Baseline;
 
     /// <summary>Why a check does not apply; null if it does.</summary>
     public static string? FindObstacle(Check check, LiveFramework framework)
     {
-        if (NeedsProcess(check))
+        if (NeedsProcess(check) && !framework.Facts.HasProcess)
         {
-            return "it stops the framework's process, which only mesosmock grade can do";
+            return "it stops the framework's process; start that with mesosmock -- COMMAND";
         }
 
         var needsTasks = check.Needs != Needs.Nothing;
@@ -40,7 +43,10 @@ internal sealed record LiveChecks(
                 : "the framework runs no task";
         }
 
-        return framework.Facts.FindUnmetNeed(check.Needs);
+        var required = check.Requires.Select(CheckCatalogue.Find).Where(NeedsProcess);
+        var unmetNeeds = required.Prepend(check)
+            .Select(needed => framework.Facts.FindUnmetNeed(needed.Needs));
+        return unmetNeeds.FirstOrDefault(need => need is not null);
     }
 
     /// <summary>All checks, each with the reason why it does not apply, or null.</summary>
@@ -57,6 +63,11 @@ internal sealed record LiveChecks(
     public LiveRunner CreateRunner(LiveFramework framework, Action<long, string> onAction)
     {
         var plan = new RunPlan(Command: null, Work: null) { OnAction = onAction };
+        if (Scheduler is not null && framework.Facts.HasProcess)
+        {
+            plan = plan with { StartFramework = new BorrowedProcess(Scheduler.Process).Start };
+        }
+
         return new LiveRunner(new ScenarioRunner(Server, Setup, plan, Time), framework);
     }
 

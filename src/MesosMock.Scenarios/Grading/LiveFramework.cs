@@ -54,6 +54,7 @@ internal sealed class LiveFramework(FrameworkId id)
         {
             Seen = new SeenFramework(framework.Info, services.Length, Naming: null)
             {
+                HasProcess = framework.Info.Name == simulator.Observers.Scheduler.Name,
                 HasPods = services.Any(TaskTraits.IsInPod),
                 HasVolumes = services.Any(TaskTraits.HasVolume),
             },

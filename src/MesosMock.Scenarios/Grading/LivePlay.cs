@@ -132,16 +132,68 @@ internal sealed class LivePlay(
 
         var before = await Server.TakeViewAsync();
         var facts = _framework.Facts with { BaselineRules = FindUsualRules(before, start) };
+        var file = new CheckFile(check, facts, plan);
+        if (check.IsFromStart && live.Scheduler is { } scheduler)
+        {
+            var refusal = scheduler.Replay(ScenarioOf(file, rule: null, before));
+            return new(check, Verdict.Skipped, refusal ?? "it goes on in a fresh cluster");
+        }
+
         _firstEntry = Server.Journal.Last;
         try
         {
             var result = await bed.PlayAsync(WithoutHealAll(), facts, isSteady: true);
-            return Weigh(result, before, await TakeViewAsync(runner));
+            var weighed = Weigh(result, before, await TakeViewAsync(runner));
+            if (facts.HasProcess && weighed.Verdict is Verdict.Fail or Verdict.Weak)
+            {
+                live.Scheduler?.Process.Keep(ScenarioOf(file, weighed.Rule, before) with
+                {
+                    FirstEntry = _firstEntry.Value,
+                    LastEntry = Server.Journal.Last,
+                });
+            }
+
+            return weighed;
         }
         finally
         {
             await HealAsync(before, await TakeViewAsync(runner));
         }
+    }
+
+    /// <summary>The check as a file for this cluster. Its actions alone would not do, since they
+    /// lack its waits and crash points.</summary>
+    /// <param name="file">The steps of the check.</param>
+    /// <param name="rule">The linter's rule that has decided the verdict; null for none.</param>
+    /// <param name="view">The cluster.</param>
+    private PlayedScenario ScenarioOf(CheckFile file, string? rule, ClusterView view)
+    {
+        List<CheckStep> steps = [];
+        if (view.Lint.IsEnabled)
+        {
+            steps.Add(new CheckStep("never = 'lint(error)'"));
+        }
+
+        if (rule is not null)
+        {
+            steps.Add(new CheckStep($"never = 'lint({rule})'"));
+        }
+
+        if (check == CheckCatalogue.Baseline || check.Delay > TimeSpan.Zero)
+        {
+            // These checks rely on an earlier scenario, which has learned the steady state.
+            steps.Add(new CheckStep("wait = 'steady', within = '60s'"));
+        }
+
+        steps.AddRange(file.Steps);
+        string[] lines =
+        [
+            $"# {check.Description}",
+            ScenarioWriter.SeedLineOf(view),
+            CheckFile.Write(steps, file.Variables).TrimEnd(),
+            .. ClusterTables.LinesOf(view),
+        ];
+        return new PlayedScenario($"check {check.Id}", string.Join('\n', lines) + "\n");
     }
 
     /// <summary>A scenario may end before its last action has a reply. That action must not be

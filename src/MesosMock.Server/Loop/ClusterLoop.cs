@@ -35,8 +35,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     private int _unfinished;
     private bool _isBroken;
 
-    // Why a file of the current action could not be written; null if nothing failed.
-    private string? _fileFailure;
+    // Why the host could not carry out the current action; null if nothing failed.
+    private string? _hostFailure;
 
     // Written by the current runner only.
     private long _commands;
@@ -61,10 +61,10 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         Masters = new(cluster);
         cluster.Simulator.Intercepted = (framework, message, interference) =>
             hub.ShowIntercepted(framework.StreamId, message, interference);
-        cluster.Simulator.WriteFile = effect =>
+        cluster.Simulator.CarryOutNow = effect =>
         {
-            _fileFailure = Files?.Apply(effect);
-            return _fileFailure;
+            _hostFailure = CarryOutNow(effect);
+            return _hostFailure;
         };
         _tick = Tick;
         _wakeUp = clock.CreateWakeUp(_tick);
@@ -86,6 +86,9 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
 
     /// <summary>Runs the linter; null if there is none.</summary>
     public LintDriver? Lint { get; init; }
+
+    /// <summary>Null unless the mock runs the framework.</summary>
+    public SchedulerDriver? Scheduler { get; init; }
 
     /// <summary>The run so far; only read it after the last command.</summary>
     public ClusterSummary Summary => _cluster.Summary;
@@ -259,6 +262,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         var reply = CallReply.Done;
         RealTime?.BeginTurn();
         Lint?.BeginTurn();
+        Scheduler?.Update();
 
         // A turn without a posted entry is a tick of the clock.
         if (posted is null)
@@ -310,10 +314,19 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         return reply;
     }
 
+    /// <returns>Why it failed; null if it worked.</returns>
+    private string? CarryOutNow(Effect effect) => effect switch
+    {
+        Effect.ChangeScheduler(var change) when Scheduler is not null => Scheduler.Change(change),
+        Effect.ReplayStory(var story) when Scheduler is not null => Scheduler.Replay(story),
+        Effect.ChangeScheduler or Effect.ReplayStory => SchedulerActions.NoProcess,
+        _ => Files?.Apply(effect),
+    };
+
     private CallReply ApplyAndRecord(Command command, Instant now, CommandLog log)
     {
         TakeEffects();
-        _fileFailure = null;
+        _hostFailure = null;
         CallReply reply;
         try
         {
@@ -322,7 +335,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         finally
         {
             // A command that breaks the simulator is the one that a replay needs most.
-            log.Write(now, command, _fileFailure);
+            log.Write(now, command, _hostFailure);
         }
 
         log.Digest(command, reply);

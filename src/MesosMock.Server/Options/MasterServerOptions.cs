@@ -108,6 +108,9 @@ public sealed record MasterServerOptions
     /// <summary>Completes when the host can play checks; null if it plays none.</summary>
     internal Task<ICheckHost>? Checks { get; init; }
 
+    /// <summary>Runs the framework's process; null if somebody else does.</summary>
+    internal ISchedulerHost? Scheduler { get; init; }
+
     /// <summary>Whether the control API is at the master's own listener.</summary>
     internal bool IsControlHere => IsControlEnabled && !HasControlListener;
 

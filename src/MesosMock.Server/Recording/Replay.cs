@@ -30,7 +30,7 @@ public static class Replay
         RecordedLine? lastApplied = null;
 
         // A replay writes no files. Each write succeeds or fails as it did in the record.
-        cluster.Simulator.WriteFile = _ => lastApplied?.FileFailure;
+        cluster.Simulator.CarryOutNow = _ => lastApplied?.FileFailure;
         ReplayDifference? difference = null;
         while (reader.ReadLine() is { } line)
         {

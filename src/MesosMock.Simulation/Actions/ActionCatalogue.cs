@@ -19,6 +19,7 @@ public static class ActionCatalogue
         .. OfferAction.All,
         .. AgentAction.OnOffers,
         .. FrameworkAction.All,
+        .. SchedulerActions.All,
         ClusterActions.FailOverMaster,
         new SetRatios(),
         .. RatioLines.Actions,

@@ -209,8 +209,12 @@ internal sealed class ActionHistory
     public IEnumerable<PastAction> Undoable =>
         _actions.Reverse().Where(past => past is { IsDone: false, IsSkipped: false });
 
+    /// <summary>Null before the first action.</summary>
+    public PastAction? Newest { get; private set; }
+
     public void Add(PastAction past)
     {
+        Newest = past;
         if (_actions.Count == EntriesMax)
         {
             _actions.Dequeue();

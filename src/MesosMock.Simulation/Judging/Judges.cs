@@ -94,7 +94,7 @@ internal sealed class Judges(Simulator simulator)
         foreach (var judge in judges)
         {
             judge.Steady?.TakesCensus = takesCensus;
-            judge.Look(HostFacts.Unknown);
+            judge.Look(simulator.Observers.Scheduler.FactsFor(judge));
         }
 
         // Under a doubt that lasts, any number of batch jobs may come and go.

@@ -39,7 +39,17 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
 
     /// <summary>What the outcome and the end are made from; null from an older mock.</summary>
     public Judgement? Judgement { get; init; }
+
+    /// <summary>The other actions that a test of it needs; see <see cref="RelatedActions"/>.
+    /// </summary>
+    public IReadOnlyList<long> Related { get; init; } = [];
+
+    /// <summary>What the linter has found in it.</summary>
+    public IReadOnlyList<StoryFinding> Findings { get; init; } = [];
 }
+
+/// <summary>A rule of the linter, and when it was broken.</summary>
+internal sealed record StoryFinding(string Rule, Instant Time);
 
 /// <summary>One line of a story.</summary>
 /// <param name="After">Simulated time since the action.</param>
@@ -70,6 +80,10 @@ internal enum StoryStepKind
 
     /// <summary>The linter found a mistake.</summary>
     Finding,
+
+    /// <summary>One of the last lines that the framework's process wrote before it exited.
+    /// </summary>
+    Output,
 }
 
 internal enum StoryOutcome

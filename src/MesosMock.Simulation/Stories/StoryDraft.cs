@@ -12,12 +12,18 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     // A snapshot has no more names of a problem's tasks.
     private const int NamesMax = 20;
 
+    // Further actions, such as each step through a long pause, are left out of its test.
+    private const int RelatedMax = 1_000;
+
     // While a story is followed, every later entry may belong to it.
     private const long OpenEnded = long.MaxValue;
 
     private readonly Dictionary<string, string?> _states = [];
     private readonly SortedSet<long> _overlaps = [];
     private readonly HashSet<string> _lintRules = [];
+    private readonly SortedSet<long> _related = [];
+    private readonly List<StoryFinding> _findings = [];
+    private readonly List<StoryStep> _output = [];
 
     private Finding? _worst;
     private Lapse? _lapse;
@@ -79,6 +85,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
         var step = new StepText(StoryStepKind.Finding, $"{TitleOf(finding)}: {finding.Message}");
         Add(now, step, isCaused: false);
+        _findings.Add(new StoryFinding(finding.Rule, now));
         var worstSoFar = _worst?.Severity ?? Severity.Hint;
         if (finding.Severity > worstSoFar)
         {
@@ -91,6 +98,17 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         _lapse ??= lapse;
         _view = null;
     }
+
+    public void Relate(long action)
+    {
+        if (action != head.Sequence && _related.Count < RelatedMax)
+        {
+            _related.Add(action);
+            _view = null;
+        }
+    }
+
+    public bool IsRelated(long action) => _related.Contains(action);
 
     /// <summary>Whether the story has named a task, or its framework has launched it.</summary>
     public bool Knows(string task) => _states.ContainsKey(task);
@@ -134,6 +152,16 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     public void OnJudgement(
         Judgement judgement, Instant changedAt, string? running, IEnumerable<StoryDraft> followed)
     {
+        if (End.Judgement.Verdict == Verdict.Fail)
+        {
+            return;
+        }
+
+        if (judgement is { Verdict: Verdict.Fail, Problem.Kind: ProblemKind.ProcessEnded })
+        {
+            KeepLastOutput();
+        }
+
         var recoveryBefore = End.FirmRecovery;
         End.OnJudgement(judgement, changedAt, running);
         if (recoveryBefore is { } time && End.FirmRecovery is null)
@@ -167,7 +195,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         var hasNoEffect = cause.Ratios.Count > 0 ? isStillWaiting : knowsNoTask;
         var story = head with
         {
-            Steps = Steps.ToList(),
+            Steps = [.. Steps.ToList(), .. _output],
             Outcome = line.Outcome,
             End = StorySteps.Clip(line.Text),
             RecoveredAfter = cause.HasHitNothing ? null : End.RecoveredAfter,
@@ -176,9 +204,21 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             Unmended = End.Unmended,
             Lapse = _lapse,
             Judgement = Shorten(line.Judgement),
+            Related = [.. _related],
+            Findings = [.. _findings],
         };
         _view = new CachedView(story, owed, delay, planned);
         return story;
+    }
+
+    private void KeepLastOutput()
+    {
+        var after = simulator.Now - head.Time;
+        foreach (var line in simulator.Observers.Scheduler.View?.LastLines ?? [])
+        {
+            var text = StorySteps.Clip(line);
+            _output.Add(new StoryStep(after, StoryStepKind.Output, text, IsCaused: false));
+        }
     }
 
     private static string TitleOf(Finding finding) =>

@@ -59,11 +59,6 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// <param name="running">The end of a sentence that counts the tasks.</param>
     public void OnJudgement(Judgement judgement, Instant changedAt, string? running)
     {
-        if (Judgement.Verdict == Verdict.Fail)
-        {
-            return;
-        }
-
         var hadProblem = Problem is not null;
         Judgement = judgement;
         _wasLate |= judgement.Verdict == Verdict.Weak;

@@ -44,6 +44,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     private StoryDraft? _lastFollowed;
     private TimeSpan _lastFollowedUntil;
 
+    public IReadOnlyList<StoryDraft> Drafts => _stories;
+
     public bool IsEmpty => _stories.Count == 0;
 
     /// <summary>Whether a story waits for its verdict, which needs real time to pass.</summary>

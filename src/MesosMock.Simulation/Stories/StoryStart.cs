@@ -16,12 +16,14 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
     private static readonly string[] Repairs =
     [
         "agents add", "agents heal", "agents reactivate", "frameworks heal", "offers release",
-        "fault heal", "fault disarm", "undo", "panic",
+        "fault heal", "fault disarm", "undo", "panic", SchedulerActions.Resume,
     ];
 
     /// <summary>Whether an action can disturb a framework, or help it.</summary>
     public static bool HasStory(ActionInfo info) =>
-        !info.IsQuestion && info.Name != "ratio save" && info.Noun is not ("time" or "record");
+        !info.IsQuestion
+        && info.Name is not ("ratio save" or SchedulerActions.Replay)
+        && info.Noun is not ("time" or "record");
 
     /// <param name="rules">The fault rules that the action has added.</param>
     public StoryDraft Begin(IReadOnlyList<FaultRule> rules)

@@ -94,6 +94,8 @@ internal static class Shapes
 
     public static readonly Shape<ActionStory> Story = new(35, StoryCopies.Of);
 
+    public static readonly Shape<SchedulerView> Scheduler = new(36, SchedulerCopies.Of);
+
     private static Shape<T> OfMessage<T>(byte number)
         where T : class, IWireMessage<T> => new(number, (codec, one) => codec.Message(one));
 

@@ -18,7 +18,13 @@ internal static class StoryCopies
         Unmended = codec.PartOrNull(source?.Unmended, CopyUnmended),
         Lapse = codec.PartOrNull(source?.Lapse, CopyLapse),
         Judgement = codec.PartOrNull(source?.Judgement, CopyJudgement),
+        Related = codec.List(source?.Related, (part, item) => part.Number<long>(item, "action")),
+        Findings = codec.List(source?.Findings, CopyFinding),
     };
+
+    private static StoryFinding CopyFinding(ViewCodec codec, StoryFinding? source) => new(
+        codec.Text(source?.Rule),
+        codec.Number(source?.Time));
 
     private static Judgement CopyJudgement(ViewCodec codec, Judgement? source) => new(
         codec.Number(source?.Verdict),

@@ -30,6 +30,7 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
     [
         .. FindAgents(view),
         .. FindPausedTasks(view),
+        .. FindStoppedScheduler(view.Scheduler?.State),
         .. view.Frameworks.Where(framework => framework.IsStarved).Select(DescribeStarved),
         .. view.Faults.Where(IsActive).Select(DescribeFault),
         .. FindHeldMessages(view),
@@ -79,6 +80,15 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
         var line = $"tasks resume {SelectorWriter.Write(TargetKind.Task, ids)}";
         return [new ActiveChange(ActiveChangeKind.Task, $"{subject} paused", line)];
     }
+
+    private static ActiveChange[] FindStoppedScheduler(SchedulerState? state) => state switch
+    {
+        SchedulerState.Paused =>
+            [new(ActiveChangeKind.Scheduler, "scheduler paused", SchedulerActions.Resume)],
+        SchedulerState.Killed =>
+            [new(ActiveChangeKind.Scheduler, "scheduler killed", SchedulerActions.Restart)],
+        _ => [],
+    };
 
     private static string? EndingActionOf(AgentCondition condition) => condition switch
     {
@@ -194,4 +204,5 @@ internal enum ActiveChangeKind
     Held,
     Ratio,
     Clock,
+    Scheduler,
 }

@@ -7,6 +7,11 @@ namespace MesosMock.Simulation.Views;
 /// <param name="Description">What happens, in one sentence.</param>
 internal sealed record CheckEntry(string Id, string Description)
 {
+    /// <summary>A story that is played again is shown like a check with this id.</summary>
+    public const string ReplayId = "replay";
+
+    public bool IsReplay => Id == ReplayId;
+
     /// <summary>Why it does not apply; null if it does.</summary>
     public string? Obstacle { get; init; }
 

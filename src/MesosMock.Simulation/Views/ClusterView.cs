@@ -48,7 +48,11 @@ public sealed partial class ClusterView
         Lint = simulator.Observers.Linter?.View ?? LintView.Off;
         Stories = simulator.Observers.Stories.Views;
         StartedAt = simulator.Started;
+        Scheduler = simulator.Observers.Scheduler.View;
     }
+
+    /// <summary>The framework's process; null unless the mock runs it.</summary>
+    internal SchedulerView? Scheduler { get; }
 
     /// <summary>What followed the last actions, the oldest first.</summary>
     internal IReadOnlyList<ActionStory> Stories { get; }

@@ -33,6 +33,7 @@ public sealed partial class ClusterView
         Stories = codec.List(
             source?.Stories, (part, story) => part.Shared(Shapes.Story, story, "story"));
         StartedAt = codec.Number(source?.StartedAt);
+        Scheduler = codec.SharedOrNull(Shapes.Scheduler, source?.Scheduler);
     }
 }
 

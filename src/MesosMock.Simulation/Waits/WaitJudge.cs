@@ -142,7 +142,7 @@ internal sealed class WaitJudge(Simulator simulator, Judges judges) : IJudgesLis
             _isPinned = true;
         }
 
-        Awaited?.Look(HostFacts.Unknown);
+        Awaited?.Look(simulator.Observers.Scheduler.FactsFor(Awaited));
     }
 
     /// <summary>A mock may serve one test after the other, each with a framework of its own.

@@ -93,8 +93,8 @@ internal static class CommandLineProgram
         foreach (var command in runCommands)
         {
             options.AddTo(command);
-            command.SetAction(
-                (result, token) => RunAsync(options, result, isDemo: false, context, token));
+            command.SetAction((result, token) =>
+                RunWithFrameworkAsync(options, result, framework, context, token));
         }
 
         root.Add(run);
@@ -128,15 +128,40 @@ internal static class CommandLineProgram
         demo.SetAction((result, token) =>
         {
             var runner = result.GetValue(production) ? ProductionDemo.RunAsync : context.Run;
-            return RunAsync(options, result, isDemo: true, context with { Run = runner }, token);
+            return RunAsync(
+                options, result, DemoCluster.Prepare, context with { Run = runner }, token);
         });
         return demo;
+    }
+
+    private static Task<int> RunWithFrameworkAsync(
+        RunOptions options,
+        ParseResult result,
+        string[]? framework,
+        CommandContext context,
+        CancellationToken cancellationToken)
+    {
+        // A wrapper script may end its options with a -- that nothing follows.
+        if (framework is null or [])
+        {
+            return RunAsync(options, result, prepare: null, context, cancellationToken);
+        }
+
+        if (FrameworkCommand.FindStartProblem(framework) is { } problem)
+        {
+            context.Error.WriteLine(problem);
+            return Task.FromResult(ExitCodes.Usage);
+        }
+
+        return RunAsync(options, result, Prepare, context, cancellationToken);
+
+        Settings Prepare(Settings settings) => FrameworkCommand.Prepare(settings, framework);
     }
 
     private static Task<int> RunAsync(
         RunOptions options,
         ParseResult result,
-        bool isDemo,
+        Func<Settings, Settings>? prepare,
         CommandContext context,
         CancellationToken cancellationToken)
     {
@@ -154,9 +179,9 @@ internal static class CommandLineProgram
         LoadedConfiguration Load()
         {
             var current = options.Load(result);
-            if (isDemo && current.Settings is not null)
+            if (prepare is not null && current.Settings is not null)
             {
-                return current with { Settings = DemoCluster.Prepare(current.Settings) };
+                return current with { Settings = prepare(current.Settings) };
             }
 
             return current;

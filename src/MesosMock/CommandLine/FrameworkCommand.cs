@@ -1,4 +1,5 @@
 using System.CommandLine;
+using MesosMock.Scenarios.Processes;
 
 namespace MesosMock.CommandLine;
 
@@ -13,8 +14,10 @@ internal static class FrameworkCommand
         string[] own = [.. arguments.TakeWhile(word => word != "--")];
         var hasSeparator = own.Length < arguments.Count;
         var isScenarioRun = arguments is [ScenarioCommand.Name, "run", ..];
-        var startsFramework =
-            isScenarioRun || arguments is [GradeCommand.Name or ExploreCommand.Name, ..];
+        var hasNoCommandName = arguments is [var first, ..] && first.StartsWith('-');
+        var startsFramework = isScenarioRun
+            || hasNoCommandName
+            || arguments is ["run" or GradeCommand.Name or ExploreCommand.Name, ..];
         if (!hasSeparator || !startsFramework)
         {
             return (arguments, null);
@@ -23,6 +26,43 @@ internal static class FrameworkCommand
         string[] framework = [.. arguments.Skip(own.Length + 1)];
         return (own, framework);
     }
+
+    /// <summary>The mistakes in the words after <c>--</c>.</summary>
+    public static IEnumerable<string> FindProblems(IReadOnlyList<string>? framework)
+    {
+        if (framework is [] or ["", ..])
+        {
+            yield return "--: the framework's command is missing after it";
+        }
+
+        // PowerShell hands a script block on as these words.
+        if (framework is not null && framework.Contains("-encodedCommand")
+            && framework.Contains("-inputFormat"))
+        {
+            yield return "--: PowerShell took braces for a script block; write '{url}' in quotes";
+        }
+    }
+
+    /// <summary>Why a command cannot be started; null if nothing speaks against it.</summary>
+    public static string? FindStartProblem(string[] framework)
+    {
+        if (FindProblems(framework).FirstOrDefault() is { } problem)
+        {
+            return problem;
+        }
+
+        var program = framework[0];
+        return ProgramCheck.FindProblem(program) is { } reason
+            ? SafeText.Of($"cannot start {program}: {reason}")
+            : null;
+    }
+
+    /// <summary>Adds the framework to a run. Its tasks run on, as they do in its export.</summary>
+    public static Settings Prepare(Settings settings, string[] framework) => settings with
+    {
+        Framework = framework,
+        Cluster = settings.Cluster.KeepingTasksRunning(),
+    };
 
     /// <summary>Runs a command that starts mocks, and reports why one could not be started.
     /// </summary>

@@ -130,16 +130,9 @@ internal sealed class FrameworkOptions
             yield return $"{_supervise.Name}: needs the framework's command after --";
         }
 
-        if (framework is [] or ["", ..])
+        foreach (var ofCommand in FrameworkCommand.FindProblems(framework))
         {
-            yield return "--: the framework's command is missing after it";
-        }
-
-        // PowerShell hands a script block on as these words.
-        var arguments = framework?.Skip(1).ToArray() ?? [];
-        if (arguments.Contains("-encodedCommand") && arguments.Contains("-inputFormat"))
-        {
-            yield return "--: PowerShell took braces for a script block; write '{url}' in quotes";
+            yield return ofCommand;
         }
 
         if (MockAddress.FindTokenProblem(MockAddress.Token) is { } problem)

@@ -27,6 +27,7 @@ internal static class HelpPages
             [
                 ("mesosmock", "a mock master on 127.0.0.1:5050, with the console in a terminal"),
                 ("mesosmock demo", "the same with a framework whose tasks you can break"),
+                ("mesosmock -- ./scheduler '{url}'", "the same with your own framework"),
                 ("mesosmock --headless --port 0 --seed 7", "for tests: a free port, a fixed seed"),
                 ("mesosmock ctl ratio set task_failed=0.5 for 30s", "break a running mock"),
                 ("mesosmock help", "the pages of the manual"),
@@ -35,6 +36,7 @@ internal static class HelpPages
             CommandLine,
             [
                 ("mesosmock run -c config.toml", "with a configuration file"),
+                ("mesosmock run -- ./scheduler '{url}'", Places),
                 ("mesosmock run --speed 20 --record run.log", "faster, and recorded for a replay"),
                 ("mesosmock run --port 0 --port-file port", "tells a script where it listens"),
                 ("mesosmock run --ip 0.0.0.0 --hostname mock", "in a container named mock"),
@@ -45,7 +47,7 @@ internal static class HelpPages
         ["demo"] = new(
             "mesosmock help console",
             [
-                ("mesosmock demo", "press 3, then x p: partitions an agent, and its tasks move"),
+                ("mesosmock demo", "press c: cuts off an agent, and its tasks move"),
                 ("mesosmock demo --headless --port 0", "without a console, on a free port"),
                 ("mesosmock demo --production",
                     "three masters, TLS, credentials and ACLs; :log shows how to connect"),

@@ -1,4 +1,5 @@
 using MesosMock.Protocol.V1;
+using MesosMock.Scenarios.Processes;
 using MesosMock.Server.Control;
 
 namespace MesosMock.Hosting;
@@ -55,28 +56,30 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
 
     public CheckRun? Begin(CheckEntry check, FrameworkView framework)
     {
-        lock (_lock)
+        var run = new CheckRun(check, framework.Info.Name) { FrameworkId = framework.Id };
+        return Begin(run, async token =>
         {
-            var last = _runs.LastOrDefault();
-            var isAnotherPlaying = last is { IsOver: false };
-            if (_isDisposed || isAnotherPlaying)
-            {
-                return null;
-            }
+            var known = CheckCatalogue.Find(check.Id);
+            var play = new LivePlay(live, known, framework.Id, ShowProgress);
+            var result = await play.RunAsync(token);
+            End(StateOf(result.Verdict), ShortId.Words(result.Sentence));
+        });
+    }
 
-            _stop?.Dispose();
-            _stop = new CancellationTokenSource();
-            var token = _stop.Token;
-            var run = new CheckRun(check, framework.Info.Name)
-            {
-                Number = last is null ? 1 : last.Number + 1,
-                FrameworkId = framework.Id,
-                StartEntry = live.Server.Journal.Last,
-            };
-            _runs = [.. _runs.TakeLast(CheckRun.KeptMax - 1), run];
-            Playing = Task.Run(() => PlayAsync(check, framework.Id, token), CancellationToken.None);
-            return run;
-        }
+    /// <summary>Plays a story again, on a cluster that has just started.</summary>
+    public void BeginReplay(PlayedScenario played, SchedulerProcess process, Action<CheckRun> onEnd)
+    {
+        var run = new CheckRun(new CheckEntry(CheckEntry.ReplayId, played.Title), "the framework")
+        {
+            FrameworkId = new FrameworkId(""),
+        };
+        Begin(run, async token =>
+        {
+            var (verdict, sentence) = await LiveReplay.PlayAsync(
+                played, live, process, action => ShowProgress(action), token);
+            End(StateOf(verdict), ShortId.Words(sentence));
+            onEnd(_runs[0]);
+        });
     }
 
     public void Cancel(long number)
@@ -119,11 +122,14 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
     }
 
     private static CheckEntry EntryOf((Check Check, string? Obstacle) row) =>
-        new(row.Check.Id, row.Check.Description)
+        new(row.Check.Id, DescriptionOf(row.Check))
         {
             Obstacle = row.Obstacle,
             MayEndFramework = LiveChecks.MayEndFramework(row.Check),
         };
+
+    private static string DescriptionOf(Check check) =>
+        check.IsFromStart ? $"{check.Description} It starts a fresh cluster." : check.Description;
 
     private static CheckState StateOf(Verdict verdict) => verdict switch
     {
@@ -135,14 +141,38 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
         _ => CheckState.Unclear,
     };
 
+    /// <returns>The run with its number; null while another one plays.</returns>
+    private CheckRun? Begin(CheckRun planned, Func<CancellationToken, Task> play)
+    {
+        lock (_lock)
+        {
+            var last = _runs.LastOrDefault();
+            var isAnotherPlaying = last is { IsOver: false };
+            if (_isDisposed || isAnotherPlaying)
+            {
+                return null;
+            }
+
+            _stop?.Dispose();
+            _stop = new CancellationTokenSource();
+            var token = _stop.Token;
+            var run = planned with
+            {
+                Number = last is null ? 1 : last.Number + 1,
+                StartEntry = live.Server.Journal.Last,
+            };
+            _runs = [.. _runs.TakeLast(CheckRun.KeptMax - 1), run];
+            Playing = Task.Run(() => PlayAsync(play, token), CancellationToken.None);
+            return run;
+        }
+    }
+
     private async Task PlayAsync(
-        CheckEntry check, FrameworkId id, CancellationToken cancellationToken)
+        Func<CancellationToken, Task> play, CancellationToken cancellationToken)
     {
         try
         {
-            var play = new LivePlay(live, CheckCatalogue.Find(check.Id), id, ShowProgress);
-            var result = await play.RunAsync(cancellationToken);
-            End(StateOf(result.Verdict), ShortId.Words(result.Sentence));
+            await play(cancellationToken);
         }
         catch (Exception error)
         {

@@ -24,11 +24,9 @@ internal sealed class DemoRun(
         }
     }
 
-    public void Stop() => _stop.Cancel();
-
     public void Dispose()
     {
-        Stop();
+        _stop.Cancel();
         _stop.Dispose();
     }
 

@@ -5,6 +5,7 @@ internal sealed class LiveConfiguration(MasterServer server, LiveOptions configu
 {
     private readonly Lock _lock = new();
     private readonly List<TaskRuleOptions> _added = [];
+    private MasterServer _server = server;
     private LiveOptions _configured = configured;
 
     public Task ApplyAsync(LiveOptions options)
@@ -12,8 +13,18 @@ internal sealed class LiveConfiguration(MasterServer server, LiveOptions configu
         lock (_lock)
         {
             _configured = options;
-            return server.ReconfigureAsync(
+            return _server.ReconfigureAsync(
                 options with { TaskRules = [.. options.TaskRules, .. _added] });
+        }
+    }
+
+    /// <summary>Gives a fresh cluster what was reloaded since the start.</summary>
+    public Task MoveToAsync(MasterServer fresh)
+    {
+        lock (_lock)
+        {
+            _server = fresh;
+            return ApplyAsync(_configured);
         }
     }
 

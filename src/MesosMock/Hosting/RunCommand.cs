@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Net.Sockets;
 using System.Security.Cryptography;
-using MesosMock.Server.Control;
 using MesosMock.Server.Processes;
 using Microsoft.Extensions.Logging;
 using Serilog.Core;
@@ -99,16 +98,14 @@ internal static class RunCommand
         var time = TimeProvider.System;
         var ratios = settings.File is { } path ? new RatioFile(path) : null;
         var start = time.GetTimestamp();
-        var checkHost = new TaskCompletionSource<ICheckHost>(
-            TaskCreationOptions.RunContinuationsAsynchronously);
-        var options = OptionsOf(settings, ratios, checkHost.Task, production);
-        await using var server = await MasterServer.StartAsync(options, loggers, time);
-        using var setup = new ClientSetup(options, server);
+        var options = OptionsOf(settings, ratios, production);
+        var first = await HostedCluster.StartAsync(options, settings.Framework, loggers);
+        await using var clusters = new ClusterSeries(first, settings, console, loggers);
+        var server = first.Server;
         using var announcement =
-            new Announcement(settings with { Server = options }, server, setup, production);
-        var live = new LiveConfiguration(server, LiveOptions.Of(settings.Cluster));
-        using var demo = new DemoRun(settings, live, setup, loggers);
-        using var watcher = Watch(settings, ratios, live, level, loggers, reloadsOnHangUp);
+            new Announcement(settings with { Server = options }, server, first.Setup, production);
+        using var watcher =
+            Watch(settings, ratios, clusters.Configuration, level, loggers, reloadsOnHangUp);
         announcement.WriteForScripts();
         server.BeginRecord();
         var logger = loggers.CreateLogger("MesosMock");
@@ -119,27 +116,16 @@ internal static class RunCommand
             logger.ControlIsOpen();
         }
 
-        if (settings.IsDemo)
-        {
-            demo.Start();
-        }
-
-        await using var checks = new ConsoleChecks(new LiveChecks(server, setup, options, time));
-        checkHost.SetResult(checks);
-        console?.OfferChecks(checks);
-        console?.OfferDemo(demo.Start);
-        console?.Attach(server.Console, server.Traffic, server.Journal, announcement.Url);
         var quit = console is null ? null : ConsoleSession.WaitForQuitAsync(console, GoOnHeadless);
-        Task?[] ends = [quit, owner?.WaitForExitAsync(stop.Token)];
-        if (await WaitForEndAsync(server, ends, stop.Token) is { } fault)
+        var stopped = Task.Delay(Timeout.InfiniteTimeSpan, stop.Token);
+        Task?[] ends = [stopped, quit, owner?.WaitForExitAsync(stop.Token)];
+        if (await clusters.ServeAsync(Task.WhenAny(ends.OfType<Task>())) is { } fault)
         {
             return (ExitCodes.Internal, DescribeInternalError(fault));
         }
 
-        await checks.DisposeAsync();
-        demo.Stop();
-        await server.DisposeAsync();
-        return Conclude(server, time.GetElapsedTime(start), settings, loggers);
+        await clusters.DisposeAsync();
+        return Conclude(clusters.Current.Server, time.GetElapsedTime(start), settings, loggers);
 
         void GoOnHeadless(Exception error)
         {
@@ -160,7 +146,7 @@ internal static class RunCommand
     }
 
     private static MasterServerOptions OptionsOf(
-        Settings settings, RatioFile? ratios, Task<ICheckHost> checks, ProductionDemo? production)
+        Settings settings, RatioFile? ratios, ProductionDemo? production)
     {
         var options = settings.Server with
         {
@@ -169,7 +155,6 @@ internal static class RunCommand
             LogFile = settings.Log.File,
             BeginsRecordLater = true,
             Cluster = settings.Cluster with { ChangedKeys = ChangedKeys.Of(settings.Rows) },
-            Checks = checks,
         };
         return production is null ? options : production.Complete(options);
     }
@@ -244,15 +229,6 @@ internal static class RunCommand
             // The caller tells the user.
             return null;
         }
-    }
-
-    /// <returns>The internal error; null if the user ended the run.</returns>
-    private static async Task<Exception?> WaitForEndAsync(
-        MasterServer server, Task?[] ends, CancellationToken cancellationToken)
-    {
-        var stopped = Task.Delay(Timeout.InfiniteTimeSpan, cancellationToken);
-        var first = await Task.WhenAny([stopped, server.Fault, .. ends.OfType<Task>()]);
-        return first == server.Fault ? await server.Fault : null;
     }
 
     /// <returns>Watches the configuration file; null if there is none.</returns>

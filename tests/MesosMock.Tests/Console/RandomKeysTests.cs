@@ -24,6 +24,7 @@ public sealed class RandomKeysTests
         var console = new PlayedConsole(agents: agents);
         var terminal = console.Terminal;
         terminal.App.Context.Sources.Traffic = new FakeTraffic();
+        console.Run.Cluster.Simulator.Observers.Scheduler.Update(SchedulerConsoleTests.Running);
 
         for (var i = 0; i < Presses; i++)
         {
@@ -47,7 +48,7 @@ public sealed class RandomKeysTests
         }
 
         terminal.Resize(80, 24);
-        Assert.Contains("1 Board", console.Press("Esc Esc Esc Esc 1").Screen);
+        Assert.Matches("1 ?Board", console.Press("Esc Esc Esc Esc 1").Screen);
         Assert.NotEmpty(console.Lines);
     }
 }

@@ -42,6 +42,7 @@ public sealed class ExportedBugTests
 
         Assert.Contains(seen, string.Join('\n', run.Stories.Select(story => story.End)));
         await AssertTellsApartAsync(run.Export(), bug);
+        await AssertTellsApartAsync(run.ExportFailed(), bug);
     }
 
     /// <summary>The failures that the console suggests are tried on every plain bug, until one
@@ -59,6 +60,7 @@ public sealed class ExportedBugTests
             {
                 found.Add($"{bug}: {trial}\n");
                 await AssertTellsApartAsync(run.Export(), bug);
+                await AssertTellsApartAsync(run.ExportFailed(), bug);
             }
         }
 

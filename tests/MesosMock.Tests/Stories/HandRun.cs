@@ -50,10 +50,14 @@ internal sealed class HandRun
         return Stories is [.., var newest] ? newest : new(0, default, "", "");
     }
 
-    public string Export()
+    /// <summary>Exports the story that failed, as the key does.</summary>
+    public string ExportFailed() =>
+        Export(Assert.IsType<StoryChoice>(StoryChoice.FindFailed(Cluster.View)).Sequence);
+
+    public string Export(long? story = null)
     {
         var (scenario, problem) = ScenarioWriter.Write(
-            new("a.toml", Cluster.View, Journal, new HashSet<long>()));
+            new("a.toml", Cluster.View, Journal, new HashSet<long>()) { Story = story });
         Assert.Equal("", problem);
         return scenario!.Text; // no problem, so there
     }

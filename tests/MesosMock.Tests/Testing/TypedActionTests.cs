@@ -47,6 +47,10 @@ public sealed class TypedActionTests
         },
     };
 
+    // A test starts its framework itself, and stops it through RunningFramework.
+    private static IEnumerable<ActionInfo> InLibrary =>
+        ActionCatalogue.Infos.Where(info => info.Noun != SchedulerActions.Noun);
+
     [Fact]
     public async Task Every_action_of_the_catalogue_has_a_method()
     {
@@ -54,7 +58,7 @@ public sealed class TypedActionTests
 
         var names = sent.Select(action => NameIn(action.Line)).Distinct();
         Assert.Equal(
-            ActionCatalogue.Infos.Select(info => info.Name).Order(StringComparer.Ordinal),
+            InLibrary.Select(info => info.Name).Order(StringComparer.Ordinal),
             names.Order(StringComparer.Ordinal));
     }
 
@@ -76,7 +80,7 @@ public sealed class TypedActionTests
         var sent = await CallAllAsync();
 
         var missing =
-            from info in ActionCatalogue.Infos
+            from info in InLibrary
             from parameter in info.Parameters
             where !sent.Any(action =>
                 NameIn(action.Line) == info.Name && action.Parameters.Contains(parameter.Name))

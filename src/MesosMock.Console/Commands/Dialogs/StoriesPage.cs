@@ -4,6 +4,9 @@ namespace MesosMock.Console.Commands;
 internal sealed class StoriesPage(ConsoleContext context) : Page
 {
     private readonly List<ToneText> _lines = [];
+
+    // The story of each line; null for a check that has run no action.
+    private readonly List<ActionStory?> _storiesByLine = [];
     private (ClusterView? View, IReadOnlyList<CheckRun>? Runs, int Width) _linesMadeFor;
 
     public override string Title => "what followed (→ caused by the action, · came later)";
@@ -27,26 +30,31 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
         }
 
         _linesMadeFor = (view, checks.Runs, width);
-        List<(long Sequence, IEnumerable<ToneText> Lines)> sections = [];
+        List<(long Sequence, ActionStory? Story, IEnumerable<ToneText> Lines)> sections = [];
         foreach (var story in view.Stories)
         {
             if (checks.FindByStory(story.Sequence) is null)
             {
-                sections.Add((story.Sequence, LinesOf(story, view.Now).Append(EndOf(story))));
+                var lines = LinesOf(story, view.Now).Append(EndOf(story));
+                sections.Add((story.Sequence, story, lines));
             }
         }
 
         foreach (var run in checks.Runs)
         {
-            sections.Add((run.LastEntry, CheckLinesOf(run, view)));
+            var failure = CheckStory.FindFailure(run, view.Stories);
+            sections.Add((run.LastEntry, failure, CheckLinesOf(run, view)));
         }
 
         _lines.Clear();
+        _storiesByLine.Clear();
         var newestFirst = sections.OrderBy(section => section.Sequence).Reverse();
         foreach (var section in newestFirst)
         {
             _lines.AddRange(section.Lines.SelectMany(line => line.Wrap(width, wrap)));
             _lines.Add(ToneText.Of(Tone.Text, ""));
+            var addedLines = _lines.Count - _storiesByLine.Count;
+            _storiesByLine.AddRange(Enumerable.Repeat(section.Story, addedLines));
         }
 
         if (_lines.Count == 0)
@@ -54,6 +62,32 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
             _lines.Add(ToneText.Of(Tone.Dim, "no action has a story yet"));
         }
     }
+
+    protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
+    [
+        new(GlobalKeys.Export, "E", "keep as a test", "writes the selected story as a test",
+            _ => LeaveWithStory(Export)),
+        new(SchedulerKeys.Replay, ".", "play again", "plays the selected story again",
+            _ => LeaveWithStory(Replay)),
+    ];
+
+    private void LeaveWithStory(Action<ActionStory> use)
+    {
+        if (_storiesByLine.ElementAtOrDefault(Selected) is not { } story)
+        {
+            context.Notify("no story is selected", Tone.Lost);
+            return;
+        }
+
+        context.Close(this);
+        use(story);
+    }
+
+    private void Export(ActionStory story) =>
+        context.Open(ScenarioExport.FormOf(StoryChoice.Of(story), context));
+
+    private void Replay(ActionStory story) =>
+        context.Act($"{SchedulerActions.Replay} {story.Sequence}");
 
     private static IEnumerable<ToneText> LinesOf(ActionStory story, Instant now) =>
         story.Steps.Select(StoryText.LineOf).Prepend(StoryText.HeadOf(story, now));

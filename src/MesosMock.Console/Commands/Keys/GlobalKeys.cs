@@ -13,7 +13,7 @@ internal static class GlobalKeys
     public const string Demo = "demo";
 
     public static IReadOnlyList<KeyBinding> Of(ConsoleApp app) =>
-        [.. ClusterKeys(app), .. PaneKeys(app), .. TerminalKeys(app)];
+        [.. ClusterKeys(app), .. SchedulerKeys.Create(), .. PaneKeys(app), .. TerminalKeys(app)];
 
     private static KeyBinding[] ClusterKeys(ConsoleApp app) =>
     [
@@ -24,7 +24,7 @@ internal static class GlobalKeys
             ActiveChangeMenu.Open),
         new(Stories, "W", "stories", "shows what followed each action",
             context => context.Open(new StoriesPage(context))),
-        new(Export, "E", "export", "writes the run, or the marked actions, as a test",
+        new(Export, "E", "export", "writes the failed story, or the whole run, as a test",
             _ => app.Commands.Run(ScenarioExport.Command)),
         new("pause", ",", "pause", "pauses or resumes simulated time",
             context => context.Act(IsPaused(context) ? "time resume" : "time pause")),

@@ -1,0 +1,90 @@
+using System.Text;
+using MesosMock.Server.Common;
+
+namespace MesosMock.Scenarios.Processes;
+
+/// <summary>Finds out beforehand why a program cannot be started. Afterwards there is only an exit
+/// code, which the program itself could have chosen.</summary>
+internal static class ProgramCheck
+{
+    // Linux reads no more of a script's first line.
+    private const int FirstLineBytesMax = 256;
+
+    private const UnixFileMode Executable =
+        UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
+
+    /// <returns>Null if nothing speaks against a start.</returns>
+    public static string? FindProblem(string program)
+    {
+        var completed = ProgramFinder.Complete(program);
+        var isBareName = Path.GetFileName(completed) == completed;
+        var file = isBareName ? FindOnPath(completed) : completed;
+        if (File.Exists(file))
+        {
+            return FindFileProblem(file);
+        }
+
+        if (Directory.Exists(program))
+        {
+            return "it is a directory";
+        }
+
+        if (File.Exists(program))
+        {
+            return $"it is not on the PATH; write ./{program}";
+        }
+
+        return program.Contains(' ', StringComparison.Ordinal)
+            ? "there is no such program; put no quotes around the whole command"
+            : "there is no such program";
+    }
+
+    private static string? FindOnPath(string name)
+    {
+        var path = Environment.GetEnvironmentVariable("PATH") ?? "";
+        var files = path.Split(Path.PathSeparator).Select(folder => Path.Combine(folder, name));
+        return files.FirstOrDefault(file => File.Exists(file) && IsExecutable(file));
+    }
+
+    private static bool IsExecutable(string file) =>
+        OperatingSystem.IsWindows() || (File.GetUnixFileMode(file) & Executable) != 0;
+
+    private static string? FindFileProblem(string file)
+    {
+        try
+        {
+            return IsExecutable(file)
+                ? FindInterpreterProblem(ReadFirstLine(file))
+                : "it is not executable; use chmod +x, or name its interpreter first";
+        }
+        catch (UnauthorizedAccessException)
+        {
+            // A program may be executable without being readable.
+            return null;
+        }
+    }
+
+    private static string ReadFirstLine(string file)
+    {
+        using var stream = File.OpenRead(file);
+        var bytes = new byte[FirstLineBytesMax];
+        var count = stream.Read(bytes);
+        return Encoding.UTF8.GetString(bytes, 0, count).Split('\n')[0];
+    }
+
+    private static string? FindInterpreterProblem(string firstLine)
+    {
+        if (OperatingSystem.IsWindows() || !firstLine.StartsWith("#!", StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        if (firstLine.EndsWith('\r'))
+        {
+            return "its first line ends with CR LF; save it with LF";
+        }
+
+        var interpreter = firstLine["#!".Length..].Trim().Split(' ', '\t')[0];
+        return File.Exists(interpreter) ? null : $"its interpreter {interpreter} does not exist";
+    }
+}

@@ -1,0 +1,98 @@
+namespace MesosMock.Simulation.Actions;
+
+/// <summary>Actions on the process that <c>mesosmock -- COMMAND</c> runs. The host carries them
+/// out, or refuses them.</summary>
+internal static class SchedulerActions
+{
+    public const string Noun = "scheduler";
+    public const string Restart = "scheduler restart";
+    public const string Kill = "scheduler kill";
+    public const string Pause = "scheduler pause";
+    public const string Resume = "scheduler resume";
+    public const string Replay = "scheduler replay";
+
+    public const string NoProcess =
+        "the mock does not run the framework; start it as in: mesosmock -- ./my-framework {url}";
+
+    private const string Story = "seq";
+
+    public static readonly PlainAction[] All =
+    [
+        new(new ActionInfo(
+            Restart, "restart", "Kills the framework's process, and starts its command again.")
+        {
+            Key = 'r',
+        })
+        {
+            Act = context => Change(SchedulerChange.Restart, "restarted", undo: null, context),
+        },
+        new(new ActionInfo(Kill, "kill", "Kills the framework's process and its children.")
+        {
+            Undo = UndoKind.Healing,
+            Key = 'k',
+        })
+        {
+            Act = context => Change(SchedulerChange.Kill, "killed", Restart, context),
+        },
+        new(new ActionInfo(Pause, "pause", "Sends SIGSTOP to the framework's process.")
+        {
+            Undo = UndoKind.Healing,
+            Key = 'p',
+        })
+        {
+            Act = context => Change(SchedulerChange.Pause, "paused", Resume, context),
+        },
+        new(new ActionInfo(Resume, "resume", "Sends SIGCONT to the framework's process.")
+        {
+            Danger = Danger.None,
+            Key = 'c',
+        })
+        {
+            Act = context => Change(SchedulerChange.Resume, "resumed", undo: null, context),
+        },
+        new(new ActionInfo(
+            Replay,
+            "play again",
+            "Starts a fresh cluster and the framework's command, and plays the story that failed "
+            + "last, or else the newest one.")
+        {
+            Parameters =
+            [
+                new(Story, ParameterType.Integer, "the number of another story")
+                {
+                    IsPositional = true,
+                },
+            ],
+            Key = '.',
+        })
+        {
+            Act = ReplayStory,
+        },
+    ];
+
+    private static ActionOutcome Change(
+        SchedulerChange change, string participle, string? undo, ActionContext context)
+    {
+        if (context.Simulator.AskHost(new Effect.ChangeScheduler(change)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return ActionOutcome.Done($"scheduler {participle}") with { UndoAction = undo };
+    }
+
+    private static ActionOutcome ReplayStory(ActionContext context)
+    {
+        long? story = context.Arguments.Has(Story) ? context.Arguments.Integer(Story) : null;
+        var refusal = context.Simulator.AskHost(new Effect.ReplayStory(story));
+        return refusal ?? ActionOutcome.Done("a fresh cluster starts");
+    }
+}
+
+internal enum SchedulerChange
+{
+    Restart,
+    Kill,
+    Pause,
+    Resume,
+}

@@ -1,0 +1,101 @@
+namespace MesosMock.Simulation.Stories;
+
+/// <summary>Tells each story which other actions a test of it needs: those that were in force at
+/// its start, those that ended them, and jumps in time.</summary>
+internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDraft> stories)
+{
+    // Each action checks all of these again. Beyond this number, the oldest is forgotten.
+    private const int LastingMax = 64;
+
+    // These change the cluster for good.
+    private static readonly string[] PermanentActions =
+    [
+        "agents add", "agents gone", "agents new-id", "agents remove", "agents reconfigure",
+        "agents oversubscribe",
+    ];
+
+    private readonly List<PastAction> _lasting = [];
+
+    public void BeforeAction() => _lasting.RemoveAll(past => !IsInForce(past));
+
+    /// <summary>An action has run, and its story has begun if it has one.</summary>
+    public void AfterAction(ActionResult result)
+    {
+        if (!simulator.Journal.IsKept)
+        {
+            return;
+        }
+
+        if (simulator.Actions.History.Newest is not { } done || done.Result != result)
+        {
+            // The history has no questions, which change nothing.
+            return;
+        }
+
+        if (stories is [.., var own] && own.Head.Sequence == result.Sequence)
+        {
+            _lasting.ForEach(past => own.Relate(past.Result.Sequence));
+        }
+
+        RelateToEarlierStories(done);
+        _lasting.Add(done);
+        if (_lasting.Count > LastingMax)
+        {
+            _lasting.RemoveAt(0);
+        }
+    }
+
+    private void RelateToEarlierStories(PastAction done)
+    {
+        var ended = _lasting.Where(past => !IsInForce(past))
+            .Select(past => past.Result.Sequence)
+            .ToList();
+        var isOfTime = done.Info.Noun == "time";
+        foreach (var story in stories)
+        {
+            var hasFailedWithoutIt = story.End.Judgement.Verdict == Verdict.Fail;
+            if (hasFailedWithoutIt)
+            {
+                continue;
+            }
+
+            var changesItsCourse = story.IsFollowed && (isOfTime || ended.Exists(story.IsRelated));
+            if (changesItsCourse || ended.Contains(story.Head.Sequence))
+            {
+                story.Relate(done.Result.Sequence);
+            }
+        }
+    }
+
+    private bool IsInForce(PastAction past)
+    {
+        if (past.IsDone)
+        {
+            return false;
+        }
+
+        if (PermanentActions.Contains(past.Info.Name))
+        {
+            return true;
+        }
+
+        // A repair can be undone, too, but leaves nothing in force.
+        if (past.Info.Danger == Danger.None || past.Result.UndoAction is not { } undoLine)
+        {
+            return false;
+        }
+
+        if (past.Info.Noun == SchedulerActions.Noun)
+        {
+            return simulator.Observers.Scheduler.View is { IsStopped: true };
+        }
+
+        if (past.IsInEffect is { } isInEffect)
+        {
+            return isInEffect();
+        }
+
+        var undoRefusal = simulator.Actions.Check(undoLine)[0];
+        return undoRefusal is null;
+    }
+}

@@ -1,0 +1,60 @@
+namespace MesosMock.Simulation.Stories;
+
+/// <summary>The story that an export or a replay takes.</summary>
+/// <param name="Sequence">The number of its action.</param>
+/// <param name="Title">A few words that name it.</param>
+internal sealed record StoryChoice(long Sequence, string Title)
+{
+    /// <summary>The newest story that went wrong, or else the one that was played again.</summary>
+    /// <returns>Null if there is neither.</returns>
+    public static StoryChoice? FindFailed(ClusterView view)
+    {
+        var failed = view.Stories.LastOrDefault(HasGoneWrong);
+        if (view.Scheduler?.Played is { } played)
+        {
+            var hasNewerFailure = failed is not null && failed.Sequence > played.LastEntry;
+            if (!hasNewerFailure)
+            {
+                return new StoryChoice(played.FirstEntry, played.Title);
+            }
+        }
+
+        if (failed is null)
+        {
+            return null;
+        }
+
+        // An action that came when the problem had lasted already is not its cause.
+        var cause = view.Stories.FirstOrDefault(story => story.Sequence < failed.Sequence
+            && failed.Overlaps.Contains(story.Sequence)
+            && HasLastingProblem(story));
+        return Of(cause ?? failed);
+    }
+
+    public static StoryChoice Of(ActionStory story) => new(story.Sequence, story.Effect);
+
+    /// <summary>A story, and the others that may have a part in its outcome, the oldest first.
+    /// </summary>
+    public static IReadOnlyList<ActionStory> WithOverlapping(ActionStory story, ClusterView view)
+    {
+        IEnumerable<long> overlaps = story.Overlaps;
+        if (HasLastingProblem(story))
+        {
+            overlaps = overlaps.Where(other => other < story.Sequence);
+        }
+
+        var chosen = overlaps.Append(story.Sequence).ToHashSet();
+        return [.. view.Stories.Where(other => chosen.Contains(other.Sequence))];
+    }
+
+    private static bool HasGoneWrong(ActionStory story)
+    {
+        // An older mock does not say what was in force, so its stories cannot stand alone.
+        var isOfOlderMock = story.Judgement is null;
+        var endsBadly = story.Outcome is StoryOutcome.Failed or StoryOutcome.Disturbed;
+        return !isOfOlderMock && (endsBadly || HasLastingProblem(story));
+    }
+
+    private static bool HasLastingProblem(ActionStory story) =>
+        story.Unmended is { } problem && problem.Length >= LastingProblem.LengthMin;
+}

@@ -1,0 +1,27 @@
+namespace MesosMock.Simulation.Transfer;
+
+/// <summary>Copies the framework's process, property by property.</summary>
+internal static class SchedulerCopies
+{
+    public static SchedulerView Of(ViewCodec codec, SchedulerView? source) =>
+        new(codec.Text(source?.Command))
+        {
+            State = codec.Number(source?.State),
+            ExitCode = codec.NumberOrNull(source?.ExitCode),
+            Output = codec.List(source?.Output, CopyLine),
+            LastLines = codec.List(source?.LastLines, (part, line) => part.Text(line, "line")),
+            Played = codec.PartOrNull(source?.Played, CopyPlayed),
+        };
+
+    private static OutputLine CopyLine(ViewCodec codec, OutputLine? source) => new(
+        codec.Number(source?.Number),
+        codec.Number(source?.Source),
+        codec.Text(source?.Text));
+
+    private static PlayedScenario CopyPlayed(ViewCodec codec, PlayedScenario? source) =>
+        new(codec.Text(source?.Title), codec.Text(source?.Body))
+        {
+            FirstEntry = codec.Number(source?.FirstEntry),
+            LastEntry = codec.Number(source?.LastEntry),
+        };
+}

@@ -1,0 +1,62 @@
+namespace MesosMock.Simulation.Views;
+
+/// <summary>The process of the framework that <c>mesosmock -- COMMAND</c> runs. Immutable.
+/// </summary>
+/// <param name="Command">The command as a line of a shell, with its placeholders.</param>
+internal sealed record SchedulerView(string Command)
+{
+    public SchedulerState State { get; init; }
+
+    /// <summary>Null unless it has exited by itself.</summary>
+    public int? ExitCode { get; init; }
+
+    /// <summary>The newest lines of all its starts, safe for a terminal.</summary>
+    public IReadOnlyList<OutputLine> Output { get; init; } = [];
+
+    /// <summary>What it wrote last; empty unless it has exited by itself.</summary>
+    public IReadOnlyList<string> LastLines { get; init; } = [];
+
+    /// <summary>The replay or the failed check that came last on this cluster; null for none.
+    /// </summary>
+    public PlayedScenario? Played { get; init; }
+
+    /// <summary>Whether it stays away until somebody brings it back.</summary>
+    public bool IsStopped => State is SchedulerState.Paused or SchedulerState.Killed;
+}
+
+/// <summary>Snapshots have these numbers, so a new value goes to the end.</summary>
+internal enum SchedulerState
+{
+    Starting,
+    Running,
+    Paused,
+    Killed,
+    Exited,
+}
+
+/// <param name="Number">Counts the lines, from 1.</param>
+/// <param name="Source">Who wrote it.</param>
+/// <param name="Text">The line.</param>
+internal sealed record OutputLine(long Number, OutputSource Source, string Text);
+
+internal enum OutputSource
+{
+    Stdout,
+    Stderr,
+
+    /// <summary>The mock says that the process has started or ended.</summary>
+    Mock,
+}
+
+/// <summary>A scenario that stands for the stories which it has made. It still looks for the bug
+/// when they no longer show it.</summary>
+/// <param name="Title">A few words that name it.</param>
+/// <param name="Body">The file without its first comment, which says how to run it.</param>
+internal sealed record PlayedScenario(string Title, string Body)
+{
+    public long FirstEntry { get; init; }
+
+    public long LastEntry { get; init; } = long.MaxValue;
+
+    public bool HasMade(long story) => story >= FirstEntry && story <= LastEntry;
+}

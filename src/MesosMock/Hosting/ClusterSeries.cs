@@ -1,0 +1,80 @@
+using Microsoft.Extensions.Logging;
+
+namespace MesosMock.Hosting;
+
+/// <summary>The clusters of a run: the first one, and a fresh one for each replay.</summary>
+/// <param name="first">The first cluster, which this object ends.</param>
+/// <param name="settings">The configuration of the run.</param>
+/// <param name="console">Shows the current cluster; null in a headless run.</param>
+/// <param name="loggers">Creates the loggers.</param>
+internal sealed class ClusterSeries(
+    HostedCluster first, Settings settings, ConsoleHost? console, ILoggerFactory loggers)
+    : IAsyncDisposable
+{
+    private DemoRun? _demo;
+
+    public HostedCluster Current { get; private set; } = first;
+
+    public LiveConfiguration Configuration { get; } =
+        new(first.Server, LiveOptions.Of(settings.Cluster));
+
+    /// <summary>Starts the frameworks and shows the cluster, until the run ends.</summary>
+    /// <param name="end">Completes when the user ends the run.</param>
+    /// <returns>The internal error that has ended it; null for none.</returns>
+    public async Task<Exception?> ServeAsync(Task end)
+    {
+        Begin(replay: null);
+        while (true)
+        {
+            Task?[] reasons = [end, Current.Server.Fault, Current.ReplayAsked];
+            await Task.WhenAny(reasons.OfType<Task>());
+            if (Current.Server.Fault.IsCompleted)
+            {
+                return await Current.Server.Fault;
+            }
+
+            if (end.IsCompleted || Current.ReplayAsked is not { } replayAsked)
+            {
+                return null;
+            }
+
+            await ReplaceClusterAsync();
+            Begin(await replayAsked);
+        }
+    }
+
+    public ValueTask DisposeAsync() => EndClusterAsync();
+
+    private void Begin(PlayedScenario? replay)
+    {
+        _demo = new DemoRun(settings, Configuration, Current.Setup, loggers);
+        if (settings.IsDemo)
+        {
+            _demo.Start();
+        }
+
+        var log = console is null ? new FrameworkLog(loggers.CreateLogger("MesosMock")) : null;
+        Current.StartFramework(replay, log);
+
+        var server = Current.Server;
+        console?.OfferChecks(Current.Checks);
+        console?.OfferDemo(_demo.Start);
+        console?.Attach(server.Console, server.Traffic, server.Journal, Current.Setup.Masters[0]);
+    }
+
+    private async Task ReplaceClusterAsync()
+    {
+        var options = Current.OptionsOfSuccessor;
+        console?.Detach();
+        await EndClusterAsync();
+        Current = await HostedCluster.StartAsync(options, settings.Framework, loggers);
+        await Configuration.MoveToAsync(Current.Server);
+    }
+
+    private ValueTask EndClusterAsync()
+    {
+        _demo?.Dispose();
+        _demo = null;
+        return Current.DisposeAsync();
+    }
+}

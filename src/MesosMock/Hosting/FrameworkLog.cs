@@ -1,0 +1,59 @@
+using Microsoft.Extensions.Logging;
+
+namespace MesosMock.Hosting;
+
+/// <summary>Logs the framework's output in a run without a console.</summary>
+internal sealed partial class FrameworkLog(ILogger logger)
+{
+    // Of more lines at once only the newest are logged, so that they displace none of the mock's.
+    private const int BatchLinesMax = 200;
+
+    private long _lastLogged;
+
+    /// <param name="lines">The newest lines, of which some may be logged already.</param>
+    public void Write(IReadOnlyList<OutputLine> lines)
+    {
+        foreach (var line in lines.TakeLast(BatchLinesMax))
+        {
+            var expected = _lastLogged + 1;
+            if (line.Number < expected)
+            {
+                continue;
+            }
+
+            if (line.Number > expected)
+            {
+                LinesLeftOut(line.Number - expected);
+            }
+
+            if (line.Source == OutputSource.Mock)
+            {
+                ProcessChanged(line.Text);
+            }
+            else
+            {
+                ProcessWrote(line.Text);
+            }
+
+            _lastLogged = line.Number;
+        }
+    }
+
+    public void Write(CheckRun replay)
+    {
+        var verdict = CheckText.WordOf(replay.State);
+        ReplayEnded(verdict, replay.Sentence);
+    }
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "scheduler: {Text:l}")]
+    private partial void ProcessWrote(string text);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "scheduler {Change:l}")]
+    private partial void ProcessChanged(string change);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "scheduler wrote {Count} more lines")]
+    private partial void LinesLeftOut(long count);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "replay, {Verdict:l}: {Sentence:l}")]
+    private partial void ReplayEnded(string verdict, string sentence);
+}

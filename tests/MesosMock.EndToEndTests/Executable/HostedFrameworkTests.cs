@@ -1,0 +1,106 @@
+using System.Text.RegularExpressions;
+
+namespace MesosMock.EndToEndTests.Executable;
+
+/// <summary><c>mesosmock --headless -- COMMAND</c>.</summary>
+[Trait(Tier.Name, Tier.Native)]
+public sealed class HostedFrameworkTests
+{
+    [LinuxFact(Linux.Processes)]
+    public async Task A_command_that_cannot_start_gets_one_line()
+    {
+        using var folder = new TemporaryFolder();
+        var script = Path.Combine(folder.Path, "framework");
+
+        await AssertRefusedAsync(script, "there is no such program");
+        await AssertRefusedAsync(folder.Path, "it is a directory");
+        await File.WriteAllTextAsync(script, "#!/bin/sh\r\n");
+        await AssertRefusedAsync(script, "it is not executable");
+        await Programs.RunAsync(new("chmod", ["+x", script]));
+        await AssertRefusedAsync(script, "its first line ends with CR LF");
+        await File.WriteAllTextAsync(script, "#!/no/python\n");
+        await AssertRefusedAsync(script, "its interpreter /no/python does not exist");
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task Its_output_and_its_exit_are_logged_as_text()
+    {
+        await using var mock = await MockProcess.StartAsync(
+            "--", "sh", "-c", @"printf '\033[2Jat %s\n' $0; exit 7", "{url}");
+
+        await UntilLoggedAsync(mock, "scheduler exited with code 7");
+
+        Assert.Contains($"scheduler: at http://127.0.0.1:{mock.Port}", mock.Errors);
+        Assert.DoesNotContain('\e', mock.Errors);
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task Its_children_end_with_a_restart_a_replay_and_the_mock()
+    {
+        await using var mock = await MockProcess.StartAsync(
+            "--", "sh", "-c", "sleep 600 & echo child $! {port} {state_dir}; wait");
+        var pattern = $@"child (\d+) {mock.Port} (\S+)\n";
+
+        await UntilLoggedAsync(mock, pattern);
+        await mock.Control.DoAsync("scheduler restart");
+        await UntilLoggedAsync(mock, pattern, count: 2);
+        await mock.Control.DoAsync("scheduler replay");
+        await UntilLoggedAsync(mock, pattern, count: 3);
+        await mock.Control.DoAsync("scheduler pause");
+        var (code, _, log) = await mock.StopAsync("TERM");
+
+        Assert.Equal(0, code);
+        var starts = Regex.Matches(log, pattern);
+        Assert.Equal(starts[0].Groups[2].Value, starts[1].Groups[2].Value);
+        Assert.NotEqual(starts[0].Groups[2].Value, starts[2].Groups[2].Value);
+        var children = string.Join(',', starts.Select(start => start.Groups[1].Value));
+        await Patience.UntilAsync(async () =>
+        {
+            var left = await Programs.RunAsync(new("ps", ["-o", "args=", "-p", children]));
+            return left.Output.Contains("sleep 600") ? left.Output : null;
+        });
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_record_has_the_answers_of_the_process()
+    {
+        using var folder = new TemporaryFolder();
+        var record = Path.Combine(folder.Path, "run.log");
+        await using var mock =
+            await MockProcess.StartAsync("--record", record, "--", "sleep", "600");
+
+        await UntilLoggedAsync(mock, "scheduler started");
+        var (status, _) = await mock.Control.ActAsync("scheduler resume");
+        await mock.Control.DoAsync("scheduler kill", "scheduler replay");
+        await UntilLoggedAsync(mock, "scheduler started", count: 2);
+        await mock.StopAsync("TERM");
+
+        Assert.Equal(409, status);
+        Assert.Contains("scheduler kill", await File.ReadAllTextAsync(record));
+        Assert.Contains(": the same: ", (await MockCommand.RunAsync("replay", record)).Output);
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task Without_a_command_the_actions_say_how_to_give_one()
+    {
+        await using var mock = await MockProcess.StartAsync();
+
+        var (status, body) = await mock.Control.ActAsync("scheduler replay");
+
+        Assert.Equal(409, status);
+        Assert.Contains("mesosmock -- ", body.GetProperty("error").GetString());
+    }
+
+    private static async Task AssertRefusedAsync(string program, string reason)
+    {
+        var (code, _, errors) = await MockProcess.RunAsync("--port", "0", "--", program);
+
+        Assert.Equal(2, code);
+        var line = Assert.Single(errors.TrimEnd().Split('\n'));
+        Assert.StartsWith($"cannot start {program}: {reason}", line);
+    }
+
+    private static Task UntilLoggedAsync(MockProcess mock, string pattern, int count = 1) =>
+        Patience.UntilAsync(() => Task.FromResult(
+            Regex.Count(mock.Errors, pattern) >= count ? null : $"no {pattern} in {mock.Errors}"));
+}

@@ -1,0 +1,115 @@
+using MesosMock.Tests.Grading;
+
+namespace MesosMock.Tests.Console;
+
+/// <summary>The console of a mock that runs the framework.</summary>
+public sealed class SchedulerConsoleTests
+{
+    private const string Fail = "tasks force task({task}) FAILED";
+
+    internal static readonly SchedulerView Running = new("./fw '{url}'")
+    {
+        State = SchedulerState.Running,
+        Output = [new(1, OutputSource.Mock, "started"), new(2, OutputSource.Stdout, "hello")],
+    };
+
+    private static readonly SchedulerView Crashed = Running with
+    {
+        State = SchedulerState.Exited,
+        ExitCode = 1,
+        LastLines = ["KeyError: 'TASK_FAILED'"],
+    };
+
+    private readonly PlayedConsole _console = new(bug: Bug.GivesUpAtFailure);
+
+    public SchedulerConsoleTests() => Show(Running);
+
+    [Fact]
+    public void The_story_of_a_crash_has_the_last_lines_and_the_exit()
+    {
+        Crash();
+
+        var story = Assert.Single(_console.Run.Stories);
+        Assert.Equal(StoryOutcome.Failed, story.Outcome);
+        Assert.Equal("KeyError: 'TASK_FAILED'", story.Steps[^1].Text);
+        Assert.Contains("│ KeyError: 'TASK_FAILED'", _console.Screen);
+        Assert.Contains("the process has exited with code 1", _console.Screen);
+        Assert.Contains(". plays this again", _console.Screen);
+    }
+
+    [Fact]
+    public void A_crash_without_an_action_is_shown_too()
+    {
+        Show(Crashed);
+
+        Assert.Contains("│ KeyError: 'TASK_FAILED'", _console.Screen);
+    }
+
+    [Fact]
+    public void A_process_that_the_user_has_killed_is_not_to_blame()
+    {
+        _console.Run.Act(Fail, 0);
+        Show(Running with { State = SchedulerState.Killed });
+
+        Assert.Equal(Verdict.Unclear, _console.Run.Wait(200).Judgement?.Verdict);
+        Assert.Contains("scheduler killed", _console.Screen);
+    }
+
+    [Fact]
+    public void The_export_names_the_command_and_has_none_of_its_output()
+    {
+        Crash();
+
+        var text = _console.Run.ExportFailed();
+
+        Assert.Contains("scenario run a.toml -- ./fw '{url}'", text);
+        Assert.DoesNotContain("KeyError", text);
+    }
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("all", false)]
+    public void The_form_takes_the_failed_story_or_all_actions(string typed, bool isOneStory)
+    {
+        Crash();
+
+        var wishes = _console.Terminal.Press("E", "Tab").Type(typed).Press("Enter").Wishes();
+
+        var source = Assert.IsType<Intent.Export>(Assert.Single(wishes)).Source;
+        Assert.Equal(isOneStory ? _console.Run.Stories[0].Sequence : null, source.Story);
+    }
+
+    [Theory]
+    [InlineData(".", "scheduler replay")]
+    [InlineData("P r", "scheduler restart")]
+    [InlineData("P k", "scheduler kill")]
+    [InlineData("P p", "scheduler pause")]
+    public void A_key_acts_on_the_process(string keys, string line) =>
+        Assert.Equal([line], _console.Press(keys).Lines);
+
+    [Fact]
+    public void The_list_of_stories_plays_the_selected_one_again()
+    {
+        var older = _console.Run.Act("frameworks disconnect all", 20);
+        Crash();
+
+        _console.Press("W End .");
+
+        Assert.Equal([$"scheduler replay {older.Sequence}"], _console.Lines);
+    }
+
+    [Fact]
+    public void The_output_has_a_pane() => Assert.Contains("hello", _console.Press("o").Screen);
+
+    private void Crash()
+    {
+        _console.Run.Act(Fail, 1);
+        Show(Crashed);
+    }
+
+    private void Show(SchedulerView view)
+    {
+        _console.Run.Cluster.Simulator.Observers.Scheduler.Update(view);
+        _console.Wait(1);
+    }
+}

@@ -1,0 +1,80 @@
+using MesosMock.Tests.Grading;
+
+namespace MesosMock.Tests.Stories;
+
+/// <summary>The export of one story has what was in force then, and nothing else.</summary>
+public sealed class StoryExportTests
+{
+    private const string Fail = "tasks force task({task}) FAILED";
+    private const string Drop = "tasks force task({task}) DROPPED";
+
+    [Theory]
+    [InlineData($"{Fail}@20;master failover@40;{Drop}@20", "DROPPED")]
+    [InlineData($"{Drop}@20;frameworks disconnect all@20", "DROPPED")]
+    [InlineData($"{Drop}@200;{Fail}@20", "DROPPED")]
+    [InlineData($"agents partition agent(S1)@100;{Drop}@20", "DROPPED")]
+    [InlineData($"agents kill agent(S1)@30;undo@30;{Drop}@20", "DROPPED")]
+    [InlineData($"fault add update.duplicate@30;panic@30;{Drop}@20", "DROPPED")]
+    [InlineData($"agents kill agent(S1)@30;{Fail}@20;{Drop}@20", "agents kill;DROPPED")]
+    [InlineData($"agents add 1@30;{Drop}@20", "agents add;DROPPED")]
+    [InlineData($"fault add update.duplicate@30;{Drop}@20", "update.duplicate;DROPPED")]
+    [InlineData($"offers withhold all@30;{Drop}@20;panic@20", "withhold;DROPPED;panic")]
+    public void It_has_the_actions_that_the_failure_needs(string lines, string expected)
+    {
+        var steps = ActionsOf(Play(lines).ExportFailed());
+
+        var words = expected.Split(';');
+        Assert.True(steps.Length == words.Length, string.Join("; ", steps.Select(one => one.Text)));
+        Assert.All(words.Zip(steps), pair => Assert.Contains(pair.First, pair.Second.Text));
+    }
+
+    [Theory]
+    [InlineData("agents add 1@600", 15)]
+    [InlineData("agents partition agent(S1) --return-after 2m@90", 90)]
+    public void A_pause_is_cut_unless_a_fault_counts_down_in_it(string before, int seconds)
+    {
+        var steps = ActionsOf(Play($"{before};{Drop}@20").ExportFailed());
+
+        Assert.Equal(TimeSpan.FromSeconds(seconds), steps[1].After);
+    }
+
+    [Theory]
+    [InlineData("scheduler restart@10", "restart", 0)]
+    [InlineData("scheduler kill@10;scheduler restart@10", "restart", 10)]
+    [InlineData("scheduler pause@12;undo@10", "pause", 12)]
+    [InlineData("scheduler pause@100", "pause", 30)]
+    public void A_stop_of_the_process_and_its_end_are_one_step(string lines, string line, int down)
+    {
+        var step = Assert.Single(ActionsOf(Play(lines).Export()));
+
+        Assert.Equal([line], step.Lines);
+        Assert.Equal(TimeSpan.FromSeconds(down), step.Down);
+    }
+
+    [Fact]
+    public void No_story_is_chosen_if_none_has_failed()
+    {
+        var run = Play($"{Fail}@20");
+
+        Assert.Equal(StoryOutcome.Recovered, Assert.Single(run.Stories).Outcome);
+        Assert.Null(StoryChoice.FindFailed(run.Cluster.View));
+    }
+
+    private static HandRun Play(string lines)
+    {
+        var run = new HandRun(Bug.IgnoresDropped);
+        foreach (var parts in lines.Split(';').Select(line => line.Split('@')))
+        {
+            run.Act(parts[0], double.Parse(parts[1]));
+        }
+
+        return run;
+    }
+
+    private static Step[] ActionsOf(string text)
+    {
+        var loaded = ScenarioReader.Read("a.toml", text, ScenarioOverrides.None);
+        Assert.Empty(loaded.Problems);
+        return [.. loaded.Scenario!.Steps.Where(step => step.Verb == Verb.Do)]; // no problem
+    }
+}
