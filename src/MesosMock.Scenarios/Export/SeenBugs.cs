@@ -74,6 +74,14 @@ internal sealed class SeenBugs
         }
 
         LastPause = FindLastPause(lastStepAt, run, isPart);
+        var hasLateCrash = scope.IsWholeRun && StoryChoice.HasCrashedOutsideStories(view);
+        var streamEnd = framework?.DisconnectedAt ?? framework?.UnregisteredAt;
+        if (hasLateCrash && streamEnd is { } goneAt)
+        {
+            _frameworkLeftAt = goneAt;
+            LastPause = Durations.Max(Pad(goneAt - lastStepAt), LastPause);
+        }
+
         if (Obstacle is not null)
         {
             // The obstacle lasts about as long as the user has watched it.

@@ -29,10 +29,9 @@ internal sealed class SchedulerHost(IReadOnlyList<string> command, TimeProvider 
 
     public string? Replay(ClusterView view, IClusterJournal journal, long? story)
     {
-        var newest = view.Stories is [.., var last] ? last : null;
         var source = new ScenarioSource(Path: "", view, journal, Marked: new HashSet<long>())
         {
-            Story = story ?? StoryChoice.FindFailed(view)?.Sequence ?? newest?.Sequence,
+            Story = story ?? StoryChoice.FindFailed(view)?.Sequence,
         };
         var (scenario, problem) = ScenarioWriter.Write(source);
         if (scenario is not null)
@@ -40,7 +39,8 @@ internal sealed class SchedulerHost(IReadOnlyList<string> command, TimeProvider 
             return Replay(new PlayedScenario(scenario.What, scenario.Body));
         }
 
-        return source.Story is null ? Replay(StartOnly) : problem;
+        var isUntouched = source.Story is null && view.Stories.Count == 0;
+        return isUntouched ? Replay(StartOnly) : problem;
     }
 
     /// <returns>Why the scenario cannot be played; null if a fresh cluster is about to start.

@@ -51,7 +51,8 @@ internal sealed class SchedulerProcess(
     {
         lock (_lock)
         {
-            _view = _view with { Played = played };
+            var kept = played with { HasSeenExit = _view.State == SchedulerState.Exited };
+            _view = _view with { Played = kept };
         }
     }
 

@@ -6,9 +6,14 @@ namespace MesosMock.Simulation.Stories;
 internal sealed record StoryChoice(long Sequence, string Title)
 {
     /// <summary>The newest story that went wrong, or else the one that was played again.</summary>
-    /// <returns>Null if there is neither.</returns>
+    /// <returns>Null if there is neither, or if only the whole run can explain a crash.</returns>
     public static StoryChoice? FindFailed(ClusterView view)
     {
+        if (HasCrashedOutsideStories(view))
+        {
+            return null;
+        }
+
         var failed = view.Stories.LastOrDefault(HasGoneWrong);
         if (view.Scheduler?.Played is { } played)
         {
@@ -45,6 +50,20 @@ internal sealed record StoryChoice(long Sequence, string Title)
 
         var chosen = overlaps.Append(story.Sequence).ToHashSet();
         return [.. view.Stories.Where(other => chosen.Contains(other.Sequence))];
+    }
+
+    /// <summary>Whether the framework's process has died while nothing was being judged.</summary>
+    public static bool HasCrashedOutsideStories(ClusterView view)
+    {
+        if (view.Scheduler is not { State: SchedulerState.Exited, ExitCode: not 0 } scheduler)
+        {
+            return false;
+        }
+
+        var isInStory = view.Stories.Any(
+            story => story.Judgement?.Problem?.Kind == ProblemKind.ProcessEnded);
+        var isInScenario = scheduler.Played is { HasSeenExit: true };
+        return !isInStory && !isInScenario;
     }
 
     private static bool HasGoneWrong(ActionStory story)

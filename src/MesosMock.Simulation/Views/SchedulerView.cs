@@ -58,5 +58,8 @@ internal sealed record PlayedScenario(string Title, string Body)
 
     public long LastEntry { get; init; } = long.MaxValue;
 
+    /// <summary>Whether the process had exited when it ended.</summary>
+    public bool HasSeenExit { get; init; }
+
     public bool HasMade(long story) => story >= FirstEntry && story <= LastEntry;
 }

@@ -46,6 +46,21 @@ public sealed class SchedulerConsoleTests
     }
 
     [Fact]
+    public void The_export_waits_for_a_crash_that_came_long_after_the_last_story()
+    {
+        _console.Run.Act("agents add 1", 100);
+        var simulator = _console.Run.Cluster.Simulator;
+
+        // A line that is run as a part of another action gets no story.
+        simulator.Actions.Run("tasks force all FAILED", sequence: 0);
+        _console.Wait(1);
+        Show(Crashed);
+
+        Assert.Null(StoryChoice.FindFailed(_console.Run.Cluster.View));
+        Assert.Matches("after = \"12[0-9]s\", expect", _console.Run.Export());
+    }
+
+    [Fact]
     public void A_process_that_the_user_has_killed_is_not_to_blame()
     {
         _console.Run.Act(Fail, 0);

@@ -54,7 +54,7 @@ internal static class SchedulerActions
             Replay,
             "play again",
             "Starts a fresh cluster and the framework's command, and plays the story that failed "
-            + "last, or else the newest one.")
+            + "last, or else all actions.")
         {
             Parameters =
             [
