@@ -37,7 +37,7 @@ public sealed partial class PageTests
     public void What_the_readme_repeats_of_the_manual_is_the_same()
     {
         var blocks = Pages.Blocks.Where(block => block.OtherTest
-                is not (null or "PictureTests" or "ReadmeScriptTests"))
+                is not (null or "FirstCommandTests" or "ReadmeScriptTests"))
             .ToLookup(block => block.Page == "README.md");
 
         var different = blocks[true].Where(block => !blocks[false].Any(original =>
@@ -48,7 +48,7 @@ public sealed partial class PageTests
         Assert.Empty(different.Select(block => block.Place));
     }
 
-    /// <summary>PictureTests runs its first line.</summary>
+    /// <summary>FirstCommandTests runs its first line.</summary>
     [Fact]
     public void The_rest_of_the_first_block_of_the_readme_is_run_by_CI_or_the_tests_of_installing()
     {

@@ -12,6 +12,10 @@ internal static class KeysCommand
 {
     private const int Agents = 10_000;
 
+    // A framework that prints 100,000 lines of 80 characters a second.
+    private const string Flood =
+        "while :; do sleep 0.1 & yes $(printf %080d 0) | head -n 10000; wait; done";
+
     private static readonly string[] ListMoves = ["j", "j", "k", "NPage", "PPage"];
     private static readonly string[] BoardMoves = ["l", "j", "l", "k", "h"];
     private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(5);
@@ -19,13 +23,14 @@ internal static class KeysCommand
     public static async Task<int> RunAsync(IReadOnlyList<string> words, CancellationToken ending)
     {
         var arguments = new Arguments(
-            words, "--server", "--beside", "--tasks", "--keys", "--board");
+            words, "--server", "--beside", "--tasks", "--keys", "--board", "--flood");
+        string[] more = arguments.Flag("--flood") ? ["--", "sh", "-c", Flood] : [];
         var (pane, moves) = arguments.Flag("--board") ? ("1", BoardMoves) : ("4", ListMoves);
         var tasks = arguments.Count("--tasks", 200_000);
         var keys = arguments.Count("--keys", 300);
-        await using var own = await Side.StartAsync(arguments.Server, tasks, pane, ending);
+        await using var own = await Side.StartAsync(arguments.Server, tasks, pane, more, ending);
         await using var beside = arguments.Text("--beside", "") is { Length: > 0 } path
-            ? await Side.StartAsync(path, tasks, pane, ending)
+            ? await Side.StartAsync(path, tasks, pane, more, ending)
             : null;
         await Task.Delay(SettleTime, ending);
 
@@ -57,10 +62,10 @@ internal static class KeysCommand
         public Latencies Times { get; } = new();
 
         public static async Task<Side> StartAsync(
-            string path, int tasks, string pane, CancellationToken ending)
+            string path, int tasks, string pane, string[] more, CancellationToken ending)
         {
             var options = new TargetOptions { Agents = Agents, FramesPerSecondMax = 30 };
-            var mock = await ConsoleProcess.StartAsync(path, options, isHeadless: false);
+            var mock = await ConsoleProcess.StartAsync(path, options, isHeadless: false, more);
             var session = await Filling.RunAsync(mock, tasks, ending);
             mock.Press(pane);
             return new(mock, session, mock.Attach());

@@ -35,10 +35,11 @@ internal sealed class ConsoleProcess : ITarget
     /// <param name="path">Its executable.</param>
     /// <param name="options">How it is configured; the port is chosen here.</param>
     /// <param name="isHeadless">Whether it draws nothing.</param>
+    /// <param name="more">Further arguments of the mock.</param>
     /// <exception cref="IOException">There is no tmux.</exception>
     /// <exception cref="TimeoutException">It does not listen in time.</exception>
     public static async Task<ConsoleProcess> StartAsync(
-        string path, TargetOptions options, bool isHeadless)
+        string path, TargetOptions options, bool isHeadless, params string[] more)
     {
         var endPoint = FreeEndPoint();
         var configuration = Path.GetTempFileName();
@@ -48,9 +49,11 @@ internal sealed class ConsoleProcess : ITarget
         try
         {
             _ = process.Tmux(
+            [
                 "-f", "/dev/null", "new-session", "-d", "-x", "200", "-y", "60",
                 "env", "LC_ALL=C.UTF-8", path, "run", "--config", configuration,
-                isHeadless ? "--headless" : "--color=true");
+                isHeadless ? "--headless" : "--color=true", .. more,
+            ]);
             var pid = process.Tmux("list-panes", "-F", "#{pane_pid}");
             process.Id = int.Parse(pid, CultureInfo.InvariantCulture);
             await process.WaitUntilItListensAsync();

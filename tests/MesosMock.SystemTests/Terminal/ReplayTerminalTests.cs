@@ -1,37 +1,45 @@
+using System.Xml.Linq;
 using MesosMock.SystemTests.Recipes;
 
 namespace MesosMock.SystemTests.Terminal;
 
-/// <summary>From a crash of the Python sample to its test, in a terminal.</summary>
+/// <summary>From a crash of the Python sample to its test, in a terminal. The README's picture is
+/// made of these screens, and written to the file that MESOSMOCK_PICTURE names.</summary>
 public sealed class ReplayTerminalTests
 {
-    internal static readonly SampleBug CrashesAtDrop = new(
+    private static readonly SampleBug CrashesAtDrop = new(
         "crashed = state != \"TASK_FINISHED\" and",
         "crashed = {\"TASK_FINISHED\": False, \"TASK_FAILED\": True}[state] and",
         "KeyError: 'TASK_DROPPED'");
 
+    private readonly List<(string Screen, string Caption)> _scenes = [];
+
     [FactWith("tmux", "python3")]
     public async Task A_crash_is_red_until_the_code_is_fixed_and_its_export_agrees()
     {
-        await using var screen = await TmuxScreen.OpenAsync();
+        await using var screen = await TmuxScreen.OpenAsync(width: 116, height: 32);
         var framework = await StartAsync(screen, CrashesAtDrop.BrokenSource);
 
-        await screen.TypeAsync(":tasks force task(web-0) DROPPED\r");
-        await screen.WaitForAsync(CrashesAtDrop.Symptom);
+        await ShootAsync(screen, "▸● web", "mesosmock -- python3 framework.py");
+        await screen.PressAsync("f", "d");
+        await ShootAsync(screen, CrashesAtDrop.Symptom, "f d drops a task: the framework crashes");
         await screen.PressAsync(".");
         await screen.WaitForAsync("replay, fail: the process has exited with code 1");
         File.Move(framework, $"{framework}.broken");
         await File.WriteAllTextAsync(framework, Recipe.TextOf(CrashesAtDrop.Sample));
         await screen.PressAsync(".");
-        await screen.WaitForAsync("replay, pass");
+        await ShootAsync(screen, "replay, playing", "Fix the code; . plays the story again");
+        await ShootAsync(screen, "replay, pass", "The fixed framework recovers");
         await screen.PressAsync("E", "Enter");
-        await screen.WaitForAsync("mesosmock scenario run scenario.toml -- python3 framework.py");
+        await ShootAsync(screen, "scenario.toml -- python3 framework.py", "E keeps it as a test");
 
         var file = Path.Combine(screen.Folder, "scenario.toml");
         var runs = await Task.WhenAll(new[] { $"{framework}.broken", framework }.Select(script =>
             Programs.RunAsync(
                 new(MockProgram.Path, ["scenario", "run", file, "--", "python3", script]))));
         Assert.Equal([1, 0], runs.Select(run => run.ExitCode));
+        var picture = ScreenPicture.Draw(_scenes);
+        Assert.Equal(CaptionsOf(picture), CaptionsOf(await File.ReadAllTextAsync(PathOf(picture))));
     }
 
     [FactWith("tmux", "python3")]
@@ -52,12 +60,34 @@ public sealed class ReplayTerminalTests
         await screen.WaitForAsync("replay, pass");
     }
 
+    /// <summary>The README's picture, after it was written anew if that was asked for.</summary>
+    private static string PathOf(string picture)
+    {
+        if (Environment.GetEnvironmentVariable("MESOSMOCK_PICTURE") is not { Length: > 0 } path)
+        {
+            return Path.Combine(Checkout.Root, "docs", "console.svg");
+        }
+
+        File.WriteAllText(path, picture);
+        return path;
+    }
+
+    private static IEnumerable<string> CaptionsOf(string picture) =>
+        XDocument.Parse(picture).Descendants().Where(one => one.Name.LocalName == "g")
+            .Select(scene => scene.Elements().Last().Value);
+
+    private async Task ShootAsync(TmuxScreen screen, string text, string caption)
+    {
+        await screen.WaitForAsync(text);
+        _scenes.Add((await screen.CaptureAsync(), caption));
+    }
+
     private static async Task<string> StartAsync(TmuxScreen screen, string source)
     {
         var framework = Path.Combine(screen.Folder, "framework.py");
         await File.WriteAllTextAsync(framework, source);
         await screen.EnterAsync($"cd {screen.Folder}");
-        await screen.StartMockAsync("-- python3 framework.py");
+        await screen.StartMockAsync("--seed 7 --color true -- python3 framework.py");
         await screen.WaitForAsync("3 running");
         return framework;
     }

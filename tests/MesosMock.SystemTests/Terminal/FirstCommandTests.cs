@@ -1,0 +1,43 @@
+using MesosMock.SystemTests.Packages;
+
+namespace MesosMock.SystemTests.Terminal;
+
+/// <summary>The README's first command with its keys.</summary>
+public sealed class FirstCommandTests
+{
+    [FactWith("tmux")]
+    public async Task The_first_command_of_the_readme_shows_a_recovery()
+    {
+        await using var screen = await TmuxScreen.OpenAsync(width: 116, height: 26);
+        var command = Pages.Blocks.Single(block => block.OtherTest == nameof(FirstCommandTests))
+            .Lines[0].Replace(" -- ", $" --no-build -c {PackageFolder.Configuration} -- ");
+        await screen.EnterAsync($"cd {Checkout.Root}; {command} --port 0 --seed 7 --color true");
+        var port = await screen.WaitForMatchAsync(@"MesosMock  http://127\.0\.0\.1:(\d+)\s");
+        using var control = new RawControl(int.Parse(port.Groups[1].Value));
+
+        await WaitAsync(control, "count(task(web-*,api,db,state=RUNNING)) == 5");
+        await CutOffAgentAsync(screen);
+        await screen.PressAsync("q");
+        await screen.WaitForAsync("loses its master");
+        await screen.PressAsync("y");
+        await screen.WaitForPromptAsync();
+    }
+
+    private static async Task WaitAsync(RawControl control, string expression)
+    {
+        var (status, body) = await control.PostAsync(
+            "wait", $$"""{"expr":"{{expression}}","after":0,"timeout":"2m"}""");
+        Assert.True(status == 200, $"{expression}: {body}");
+    }
+
+    /// <summary>The cursor is on the oldest task, wherever the framework has put that.</summary>
+    private static async Task CutOffAgentAsync(TmuxScreen screen)
+    {
+        await screen.WaitForMatchAsync(@"(?s)▸● (web|api|db).*offer \d");
+        await screen.PressAsync("c");
+        await screen.WaitForMatchAsync("(?s)CUT OFF.*told demo: .*UNREACHABLE.*demo launched");
+        await screen.WaitForAsync("✓ recovered after");
+        await screen.PressAsync("u");
+        await screen.WaitForMatchAsync("(?s)demo killed.*✓ recovered after");
+    }
+}
