@@ -22,7 +22,11 @@ public sealed partial class FaultView
         Fired = rule.Fired;
         HealsAt = rule.HealsAt;
         Parameters = rule.Options.Parameters;
+        HasRunOut = rule.HasRunOut;
     }
+
+    /// <inheritdoc cref="FaultRule.HasRunOut"/>
+    internal bool HasRunOut { get; }
 
     /// <summary>Whether the rule applies to a task, as its target or a replacement task.</summary>
     /// <param name="task">The task.</param>

@@ -24,6 +24,8 @@ internal sealed class ConnOneWay : Fault, IActiveFault
         Parameters = [For, StartTimer],
     };
 
+    public override bool MayLinger => _silent.Count > 0;
+
     public override void Heal()
     {
         foreach (var stream in _silent.ToArray())

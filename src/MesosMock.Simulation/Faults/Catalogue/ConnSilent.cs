@@ -33,6 +33,8 @@ internal sealed class ConnSilent : Fault, IActiveFault, ICallFault
         Parameters = [For, Direction, Heartbeats, Events],
     };
 
+    public override bool MayLinger => _silent.Count > 0;
+
     public override Blocks BlocksNow(Framework framework) =>
         framework.StreamId is { } stream && _silent.Contains(stream)
             ? Blocks.Events

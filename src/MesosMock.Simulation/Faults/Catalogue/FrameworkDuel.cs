@@ -27,6 +27,8 @@ internal sealed class FrameworkDuel : Fault, IActiveFault
         Parameters = [StealFor, FlipEvery],
     };
 
+    public override bool MayLinger => _rivals.Count > 0;
+
     public override void Heal()
     {
         foreach (var rival in _rivals.ToArray())

@@ -56,6 +56,10 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
         Parameters = [Gap, AgentsBack, How, Election, Followers, Down, To],
     };
 
+    public override bool MayLinger => _pendingRestarts.Count > 0
+        || Simulator.Masters.IsRecovering
+        || Simulator.AgentTable.All.Any(LeaderElection.IsAwaited);
+
     private enum Answer
     {
         NoLeader,

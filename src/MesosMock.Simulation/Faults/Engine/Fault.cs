@@ -19,6 +19,9 @@ internal abstract class Fault
     /// <summary>Whether an earlier firing goes on to hit what frameworks try.</summary>
     public virtual bool IsActing => false;
 
+    /// <summary>Whether an earlier firing may still have an effect that healing ends.</summary>
+    public virtual bool MayLinger => this is not IActiveFault || IsActing;
+
     protected Simulator Simulator => Rule.Simulator;
 
     /// <summary>Called when its rule is armed, to start continuous effects.</summary>

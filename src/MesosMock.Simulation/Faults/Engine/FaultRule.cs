@@ -63,6 +63,9 @@ internal sealed class FaultRule
     /// <summary>Whether what it did is undone, and it does nothing more.</summary>
     public bool IsOver => State is FaultState.Healed or FaultState.Expired;
 
+    /// <summary>Whether it is spent, and has left nothing to heal.</summary>
+    public bool HasRunOut => State == FaultState.Spent && _timers.Count == 0 && !Fault.MayLinger;
+
     /// <summary>Whether it may hit something again.</summary>
     public bool GoesOn => State == FaultState.Armed || Fault.IsActing;
 
