@@ -1,7 +1,7 @@
 namespace MesosMock.Console.Commands;
 
 /// <summary>The end of a real task's stdout and stderr. It follows new lines until another line is
-/// selected.</summary>
+/// selected. Meanwhile older lines of stderr are folded, so that both ends are in sight.</summary>
 internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
@@ -15,6 +15,9 @@ internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
     private int _width;
     private bool _areRowsStale;
 
+    // The row with the heading of stderr.
+    private int _stderrRow;
+
     public override string Title
     {
         get
@@ -24,7 +27,23 @@ internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
         }
     }
 
-    public override int Count => _rows.Count;
+    public override int Count => _rows.Count - FoldedRows;
+
+    /// <summary>How many rows after the heading of stderr are left out.</summary>
+    private int FoldedRows
+    {
+        get
+        {
+            if (!_isFollowing || _output is null || IsSearching || Wanted.Length > 0)
+            {
+                return 0;
+            }
+
+            var stdoutRoom = Math.Min(_stderrRow, PageSize / 2);
+            var stderrRoom = Math.Max(2, PageSize - stdoutRoom);
+            return Math.Max(0, _rows.Count - _stderrRow - stderrRoom);
+        }
+    }
 
     /// <summary>The key that opens it, for a list or the board.</summary>
     /// <param name="selected">Gives the selected task; null if there is none.</param>
@@ -45,13 +64,21 @@ internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
         }
     }
 
-    public override void Write(int place, TextLine line) =>
-        line.Add(_rows[place].Tone, _rows[place].Text);
+    public override void Write(int place, TextLine line)
+    {
+        var (tone, text) = _rows[RowAt(place)];
+        line.Add(tone, text);
+        if (place == _stderrRow && FoldedRows > 0)
+        {
+            line.Add(Tone.Dim, $"  Up shows {Counts.Of(FoldedRows, "earlier line")}");
+        }
+    }
 
     public override void Select(int place)
     {
+        var row = RowAt(place);
         _isFollowing = place >= Count - 1;
-        base.Select(place);
+        base.Select(row);
     }
 
     public override void Synchronize()
@@ -85,6 +112,7 @@ internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
             Add(Tone.Dim, output.Sandbox);
             Add(Tone.Accent, output.Stdout.Length == 0 ? "stdout is empty" : "stdout");
             Add(Tone.Text, output.Stdout);
+            _stderrRow = _rows.Count;
             Add(Tone.Accent, output.Stderr.Length == 0 ? "stderr is empty" : "stderr");
             Add(Tone.Text, output.Stderr);
         }
@@ -97,6 +125,8 @@ internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
             _rows.AddRange(lines.Select(line => (tone, line)));
         }
     }
+
+    private int RowAt(int place) => place > _stderrRow ? place + FoldedRows : place;
 
     /// <summary>Follows the last row, or keeps the selection within the rows.</summary>
     private void UpdateSelection()
