@@ -47,7 +47,10 @@ public sealed class Cluster
         _simulator.Tasks.Ends.Launched,
         [.. _simulator.Tasks.Ends.Ends.Where(end => end.Value > 0)],
         _simulator.Tasks.Ends.Refused,
-        _simulator.Faults.FiredTotal);
+        _simulator.Faults.FiredTotal)
+    {
+        Actions = _simulator.Actions.History.Total,
+    };
 
     /// <summary>
     /// A snapshot of the cluster. Take it where commands are applied; read it on any thread.

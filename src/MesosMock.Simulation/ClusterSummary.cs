@@ -24,4 +24,8 @@ public sealed record ClusterSummary(
     long TasksLaunched,
     IReadOnlyList<KeyValuePair<TaskState, long>> TasksByEnd,
     long TasksRefused,
-    long FaultsFired);
+    long FaultsFired)
+{
+    /// <summary>Actions that were carried out; questions do not count.</summary>
+    internal long Actions { get; init; }
+}

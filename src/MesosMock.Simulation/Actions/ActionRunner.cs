@@ -212,8 +212,12 @@ internal sealed class ActionHistory
     /// <summary>Null before the first action.</summary>
     public PastAction? Newest { get; private set; }
 
+    /// <summary>The number of all actions, including those that are no longer kept.</summary>
+    public long Total { get; private set; }
+
     public void Add(PastAction past)
     {
+        Total++;
         Newest = past;
         if (_actions.Count == EntriesMax)
         {

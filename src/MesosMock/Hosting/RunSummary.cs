@@ -23,7 +23,20 @@ internal static class RunSummary
             CultureInfo.InvariantCulture,
             $"ran {uptime.TotalSeconds:F1} s: {Count(summary.FrameworksSeen, "framework")}; "
             + $"tasks: {string.Join(", ", tasks)}; "
-            + $"{Count(summary.FaultsFired, "fault")} fired; seed {summary.Seed}");
+            + $"{DescribeChaos(summary)}; seed {summary.Seed}");
+    }
+
+    /// <summary>Most actions break something without a fault rule.</summary>
+    private static string DescribeChaos(ClusterSummary summary)
+    {
+        var faults = $"{Count(summary.FaultsFired, "fault")} fired";
+        if (summary.Actions == 0)
+        {
+            return faults;
+        }
+
+        var actions = Count(summary.Actions, "action");
+        return summary.FaultsFired == 0 ? actions : $"{actions}, {faults}";
     }
 
     private static string Count(long count, string noun) =>
