@@ -146,7 +146,7 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     public void Refuse(string line, string reason)
     {
-        var effect = $"✖ {ShortId.Words(reason)}";
+        var effect = $"✖ {RefusalText.Of(reason)}";
         Show(new LastAction(ShortId.Shorten(line), effect, Undo: "", IsRefused: true));
     }
 

@@ -31,9 +31,19 @@ internal static class SpanText
         return Number(Math.Floor(span.TotalDays), "days");
     }
 
-    /// <summary>Exactly, as <c>90 s</c> or <c>2 min</c>.</summary>
+    /// <summary>Exactly, as <c>90 s</c>, <c>2 min</c> or <c>7 days</c>.</summary>
     public static string Exact(TimeSpan span)
     {
+        if (span.Ticks % TimeSpan.TicksPerDay == 0 && span.TotalDays >= 2)
+        {
+            return Number(span.TotalDays, "days");
+        }
+
+        if (span.Ticks % TimeSpan.TicksPerHour == 0 && span.TotalHours >= 2)
+        {
+            return Number(span.TotalHours, "h");
+        }
+
         var isWholeMinutes = span.Ticks % TimeSpan.TicksPerMinute == 0;
         return isWholeMinutes && span >= TimeSpan.FromMinutes(2)
             ? Number(span.TotalMinutes, "min")

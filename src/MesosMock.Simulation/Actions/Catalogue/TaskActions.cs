@@ -6,6 +6,9 @@ namespace MesosMock.Simulation.Actions;
 internal sealed class TaskAction(ActionInfo info)
     : TargetedAction<ClusterTask>(info with { Targets = TargetKind.Task }, NameOf, NameOf)
 {
+    /// <summary>Part of an answer, and so of the digests of released records.</summary>
+    public const string StateIsSent = "the state is told";
+
     private const string Grace = "grace";
     private const string State = "state";
     private const string Reason = "reason";
@@ -37,7 +40,7 @@ internal sealed class TaskAction(ActionInfo info)
             ],
             Danger = Danger.Lasting,
             Key = 'f',
-            WhyNoUndo = "the state is told",
+            WhyNoUndo = StateIsSent,
         })
         {
             Refuse = RefuseForce,

@@ -1,0 +1,9 @@
+namespace MesosMock.Console.Data;
+
+/// <summary>A refusal as the screen shows it. The answer itself keeps its released wording, since
+/// the digests of records cover it.</summary>
+internal static class RefusalText
+{
+    public static string Of(string reason) => ShortId.Words(reason)
+        .Replace(TaskAction.StateIsSent, "the update was sent", StringComparison.Ordinal);
+}
