@@ -97,6 +97,18 @@ internal sealed class RatioValues(TimeProvider time)
         return null;
     }
 
+    /// <summary>How often a ratio ends running services; empty if it does not, and null if it
+    /// cannot.</summary>
+    public string? IntervalOf(RatioRow row)
+    {
+        if (_view?.ServiceRatios.FirstOrDefault(ratio => ratio.Name == row.Key) is not { } found)
+        {
+            return null;
+        }
+
+        return found.Every is { } every ? DurationText.Format(every) : "";
+    }
+
     /// <summary>The permanent value that follows a temporary one.</summary>
     public string LastingOf(RatioRow row) => TextOf(TemporaryOf(row)?.Lasting ?? BeforeOf(row));
 
@@ -168,7 +180,7 @@ internal sealed class RatioValues(TimeProvider time)
 
     /// <summary>Sets a typed value, permanently or for a time. The time may follow a value:
     /// <c>50 for 30s</c>.</summary>
-    public void Type(RatioRow row, string text, string span, ConsoleContext context)
+    public void Type(RatioRow row, string text, string span, string every, ConsoleContext context)
     {
         var space = span.LastIndexOf(' ');
         var spanHasOwnValue = space > 0;
@@ -176,15 +188,16 @@ internal sealed class RatioValues(TimeProvider time)
         {
             var ownValue = span[..space].Replace(" for", "", StringComparison.Ordinal);
             var duration = span[(space + 1)..];
-            SetFromText(row, ownValue, duration, context);
+            SetFromText(row, ownValue, duration, every, context);
         }
         else
         {
-            SetFromText(row, text, span, context);
+            SetFromText(row, text, span, every, context);
         }
     }
 
-    private void SetFromText(RatioRow row, string text, string span, ConsoleContext context)
+    private void SetFromText(
+        RatioRow row, string text, string span, string every, ConsoleContext context)
     {
         if (_values[row.Key] is RatioValue.Share)
         {
@@ -195,7 +208,8 @@ internal sealed class RatioValues(TimeProvider time)
             }
 
             var value = (int)Math.Round(share * Whole);
-            if (span.Length == 0)
+            var keepsInterval = every == (IntervalOf(row) ?? "");
+            if (span.Length == 0 && keepsInterval)
             {
                 Set(row, value, context);
                 return;
@@ -218,8 +232,11 @@ internal sealed class RatioValues(TimeProvider time)
         }
 
         _valuesBeforeEdit.TryAdd(row.Key, _values[row.Key]);
-        context.Act(line);
+        context.Act(line + EveryOption(every));
     }
+
+    private static string EveryOption(string? every) =>
+        string.IsNullOrEmpty(every) ? "" : $" --every {ActionLexer.Quote(every)}";
 
     private static RatioValue.Share ToShare(int value) => new(value / (double)Whole);
 
@@ -251,7 +268,9 @@ internal sealed class RatioValues(TimeProvider time)
 
         var pairs = changes.Select(
             change => KeyValuePair.Create(change.Row.Key, change.Value.ToString()));
-        context.Act(ActionRequest.ToLine("ratio set", targets: null, pairs));
+        var every = changes.Select(change => IntervalOf(change.Row))
+            .FirstOrDefault(interval => !string.IsNullOrEmpty(interval));
+        context.Act(ActionRequest.ToLine("ratio set", targets: null, pairs) + EveryOption(every));
     }
 }
 

@@ -204,6 +204,13 @@ internal sealed class TaskLifecycle(Simulator simulator)
     public void EndEarly(ClusterTask task, TimeSpan after, Func<TaskStatusInfo> makeStatus) =>
         simulator.Timers.Set(new EarlyEnd(task, makeStatus), simulator.Now + after);
 
+    /// <summary>Ends a task in the state that a random draw has given it.</summary>
+    public void EndAsDrawn(ClusterTask task, double draw, TaskState end)
+    {
+        simulator.Journal.Draw("task_end", task, draw, end);
+        End(task, simulator.Reasons.StatusOfEnd(task, end, StateToReport(task, end)));
+    }
+
     /// <summary>A task disappears from its agent without a status update.</summary>
     public void Discard(ClusterTask task)
     {
@@ -276,6 +283,12 @@ internal sealed class TaskLifecycle(Simulator simulator)
         if (task.Stage == TaskStage.TemporarilyLost)
         {
             simulator.Tasks.ReleaseResources(task);
+        }
+
+        if (!task.Agent.IsRegistered)
+        {
+            // No record of the master changes, but the agent's snapshot lists what runs on.
+            task.Agent.Changed();
         }
 
         task.Stage = TaskStage.Ended;
@@ -396,8 +409,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
         }
 
         simulator.Tasks.Ends.CountDraw(end);
-        simulator.Journal.Draw("task_end", task, draw, end);
-        End(task, simulator.Reasons.StatusOfEnd(task, end, StateToReport(task, end)));
+        EndAsDrawn(task, draw, end);
     }
 
     private TaskState StateToReport(ClusterTask task, TaskState drawn)

@@ -30,6 +30,9 @@ internal sealed record EmulationSetting(
     /// <summary>Whether the setting belongs to <c>[emulation.agent]</c>, not to tasks.</summary>
     public bool IsOfAgents => Name.StartsWith("agent_", StringComparison.Ordinal);
 
+    /// <summary>Whether it is the share of tasks that end in some state.</summary>
+    public bool EndsTasks => IsShare && !IsOfAgents;
+
     /// <summary>The allowed values, for messages.</summary>
     public string Allowed => Kind switch
     {

@@ -9,6 +9,10 @@ internal sealed class SettingOverrides(Simulator simulator)
     private EmulationValues _configured = new(simulator.Options.TaskState, simulator.Options.Agent);
     private readonly SortedDictionary<string, Temporary> _temporary = new(StringComparer.Ordinal);
 
+    // The permanent ratios that also apply to services, by name, with their intervals.
+    private readonly Dictionary<string, TimeSpan> _lastingIntervals = [];
+    private readonly List<ServiceDraws> _serviceDraws = [];
+
     /// <summary>The settings that random draws are compared with.</summary>
     public EmulationValues Active => new(simulator.Ratios, simulator.AgentRatios);
 
@@ -24,23 +28,43 @@ internal sealed class SettingOverrides(Simulator simulator)
     public IEnumerable<(EmulationSetting Key, Instant Until)> Temporaries =>
         _temporary.Values.Select(timer => (timer.Change.Key, timer.Due));
 
+    /// <summary>The ratios that end running services now.</summary>
+    public IReadOnlyList<ServiceDraws> ServiceDraws => _serviceDraws;
+
+    public IEnumerable<ServiceRatio> ServiceRatios =>
+        TaskRatios.Select(key => new ServiceRatio(key.Name, ActiveIntervalOf(key)));
+
+    private static IEnumerable<EmulationSetting> TaskRatios =>
+        EmulationSettings.All.Where(key => key.EndsTasks);
+
+    /// <summary>How often a ratio ends services now; null if it does not.</summary>
+    public TimeSpan? ActiveIntervalOf(EmulationSetting key) =>
+        _temporary.TryGetValue(key.Name, out var timer) ? timer.Interval : LastingIntervalOf(key);
+
+    /// <summary>The same for its permanent value.</summary>
+    public TimeSpan? LastingIntervalOf(EmulationSetting key) =>
+        _lastingIntervals.TryGetValue(key.Name, out var interval) ? interval : null;
+
     /// <summary>Changes settings; the changes must be valid.</summary>
     /// <param name="changes">The changes.</param>
     /// <param name="span">How long they apply; null for permanently.</param>
-    public void Set(IReadOnlyList<SettingValue> changes, TimeSpan? span)
+    /// <param name="every">How often ratios of tasks end services; null for never.</param>
+    public void Set(IReadOnlyList<SettingValue> changes, TimeSpan? span, TimeSpan? every = null)
     {
         foreach (var (key, value) in changes)
         {
             EndTemporary(key);
+            var interval = key.EndsTasks && value is RatioValue.Share { Value: > 0 } ? every : null;
             if (span is { } time)
             {
-                var temporary = new Temporary(new SettingValue(key, value));
+                var temporary = new Temporary(new SettingValue(key, value), interval);
                 _temporary.Add(key.Name, temporary);
                 simulator.Timers.Set(temporary, simulator.Now + time);
             }
             else
             {
                 Lasting = key.Write(Lasting, value);
+                SetLastingInterval(key, interval);
             }
         }
 
@@ -67,6 +91,7 @@ internal sealed class SettingOverrides(Simulator simulator)
             else if (isNewToCluster)
             {
                 EndTemporary(key);
+                SetLastingInterval(key, interval: null);
             }
         }
 
@@ -77,6 +102,7 @@ internal sealed class SettingOverrides(Simulator simulator)
 
     public void Reset()
     {
+        _lastingIntervals.Clear();
         EndTemporaries();
         Lasting = _configured;
         Apply();
@@ -93,6 +119,31 @@ internal sealed class SettingOverrides(Simulator simulator)
         _temporary.Clear();
         Apply();
         return count;
+    }
+
+    /// <summary>Ends the permanent ratios that apply to services.</summary>
+    /// <returns>Their number.</returns>
+    public int EndServiceRatios()
+    {
+        List<SettingValue> changes = [];
+        foreach (var key in TaskRatios.Where(key => LastingIntervalOf(key) is not null))
+        {
+            // A higher value from the configuration might not fit beside the other ratios.
+            var share = Math.Min(key.Share(Lasting), key.Share(_configured));
+            changes.Add(new SettingValue(key, new RatioValue.Share(share)));
+        }
+
+        Set(changes, span: null);
+        return changes.Count;
+    }
+
+    private void SetLastingInterval(EmulationSetting key, TimeSpan? interval)
+    {
+        _lastingIntervals.Remove(key.Name);
+        if (interval is { } every)
+        {
+            _lastingIntervals.Add(key.Name, every);
+        }
     }
 
     private void EndTemporary(EmulationSetting key)
@@ -118,11 +169,41 @@ internal sealed class SettingOverrides(Simulator simulator)
 
         simulator.Ratios = ratios.Tasks;
         simulator.AgentRatios = ratios.Agents;
+        foreach (var key in TaskRatios)
+        {
+            ScheduleServiceDraws(key);
+        }
     }
 
-    private sealed class Temporary(SettingValue change) : Timer
+    /// <summary>A new value with the same interval waits for the next round.</summary>
+    private void ScheduleServiceDraws(EmulationSetting key)
+    {
+        var running = _serviceDraws.Find(draws => draws.Ratio == key);
+        var wanted = ActiveIntervalOf(key);
+        if (running?.Interval == wanted)
+        {
+            return;
+        }
+
+        if (running is not null)
+        {
+            simulator.Timers.Cancel(running);
+            _serviceDraws.Remove(running);
+        }
+
+        if (wanted is { } interval)
+        {
+            var draws = new ServiceDraws(key, interval);
+            _serviceDraws.Add(draws);
+            simulator.Timers.Set(draws, simulator.Now);
+        }
+    }
+
+    private sealed class Temporary(SettingValue change, TimeSpan? interval) : Timer
     {
         public SettingValue Change => change;
+
+        public TimeSpan? Interval => interval;
 
         public override void Fire(Simulator simulator)
         {

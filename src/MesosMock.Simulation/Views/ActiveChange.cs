@@ -76,9 +76,10 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
             return [];
         }
 
-        var subject = ids.Length == 1 ? ShortId.Shorten(ids[0]) : $"{ids.Length:N0} tasks";
+        var which = ids.Length == 1 ? $": {ShortId.Shorten(ids[0])}" : "";
+        var text = $"{Counts.Of(ids.Length, "task")} paused{which}";
         var line = $"tasks resume {SelectorWriter.Write(TargetKind.Task, ids)}";
-        return [new ActiveChange(ActiveChangeKind.Task, $"{subject} paused", line)];
+        return [new ActiveChange(ActiveChangeKind.Task, text, line)];
     }
 
     private static ActiveChange[] FindStoppedScheduler(SchedulerState? state) => state switch
@@ -112,7 +113,7 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
 
     private static bool IsActive(FaultView fault) => fault.State switch
     {
-        FaultState.Armed or FaultState.Spent => true,
+        FaultState.Armed or FaultState.Spent => !fault.HasRunOut,
         FaultState.Disarmed => fault.Fired > 0,
         _ => false,
     };
@@ -152,6 +153,11 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
             var text = value is RatioValue.Share { Value: var share }
                 ? string.Create(CultureInfo.InvariantCulture, $"{NameOf(name)} {share * 100:0.##}%")
                 : $"{name} {value}";
+            if (view.ServiceRatios.FirstOrDefault(ratio => ratio.Name == name)?.Every is { } every)
+            {
+                text += $" every {DurationText.Format(every)}";
+            }
+
             var reset = KeyValuePair.Create(name, $"{usual}");
             var line = ActionRequest.ToLine("ratio set", targets: null, [reset]);
             var temporaries = view.TemporaryRatios.Where(ratio => ratio.Name == name);

@@ -48,3 +48,12 @@ public sealed record SavedRatio(string Key, RatioValue Value, RatioValue Default
 /// <param name="Until">When it returns to it.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct TemporaryRatio(string Name, RatioValue Lasting, Instant Until);
+
+/// <summary>A ratio that can end running services.</summary>
+/// <param name="Name">Its name in lines, such as <c>task_failed</c>.</param>
+/// <param name="Every">How often it does so; null if it leaves them alone.</param>
+internal sealed record ServiceRatio(string Name, TimeSpan? Every)
+{
+    /// <summary>The interval that the console proposes.</summary>
+    public const string UsualInterval = "10s";
+}

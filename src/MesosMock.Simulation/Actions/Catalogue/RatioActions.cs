@@ -37,15 +37,21 @@ internal static class RatioLines
     public static string Of(IEnumerable<EmulationSetting> keys, EmulationValues ratios) =>
         string.Join(' ', keys.Select(key => $"{key.Name}={key.Read(ratios)}"));
 
+    /// <summary>The end of a line whose ratios apply to services; empty for null.</summary>
+    public static string EveryOption(TimeSpan? interval) =>
+        interval is { } every ? $" --every {DurationText.Format(every)}" : "";
+
     private static ActionOutcome Reset(ActionContext context)
     {
         var overrides = context.Simulator.SettingOverrides;
         var before = overrides.Lasting;
         var active = overrides.Active;
+        var intervals = EmulationSettings.All.ToDictionary(key => key, overrides.LastingIntervalOf);
         overrides.Reset();
         var configured = overrides.Lasting;
         var changed = EmulationSettings.All
             .Where(key => key.Read(before) != key.Read(configured)
+                || intervals[key] is not null
                 || key.Read(active) != key.Read(configured))
             .ToArray();
         if (changed.Length == 0)
@@ -55,7 +61,7 @@ internal static class RatioLines
 
         return ActionOutcome.Done($"{Of(changed, configured)} as configured") with
         {
-            UndoAction = "ratio set " + Of(changed, before),
+            UndoAction = "ratio set " + Of(changed, before) + EveryOption(intervals.Values.Max()),
         };
     }
 
@@ -74,21 +80,32 @@ internal sealed class SetRatios : ClusterAction
 {
     private const string For = "for";
     private const string Then = "then";
+    private const string Every = "every";
+
+    private static readonly TimeSpan IntervalMin = TimeSpan.FromSeconds(1);
 
     public override ActionInfo Info { get; } = new(
         "ratio set",
         "set ratios",
         "Changes ratios (0 to 1), delays and switches from the next random draw on, permanently or "
-        + "for a time.")
+        + "for a time. With --every, ratios of tasks also end services that already run.")
     {
         Parameters =
         [
             new(For, ParameterType.Duration, "how long the new values apply"),
             new(Then, ParameterType.Text, "the value after that time; default: the previous one"),
+            new(
+                Every,
+                ParameterType.Duration,
+                "also ends that share of the running services, now and at this interval"),
         ],
         TakesPairs = true,
         Undo = UndoKind.Exact,
     };
+
+    /// <summary>Whether a line sets ratios that go on ending services.</summary>
+    public static bool AppliesToServices(ParsedAction line) =>
+        line.Action is SetRatios && line.Arguments.Has(Every);
 
     public override ActionOutcome Run(ActionContext context)
     {
@@ -103,8 +120,9 @@ internal sealed class SetRatios : ClusterAction
 
         var overrides = context.Simulator.SettingOverrides;
         var span = context.Arguments.OptionalDuration(For);
+        var every = context.Arguments.OptionalDuration(Every);
         var invalid = ReadThen(context, changes, out var laterValues);
-        invalid ??= Check(overrides, changes, span);
+        invalid ??= Check(overrides, changes, span) ?? CheckInterval(every, changes);
         if (invalid is not null)
         {
             return invalid;
@@ -114,12 +132,18 @@ internal sealed class SetRatios : ClusterAction
         var before = RatioLines.Of(keys, overrides.Active);
         var former = ValuesAfterUndo(overrides.Lasting, changes, laterValues);
         var resumption = span is null ? WriteResumption(changes, context.Simulator) : null;
+        var formerEvery = RatioLines.EveryOption(keys.Max(overrides.LastingIntervalOf));
         overrides.Set(laterValues, span: null);
-        overrides.Set(changes, span);
+        overrides.Set(changes, span, every);
 
         var pairs = changes.Select(change => $"{change.Key.Name}={change.Value}");
         var duration = span is null ? "" : $" for {context.Arguments.Words(For)}";
-        var undoArguments = resumption ?? RatioLines.Of(keys, former);
+        if (every is not null)
+        {
+            duration += $", also for services every {context.Arguments.Words(Every)}";
+        }
+
+        var undoArguments = resumption ?? (RatioLines.Of(keys, former) + formerEvery);
         return ActionOutcome.Done($"{string.Join(", ", pairs)}{duration}; was {before}") with
         {
             UndoAction = $"ratio set {undoArguments}",
@@ -155,7 +179,8 @@ internal sealed class SetRatios : ClusterAction
 
         var timeLeft = temporaries.Max(ratio => ratio.Until) - simulator.Now;
         var pair = RatioLines.Of([change.Key], overrides.Active);
-        return $"{pair} for {DurationText.Format(timeLeft)}";
+        var every = RatioLines.EveryOption(overrides.ActiveIntervalOf(change.Key));
+        return $"{pair} for {DurationText.Format(timeLeft)}{every}";
     }
 
     /// <summary>
@@ -229,6 +254,16 @@ internal sealed class SetRatios : ClusterAction
 
         changes.Add(new(key, value));
         return null;
+    }
+
+    private static ActionRefusal? CheckInterval(TimeSpan? every, List<SettingValue> changes)
+    {
+        if (every is not null && !changes.Exists(change => change.Key.EndsTasks))
+        {
+            return ActionRefusal.Bad("every needs a ratio that ends tasks, such as task_failed");
+        }
+
+        return every < IntervalMin ? ActionRefusal.Bad("every must be at least 1s") : null;
     }
 
     private static ActionRefusal? Check(

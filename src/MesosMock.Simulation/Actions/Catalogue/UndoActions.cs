@@ -185,7 +185,7 @@ internal sealed class HealAllAction : ClusterAction
         "panic",
         "heal all",
         "Heals all faults, agents and frameworks, sends held messages, ends temporary ratios and "
-        + "resumes time at 1x. Permanent ratios, drains and deactivations stay.")
+        + "resumes time at 1x. Permanent ratios without --every, drains and deactivations stay.")
     {
         Danger = Danger.None,
         Key = '!',
@@ -219,6 +219,12 @@ internal sealed class HealAllAction : ClusterAction
         if (temporary > 0)
         {
             done.Add($"{Counts.Of(temporary, "temporary ratio")} ended");
+        }
+
+        var ofServices = context.Simulator.SettingOverrides.EndServiceRatios();
+        if (ofServices > 0)
+        {
+            done.Add($"{Counts.Of(ofServices, "ratio")} for services ended");
         }
 
         if (context.Simulator.Clock.IsPaused || context.Simulator.Clock.Speed != 1)
