@@ -168,6 +168,22 @@ public sealed class RatioActions
         return _control.ActAsync("ratio set", parameters, cancellationToken);
     }
 
+    /// <summary>Changes a ratio of tasks, and applies it to services that already run.</summary>
+    /// <param name="key">The ratio, such as <c>task_failed</c>.</param>
+    /// <param name="value">The share of the running services that ends each time, 0 to 1.</param>
+    /// <param name="every">Simulated time between two rounds; the first is at once.</param>
+    /// <param name="lasting">Simulated time until the change ends; null: permanent.</param>
+    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    public Task<ActionReport> SetForServicesAsync(
+        string key,
+        double value,
+        TimeSpan every,
+        TimeSpan? lasting = null,
+        CancellationToken cancellationToken = default) => _control.ActAsync(
+            "ratio set",
+            new ActionParameters { { key, value }, { "every", every }, { "for", lasting } },
+            cancellationToken);
+
     /// <summary>Resets all ratios to their configured values.</summary>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> ResetAsync(CancellationToken cancellationToken = default) =>

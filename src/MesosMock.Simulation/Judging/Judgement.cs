@@ -134,6 +134,9 @@ internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLin
         DoubtKind.FaultActive,
         $"fault {rule.Number} {rule.Definition.Id}",
         $"fault heal {rule.Number}");
+
+    public static Doubt OfRatio(string name) =>
+        new(DoubtKind.FaultActive, $"the ratio {name}", $"ratio set {name}=0");
 }
 
 /// <summary><see cref="JudgementText"/> has the sentence for each.</summary>

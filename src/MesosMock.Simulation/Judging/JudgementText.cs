@@ -71,6 +71,7 @@ internal static class JudgementText
         var name = problem.Framework;
         var tasks = List(problem.Tasks, countMax: 3);
         var which = problem.Tasks is [] ? "" : $": {tasks}";
+        var state = EnumNames<TaskState>.ShortName(problem.State);
         var missing = problem.Tasks is [] ? problem.Expected - problem.Found : problem.Tasks.Count;
         return problem.Kind switch
         {
@@ -80,11 +81,11 @@ internal static class JudgementText
                 $"{Counts.Of((int)missing, "task")} still missing{time}{which}",
             ProblemKind.WorkTwice => $"the same work still runs twice{time}{which}",
             ProblemKind.TooManyTasks => $"still {Of(problem)}{time}",
-            ProblemKind.UpdateUnacknowledged =>
-                $"an update of {tasks} still not acknowledged{time}",
+            ProblemKind.UpdateUnacknowledged => $"an update still not acknowledged{time}{which}",
             ProblemKind.CallFlood => $"{name} still makes {problem.Found:0} calls a second{time}",
-            ProblemKind.TaskStarting or ProblemKind.TaskChanging =>
-                $"{tasks} still {EnumNames<TaskState>.ShortName(problem.State)}{time}",
+            ProblemKind.TaskStarting =>
+                $"{problem.Found:N0} of {problem.Expected:N0} running{time}; still {state}{which}",
+            ProblemKind.TaskChanging => $"still {state}{time}{which}",
             _ => Of(problem),
         };
     }

@@ -169,10 +169,24 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         // A fault that ends running tasks is no reason never to launch one again.
         var relevant = HasLaunched ? needs : needs & ~Blocks.Running;
         var blockingRule = simulator.Faults.Rules.FirstOrDefault(IsBlocking);
-        return blockingRule is null ? null : Doubt.Of(blockingRule);
+        return blockingRule is null ? FindServiceRatio(relevant) : Doubt.Of(blockingRule);
 
         bool IsBlocking(FaultRule rule) =>
             !rule.IsOver && (BlockedBy(rule) & relevant) != Blocks.Nothing;
+    }
+
+    /// <summary>A ratio that goes on ending services excuses as a crash loop does.</summary>
+    private Doubt? FindServiceRatio(Blocks needs)
+    {
+        if (!needs.HasFlag(Blocks.Running))
+        {
+            return null;
+        }
+
+        var excusedFor = BackoffMax * simulator.Clock.Speed;
+        var hitting = simulator.SettingOverrides.ServiceDraws.FirstOrDefault(
+            draws => draws.LastHit is { } hit && hit >= Since && simulator.Now - hit < excusedFor);
+        return hitting is null ? null : Doubt.OfRatio(hitting.Ratio.Name);
     }
 
     /// <summary>What a rule keeps the framework from doing.</summary>
