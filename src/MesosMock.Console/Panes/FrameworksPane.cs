@@ -36,8 +36,9 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
 
     protected override IReadOnlyList<TableColumn<FrameworkView>> Columns { get; }
 
-    protected override Placeholder EmptyText =>
-        new("no frameworks", $"subscribe one at {_sources.Url}/api/v1/scheduler");
+    protected override Placeholder EmptyText => View is { UnknownFrameworks: [_, ..] names }
+        ? new("the new master knows no framework yet", $"{names.Count:N0} had tasks before")
+        : new("no frameworks", $"subscribe one at {_sources.Url}/api/v1/scheduler");
 
     protected override IReadOnlyList<FrameworkView> RowsOf(ClusterView view)
     {

@@ -9,6 +9,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
     // The fields of the form.
     private const int ValueField = 0;
     private const int DurationField = 1;
+    private const int IntervalField = 2;
 
     private readonly RatioValues _values;
     private readonly ObservedOutcomes _seen = new();
@@ -67,7 +68,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         if (context.View is { } view)
         {
             Update(view);
-            OpenForm(RatioRow.Shares[0], ValueField, context);
+            OpenForm(RatioRow.Shares[0], ValueField, context, ServiceRatio.UsualInterval);
         }
     }
 
@@ -182,7 +183,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
     private static void RefuseRest(ConsoleContext context) =>
         context.Notify("FINISHED is the remainder of the other ratios", Tone.Lost);
 
-    private void OpenForm(RatioRow row, int first, ConsoleContext context)
+    private void OpenForm(RatioRow row, int first, ConsoleContext context, string usualEvery = "")
     {
         if (row == RatioRow.Rest)
         {
@@ -195,11 +196,20 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         var duration = first == DurationField ? "30s" : "";
         var span = $"how long: 30s, 5m; then back to {_values.LastingOf(row)}{unit}; "
             + "empty: permanent";
-        context.Open(new Form(
-            $"{row.Name} {value}{unit}",
-            [CreateValueField(row, value), new FormField("for", span, duration)],
-            texts => _values.Type(row, texts[ValueField], texts[DurationField], context))
-        { First = first });
+        List<FormField> fields = [CreateValueField(row, value), new("for", span, duration)];
+        if (_values.IntervalOf(row) is { } every)
+        {
+            var help = "how often it hits running services; empty: never";
+            fields.Add(new("every", help, every.Length > 0 ? every : usualEvery));
+        }
+
+        context.Open(new Form($"{row.Name} {value}{unit}", [.. fields], Submit) { First = first });
+
+        void Submit(IReadOnlyList<string> texts)
+        {
+            var interval = texts.ElementAtOrDefault(IntervalField) ?? "";
+            _values.Type(row, texts[ValueField], texts[DurationField], interval, context);
+        }
     }
 
     private FormField CreateValueField(RatioRow row, string value)

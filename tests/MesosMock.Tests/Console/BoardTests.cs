@@ -10,7 +10,7 @@ public sealed class BoardTests
     [InlineData("d drop", "d", "tasks force task(work-0.1) DROPPED")]
     [InlineData("c cut off", "c", "agents partition agent(S0)")]
     [InlineData("K kill", "K y", "agents kill agent(S0)")]
-    [InlineData("R ratio", "R 3 0 Enter A", "tasks force task(state=RUNNING) FAILED --mode 30%")]
+    [InlineData("R ratio", "R 3 0 Tab 5 s Enter", "ratio set task_failed=0.3 for 5s --every 10s")]
     public void A_key_on_the_screen_breaks_something_and_the_screen_tells_the_recovery(
         string hint, string keys, string line)
     {

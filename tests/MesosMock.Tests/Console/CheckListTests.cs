@@ -146,7 +146,7 @@ public sealed class CheckListTests
         Assert.DoesNotMatch("recovered after|no harm", console.Screen);
         var page = ReadStories(console);
         Assert.Contains("FAILED", Assert.Single(page, line => line.StartsWith('#')));
-        Assert.Contains(page, line => line.Contains(console.Run.Stories[0].Effect));
+        Assert.Contains(page, line => line.Contains(console.Run.Stories[0].Title));
         var end = Assert.Single(page, line => line.AsSpan().ContainsAny("✓✖◐"));
         Assert.Contains("check task-failed", end);
     }

@@ -108,7 +108,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         if (_data is { } data)
         {
             var frameworks = data.View.Frameworks;
-            var running = frameworks.Sum(framework => framework.RunningTasks);
+            var running = BoardData.CountRunning(data.View);
             var offers = frameworks.Sum(framework => framework.Offers.Count);
             line.Add(Counts.Of(data.Agents.Count, "agent")).Add(" · ");
             line.AddCount(running).Add(" running · ").Add(Counts.Of(offers, "offer"));
@@ -174,7 +174,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         foreach (var agent in agents.Take(ListedMax))
         {
             var condition = AgentConditions.WordOf(agent.Condition);
-            var tasks = Counts.Of(agent.Tasks.Count, "task");
+            var tasks = Counts.Of(agent.Tasks.Count + agent.UnknownTaskCount, "task");
             lines.Add($"{ShortId.Of(agent.Id.Value)}  {agent.Hostname}  {condition}, {tasks}");
         }
 
