@@ -28,8 +28,8 @@ internal sealed class CheckSession(ConsoleContext context)
                 return null;
             }
 
-            var hasLaterAction = context.View?.Stories is [.., var newest]
-                && newest.Sequence > run.LastEntry;
+            var hasLaterAction = context.View?.StoriesByLastAction is [.., var newest]
+                && newest.LastAction > run.LastEntry;
             return hasLaterAction ? null : run;
         }
     }
@@ -234,7 +234,8 @@ internal sealed class CheckSession(ConsoleContext context)
 
         var hasFailed = Current is { } run
             ? run.State is CheckState.Fail or CheckState.Weak
-            : view.Stories is [.., { Outcome: StoryOutcome.Failed or StoryOutcome.Disturbed }];
+            : view.StoriesByLastAction
+                is [.., { Outcome: StoryOutcome.Failed or StoryOutcome.Disturbed }];
         return hasFailed || scheduler.State == SchedulerState.Exited
             ? SchedulerKeys.HintAfterFailure(context)
             : null;

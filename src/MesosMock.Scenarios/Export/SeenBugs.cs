@@ -68,6 +68,7 @@ internal sealed class SeenBugs
         }
 
         Obstacle = _written.Select(step => step.Story?.Judgement?.Doubt).LastOrDefault(IsObstacle);
+        Obstacle ??= FindServiceRatio();
         if (steps.End is not { } lastStepAt)
         {
             return;
@@ -154,7 +155,8 @@ internal sealed class SeenBugs
     /// </summary>
     public LastingProblem? FindUnrecovered(WrittenStep step)
     {
-        if (FindLasting(step) is not { } problem)
+        // While services go on failing, a mended framework is not steady either.
+        if (EndsServices(step) || FindLasting(step) is not { } problem)
         {
             return null;
         }
@@ -179,6 +181,22 @@ internal sealed class SeenBugs
         return length < LastingProblem.LengthMin
             ? null
             : problem with { From = from, Length = length };
+    }
+
+    private static bool EndsServices(WrittenStep step) =>
+        SetRatios.AppliesToServices(step.Action.Parsed);
+
+    /// <summary>An exported ratio that would go on ending services; null for none.</summary>
+    private Doubt? FindServiceRatio()
+    {
+        var step = _written.LastOrDefault(EndsServices);
+        if (step is null || _steps.IsEnded(step))
+        {
+            return null;
+        }
+
+        var (name, _) = step.Action.Parsed.Pairs[0];
+        return Doubt.OfRatio(name);
     }
 
     private static bool IsObstacle(Doubt? doubt) => doubt?.Kind

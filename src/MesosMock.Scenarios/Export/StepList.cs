@@ -48,6 +48,11 @@ internal sealed class StepList
 
         _scope = scope;
         _stories = view.Stories.ToDictionary(story => story.Sequence);
+        foreach (var end in view.Stories.Select(story => story.SinceRepair()).OfType<ActionStory>())
+        {
+            _stories[end.Sequence] = end;
+        }
+
         _lowestSpeed = view.Options.Speed;
         _lastRule = view.Options.Faults.Count;
         var first = run.Actions.FirstOrDefault(IsExported);

@@ -271,7 +271,7 @@ internal sealed class LivePlay(
 
         if (after.Stories.FirstOrDefault(IsUserAction) is { } story)
         {
-            return new(DoubtKind.OtherAction, $"action #{story.Sequence}");
+            return new(DoubtKind.OtherAction, $"action #{FindUserAction(story)}");
         }
 
         var name = _framework.Facts.Seen.Name;
@@ -336,6 +336,17 @@ internal sealed class LivePlay(
     private bool IsOwnAction(ActionStory story) => _ownActions.ContainsKey(story.Sequence);
 
     /// <summary>Whether the user did an action while the check was playing.</summary>
-    private bool IsUserAction(ActionStory story) =>
-        _firstEntry is { } first && story.Sequence > first && !IsOwnAction(story);
+    private bool IsUserAction(ActionStory story) => FindUserAction(story) is not null;
+
+    private long? FindUserAction(ActionStory story)
+    {
+        if (IsOfUser(story.Sequence))
+        {
+            return story.Sequence;
+        }
+
+        return IsOfUser(story.LastAction) ? story.LastAction : null;
+
+        bool IsOfUser(long action) => action > _firstEntry && !_ownActions.ContainsKey(action);
+    }
 }

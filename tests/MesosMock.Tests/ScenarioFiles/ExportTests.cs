@@ -32,18 +32,19 @@ public sealed class ExportTests
               { never = "lint(error)" },
               { wait = "steady", within = "60s" },
               { do = "tasks force task(web-1) FAILED" },
-              #   +0s told web: web-1.7 FAILED
+              #   +0s told web: 1 task FAILED: web-1.7
               #   +4s web launched web-1.8 on S0
-              #   +10s told web: web-1.8 RUNNING
+              #   +10s told web: 1 task RUNNING: web-1.8
               #   seen: back after 10.0 s, 1 of 1 running; not steady yet
               { after = "14s", do = "agents partition agent(S1)", id = "partition" },
               #   +1s S1 is marked unreachable
               #   +1s told web: RESCIND of O1
               #   +1s told web: FAILURE of S1
+              #   +3.4s undo
+              #   +3.4s S1 is back
               #   seen: unclear: nothing was hit
               { after = "3.4s", do = "undo {partition}" },
-              #   +0s S1 is back
-              #   seen: no harm so far, 1 of 1 running
+              #   seen: unclear: nothing was hit
               { after = "3s", do = "frameworks no-offers framework({framework}) --for 20s" },
               #   seen: no harm so far, 1 of 1 running
               { after = "21s", expect = "steady", within = "60s" },
