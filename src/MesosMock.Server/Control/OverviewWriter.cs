@@ -53,7 +53,7 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         WriteList("findings", findings.Take(FindingsMax), findings.Count, Write);
         WriteList(
             "stories",
-            view.Stories.TakeLast(StoriesMax).Reverse(),
+            view.StoriesByLastAction.TakeLast(StoriesMax).Reverse(),
             view.Stories.Count,
             story => StoryHandlers.Write(story, json));
         WriteEvents(services.Journal);
@@ -61,7 +61,7 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
     }
 
     private static bool IsOver(FaultView fault) =>
-        fault.State is FaultState.Healed or FaultState.Expired;
+        fault.HasRunOut || fault.State is FaultState.Healed or FaultState.Expired;
 
     private static bool IsReachable(AgentView agent) => agent.IsConnected && !agent.IsPartitioned;
 
@@ -124,6 +124,7 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         json.WriteNumber("living"u8, view.Frameworks.Sum(framework => framework.LivingTasks));
         json.WriteNumber("running"u8, view.Frameworks.Sum(CountRunning));
         json.WriteNumber("unreachable"u8, view.Frameworks.Sum(CountUnreachable));
+        json.WriteNumber("unknown"u8, view.UnknownTaskCount);
         json.WriteNumber("waits"u8, view.WaitCount);
         json.WriteNumber("held_messages"u8, view.HeldMessages.Count);
         json.WriteNumber("faults_fired"u8, view.Faults.Sum(fault => fault.Fired));
@@ -235,8 +236,13 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         json.WriteNumber("cpus"u8, agent.Total.Cpus);
         json.WriteNumber("used_cpus"u8, agent.Used.Cpus);
         var unreachable = view.FindUnreachableTasks(agent.Id);
-        var shown = unreachable.Concat(agent.Tasks).Take(CellsMax);
-        WriteList("tasks", shown, unreachable.Count + agent.Tasks.Count, Write);
+        var shown = unreachable.Concat(agent.Tasks).Concat(agent.UnknownTasks).Take(CellsMax);
+        var total = unreachable.Count + agent.Tasks.Count + agent.UnknownTaskCount;
+        WriteList("tasks", shown, total, task =>
+        {
+            Write(task);
+            json.WriteBoolean("unknown"u8, agent.UnknownTasks.Contains(task));
+        });
     }
 
     private void Write(TaskView task)

@@ -9,6 +9,10 @@ namespace MesosMock.Simulation.Views;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial class AgentView : HolderView
 {
+    // A failover makes all tasks unknown at once. Only those that a screen can show are copied.
+    private const int ListingAgentsMax = 200;
+    private const int UnknownTasksMax = 50;
+
     private readonly AgentOutageKind? _outage;
 
     internal AgentView(Agent agent)
@@ -38,7 +42,25 @@ public sealed partial class AgentView : HolderView
         Offers = ViewList<OfferView>.Of(agent.Offers, static offer => offer.View);
         InverseOffers = ViewList<InverseOfferView>.Of(
             agent.InverseOffers, static offer => offer.View);
+        if (agent.IsRegistered || !agent.IsPresent || _outage == AgentOutageKind.Killed)
+        {
+            return;
+        }
+
+        var unknown = agent.Tasks.Where(
+            static task => task is { Place: TaskPlace.Completed, Stage: not TaskStage.Ended });
+        UnknownTaskCount = unknown.Count();
+        if (UnknownTaskCount > 0 && agent.Index < ListingAgentsMax)
+        {
+            UnknownTasks = new([.. unknown.Take(UnknownTasksMax).Select(task => task.View)]);
+        }
     }
+
+    /// <summary>How many tasks run on although no master knows them, as after a failover.</summary>
+    internal int UnknownTaskCount { get; }
+
+    /// <summary>The first of those tasks, as a master last knew them.</summary>
+    internal ViewList<TaskView> UnknownTasks { get; }
 
     /// <summary>What the agent registered with: hostname, port, resources, and so on.</summary>
     public AgentInfo Info { get; }

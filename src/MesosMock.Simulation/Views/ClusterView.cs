@@ -49,7 +49,22 @@ public sealed partial class ClusterView
         Stories = simulator.Observers.Stories.Views;
         StartedAt = simulator.Started;
         Scheduler = simulator.Observers.Scheduler.View;
+        ServiceRatios = [.. overrides.ServiceRatios];
+        UnknownFrameworks = [.. simulator.FrameworkTable.Unrecovered.Select(one => one.Info.Name)];
     }
+
+    /// <summary>The ratios that can apply to services; none from an older mock.</summary>
+    internal IReadOnlyList<ServiceRatio> ServiceRatios { get; }
+
+    /// <summary>The names of frameworks that a new master has yet to learn of.</summary>
+    internal IReadOnlyList<string> UnknownFrameworks { get; }
+
+    /// <summary>How many tasks run on although no master knows them.</summary>
+    internal int UnknownTaskCount => AllAgents.Sum(agent => agent.UnknownTaskCount);
+
+    /// <summary>The stories; the one that the user has begun or ended last comes last.</summary>
+    internal IReadOnlyList<ActionStory> StoriesByLastAction =>
+        field ??= [.. Stories.OrderBy(story => story.LastAction)];
 
     /// <summary>The framework's process; null unless the mock runs it.</summary>
     internal SchedulerView? Scheduler { get; }

@@ -34,7 +34,14 @@ public sealed partial class ClusterView
             source?.Stories, (part, story) => part.Shared(Shapes.Story, story, "story"));
         StartedAt = codec.Number(source?.StartedAt);
         Scheduler = codec.SharedOrNull(Shapes.Scheduler, source?.Scheduler);
+        ServiceRatios = codec.List(source?.ServiceRatios, CopyServiceRatio);
+        UnknownFrameworks = codec.List(
+            source?.UnknownFrameworks, (part, name) => part.Text(name, "name"));
     }
+
+    private static ServiceRatio CopyServiceRatio(ViewCodec codec, ServiceRatio? source) => new(
+        codec.Text(source?.Name),
+        codec.NumberOrNull(source?.Every));
 }
 
 public sealed partial class FrameworkView
@@ -93,6 +100,8 @@ public sealed partial class AgentView
         Offers = codec.Views(Shapes.Offers, source?.Offers);
         InverseOffers = codec.Views(Shapes.InverseOffers, source?.InverseOffers);
         _outage = codec.NumberOrNull(source?._outage);
+        UnknownTaskCount = codec.Number(source?.UnknownTaskCount);
+        UnknownTasks = codec.Views(Shapes.Tasks, source?.UnknownTasks);
     }
 }
 
@@ -192,5 +201,6 @@ public sealed partial class FaultView
         Fired = codec.Number(source?.Fired);
         HealsAt = codec.NumberOrNull(source?.HealsAt);
         Parameters = codec.List(source?.Parameters, RecordCopies.Of);
+        HasRunOut = codec.Flag(source?.HasRunOut);
     }
 }

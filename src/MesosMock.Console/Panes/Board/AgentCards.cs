@@ -24,6 +24,9 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
     private const int WordsWidth = 24;
     private const int LoadHeight = 7;
     private const int AttributesHeight = 10;
+    private const int MemoryHeight = 12;
+
+    private const double MegabytesPerGigabyte = 1024;
 
     private static readonly FrameSigns UsualFrame = new(('╭', '╮'), ('╰', '╯'), '─', '│');
     private static readonly FrameSigns DeadFrame = new(('╔', '╗'), ('╚', '╝'), '═', '║');
@@ -110,13 +113,19 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
             DrawGap(condition, inner with { Y = y });
         }
 
+        if (all.Count == 0 && rows > 0 && condition == AgentCondition.Well)
+        {
+            picture.Put(inner.X + 1, top, Tone.Dim, "no task");
+        }
+
         if (hasOfferRow)
         {
             picture.Put(SpotAt(inner.Bottom - 1, BoardKind.Offers), OffersOf(agent, inner.Width));
         }
 
         var beyondLimit = Math.Max(0, agent.Tasks.Count - BoardData.TasksMax);
-        var hidden = all.Count - shown.Count + beyondLimit;
+        var unlisted = agent.UnknownTaskCount - agent.UnknownTasks.Count;
+        var hidden = all.Count - shown.Count + beyondLimit + unlisted;
         if (hidden > 0)
         {
             picture.Put(inner.X + 1, inner.Bottom, Tone.Dim, $" +{hidden:N0} more ");
@@ -184,19 +193,42 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
             return 0;
         }
 
-        var share = agent.Total.Cpus > 0 ? agent.Used.Cpus / agent.Total.Cpus : 0;
-        var barWidth = Math.Min(BarWidthMax, inner.Width - " 100% cpu".Length);
-        var load = new TextLine().Add(' ').AddHeatBar(barWidth, share)
-            .Add(Tone.Dim, $"{share,4:0%} cpu");
-        picture.Put(inner.X, inner.Y, inner.Width, load.Finish());
-        var attributes = AgentFacts.AttributesOf(agent);
-        if (height < AttributesHeight || attributes.Length == 0)
+        List<ToneText> rows = [LoadOf(agent.Used.Cpus, agent.Total.Cpus, "cpu", inner.Width)];
+        if (height >= MemoryHeight)
         {
-            return 1;
+            var used = agent.Used.Mem / MegabytesPerGigabyte;
+            rows.Add(LoadOf(used, agent.Total.Mem / MegabytesPerGigabyte, "GB", inner.Width));
         }
 
-        picture.Put(inner.X, inner.Y + 1, inner.Width, ToneText.Of(Tone.Dim, $" {attributes}"));
-        return 2;
+        var attributes = AgentFacts.AttributesOf(agent);
+        if (height >= AttributesHeight && attributes.Length > 0)
+        {
+            rows.Add(ToneText.Of(Tone.Dim, $" {attributes}"));
+        }
+
+        foreach (var (place, row) in rows.Index())
+        {
+            picture.Put(inner.X, inner.Y + place, inner.Width, row);
+        }
+
+        return rows.Count;
+    }
+
+    /// <summary>Amounts say more than a percentage, which is near 0 for small tasks.</summary>
+    private static ToneText LoadOf(double used, double total, string unit, int width)
+    {
+        const int BarWidthMin = 4;
+        var line = new TextLine();
+        var barWidth = Math.Min(BarWidthMax, width - "  10.5/16 cpu".Length);
+        if (barWidth >= BarWidthMin)
+        {
+            // Any use fills at least one cell.
+            var share = used > 0 && total > 0 ? Math.Max(used / total, 1.0 / barWidth) : 0;
+            line.Add(' ').AddHeatBar(barWidth, share);
+        }
+
+        var amount = used < 1 ? $"{used:0.##}" : $"{used:0.#}";
+        return line.Add(Tone.Dim, $" {amount}/{total:0.#} {unit}").Finish();
     }
 
     /// <summary>Fills an empty row, so that a lost agent stands out.</summary>
@@ -252,6 +284,12 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
 
     private void DrawTask(TaskView task, AgentView agent, BoardSpot spot)
     {
+        if (agent.UnknownTasks.Contains(task))
+        {
+            picture.Put(spot, new TextLine().Add(Tone.Dim, $"● {LabelOf(task)}"));
+            return;
+        }
+
         var isAgentDead = ActiveChangeText.ToneOf(agent.Condition) == Tone.Failed;
         var taskTone = ToneOf(task);
         var tone = isAgentDead ? Tone.Failed : taskTone;
@@ -268,8 +306,9 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
 
         // The cursor's column and a margin on the right take one character each.
         var textWidth = spot.Width - 2;
-        var word = NoteOf(task);
-        if (word is not null && line.Span.Length + word.Length < textWidth)
+        var room = textWidth - line.Span.Length;
+        var word = NoteOf(task) ?? FactsOf(task, room);
+        if (word.Length < room)
         {
             line.PadTo(textWidth - word.Length)
                 .Add(tone == Tone.Running ? Tone.Dim : tone, word);
@@ -310,6 +349,15 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
 
         var view = data.View;
         return view.Frameworks.Count > 1 ? view.FindFramework(task.FrameworkId)?.Info.Name : null;
+    }
+
+    /// <summary>The age of a running task, which shows a replacement, and its size if that fits.
+    /// </summary>
+    private string FactsOf(TaskView task, int room)
+    {
+        var age = $"up {SpanText.Rough(data.View.Now - task.LaunchedAt)}";
+        var all = $"{task.Resources.Cpus:0.##} cpu  {task.Resources.Mem:0} MB  {age}";
+        return all.Length < room ? all : age;
     }
 
     private TextLine OffersOf(AgentView agent, int width)

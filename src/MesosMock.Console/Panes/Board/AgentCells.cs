@@ -133,6 +133,12 @@ internal sealed class AgentCells(BoardPicture picture, BoardData data)
         }
 
         line.Add(Tone.Accent, Counts.Of(agent.Offers.Count, "offer")).Add(' ');
+        if (agent.UnknownTaskCount > 0)
+        {
+            var unknown = Counts.Of(agent.UnknownTaskCount, "task");
+            return line.Add(Tone.Dim, $" ● {unknown} unknown to the master");
+        }
+
         foreach (var task in tasks.Take(NamesMax))
         {
             var tone = TaskStateText.ToneOf(task.State);

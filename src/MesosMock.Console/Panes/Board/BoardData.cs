@@ -22,6 +22,10 @@ internal sealed class BoardData(ClusterView view)
     public ILookup<AgentId, TaskView> Ended => field ??= view.Frameworks
         .SelectMany(FindJustEnded).ToLookup(task => task.AgentId);
 
+    /// <summary>The running tasks, whether or not a master knows them.</summary>
+    public static int CountRunning(ClusterView view) =>
+        view.Frameworks.Sum(framework => framework.RunningTasks) + view.UnknownTaskCount;
+
     public static bool IsProblem(TaskView task) => TaskStateText.IsProblem(task.State);
 
     /// <summary>The tasks on an agent in the order of their launches, with lost ones.</summary>
@@ -31,6 +35,7 @@ internal sealed class BoardData(ClusterView view)
         {
             var all = view.FindUnreachableTasks(agent.Id).Take(TasksMax)
                 .Concat(agent.Tasks.Take(TasksMax))
+                .Concat(agent.UnknownTasks)
                 .Concat(Ended[agent.Id].Take(TasksMax));
             tasks = all.DistinctBy(TaskRows.KeyOf)
                 .OrderBy(task => task.LaunchedAt)

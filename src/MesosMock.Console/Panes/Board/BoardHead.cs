@@ -21,7 +21,7 @@ internal sealed class BoardHead(ConsoleSources sources)
         if (!hasJustCounted)
         {
             _lastCountedAt = sources.Time.GetTimestamp();
-            _running.Add(view.Frameworks.Sum(framework => framework.RunningTasks));
+            _running.Add(BoardData.CountRunning(view));
         }
     }
 
@@ -36,9 +36,12 @@ internal sealed class BoardHead(ConsoleSources sources)
                 .Add($" {ActiveChangeText.LineOf(ratio, view.Now)} ").Add(Tone.Text, " ");
         }
 
-        if (picture.Size.Width >= GraphRoomMin && view.Frameworks.Count > 0)
+        var hasFramework = view.Frameworks.Count > 0 || view.UnknownFrameworks.Count > 0;
+        if (picture.Size.Width >= GraphRoomMin && hasFramework)
         {
-            right.Add(Tone.Dim, "running ");
+            var isBraille = sources.Theme.Symbols == GraphSymbols.Braille;
+            var seconds = isBraille ? 2 * GraphWidth : GraphWidth;
+            right.Add(Tone.Dim, $"0-{_running.Max:N0} running, {seconds} s ");
             right.AddSparkline(GraphWidth, _running, sources.Theme.Symbols);
         }
 
@@ -55,6 +58,7 @@ internal sealed class BoardHead(ConsoleSources sources)
             if (place > 0 && x + width + OverflowWidth > end)
             {
                 picture.Put(x, 0, Tone.Dim, $" +{view.Frameworks.Count - place}");
+                x += OverflowWidth;
                 break;
             }
 
@@ -64,9 +68,9 @@ internal sealed class BoardHead(ConsoleSources sources)
             x += width;
         }
 
-        if (view.Frameworks.Count == 0)
+        if (x + 1 < end && DescribeUnknown(view) is { } note)
         {
-            picture.Put(1, 0, Tone.Dim, "no framework");
+            picture.Put(x + 1, 0, end - x - 1, ToneText.Of(Tone.Dim, note));
         }
 
         var rows = 1;
@@ -77,6 +81,21 @@ internal sealed class BoardHead(ConsoleSources sources)
         }
 
         return rows;
+    }
+
+    /// <returns>Null if the master knows all that runs, and a framework.</returns>
+    private static string? DescribeUnknown(ClusterView view)
+    {
+        var count = view.UnknownTaskCount;
+        if (count == 0)
+        {
+            return view.Frameworks.Count == 0 ? "no framework" : null;
+        }
+
+        var tasks = count == 1 ? "1 task runs" : $"{count:N0} tasks run";
+        var names = SafeText.Of(string.Join(", ", view.UnknownFrameworks.Take(3)));
+        var owners = names.Length > 0 ? $" ({names})" : "";
+        return $"{tasks} on, unknown to the master{owners}";
     }
 
     private static void DrawMasters(BoardPicture picture, ClusterView view)
