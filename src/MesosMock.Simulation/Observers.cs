@@ -79,7 +79,8 @@ internal sealed class Observers
     /// <param name="result">What it did; null if it was refused.</param>
     public void OnActionEnded(ParsedAction action, ActionResult? result)
     {
-        Stories.AfterAction(action, result);
+        var repaired = result is null ? [] : _related.FindRepaired(action, result);
+        Stories.AfterAction(action, result, repaired);
         if (result is not null)
         {
             _related.AfterAction(result);

@@ -29,7 +29,7 @@ internal sealed class SidePanels(
             return WriteCheck(run, view, size);
         }
 
-        if (size.Height == 1 && view.Stories is [.., var newest])
+        if (size.Height == 1 && view.StoriesByLastAction is [.., var newest])
         {
             return [ShowSuggestion() ?? Summarize(newest)];
         }
@@ -50,10 +50,10 @@ internal sealed class SidePanels(
 
         // While a story goes on, its steps matter more than the next check.
         var nextCheck = Context.Checks.Suggest();
-        var isOver = hasStories
-            && view.Stories[^1].Outcome is StoryOutcome.Recovered or StoryOutcome.Unharmed;
+        StoryOutcome? outcome = hasStories ? view.StoriesByLastAction[^1].Outcome : null;
+        var isOver = outcome is StoryOutcome.Recovered or StoryOutcome.Unharmed;
         var mayReplay = view.Scheduler is not null
-            && view.Stories is [.., { Outcome: StoryOutcome.Failed or StoryOutcome.Disturbed }];
+            && outcome is StoryOutcome.Failed or StoryOutcome.Disturbed;
         var reservesLastLine = nextCheck is not null && (isOver || mayReplay) && size.Height > 3;
         var height = reservesLastLine ? size.Height - 1 : size.Height;
 
@@ -84,7 +84,7 @@ internal sealed class SidePanels(
     }
 
     private static bool IsExitInStory(ClusterView view) =>
-        view.Stories is [.., { Judgement.Problem.Kind: ProblemKind.ProcessEnded }];
+        view.StoriesByLastAction is [.., { Judgement.Problem.Kind: ProblemKind.ProcessEnded }];
 
     /// <summary>The last lines of a process that has exited outside the newest story.</summary>
     private List<ToneText> WriteExit(SchedulerView scheduler, int height)
@@ -105,7 +105,7 @@ internal sealed class SidePanels(
     private void AddStories(List<ToneText> lines, ClusterView view, Size size)
     {
         // The actions of one check share a line.
-        var entries = view.Stories.Reverse().DistinctBy(NumberOf);
+        var entries = view.StoriesByLastAction.Reverse().DistinctBy(NumberOf);
         foreach (var story in entries)
         {
             if (lines.Count >= size.Height)
@@ -113,7 +113,7 @@ internal sealed class SidePanels(
                 break;
             }
 
-            var isNewest = ReferenceEquals(story, view.Stories[^1]);
+            var isNewest = ReferenceEquals(story, view.StoriesByLastAction[^1]);
             var room = size with { Height = size.Height - lines.Count };
             var isOfCheck = Context.Checks.FindByStory(story.Sequence) is not null;
             const int HeadAndEndLines = 2;
@@ -183,10 +183,16 @@ internal sealed class SidePanels(
 
     private static ToneText SummarizeEnd(ActionStory story)
     {
-        const int WordsMax = 3;
-        var shortLine = string.Join(' ', story.Line.Split(' ').Take(WordsMax));
+        // A long headline must leave room for the end.
+        const int TitleMax = 36;
+        var title = story.Title;
+        if (title.Length > TitleMax)
+        {
+            title = $"{string.Concat(title.EnumerateRunes().Take(TitleMax - 1))}…";
+        }
+
         return new TextLine()
-            .Add(Tone.Dim, $"#{story.Sequence} {shortLine} ")
+            .Add(Tone.Dim, $"#{story.Sequence} {title} ")
             .Add(StoryText.ToneOf(story.Outcome), StoryText.EndOf(story)).Finish();
     }
 

@@ -16,7 +16,7 @@ internal static class CheckStory
         ActionStory[] own = [.. stories.Where(story => run.Owns(story.Sequence))];
         var start = own[0].Time;
         var actions = own.Select(story => new StoryStep(
-            story.Time - start, StoryStepKind.Cluster, $"#{story.Sequence} {story.Effect}",
+            story.Time - start, StoryStepKind.Cluster, $"#{story.Sequence} {story.Title}",
             IsCaused: true));
 
         // Stories that overlap tell the same steps.
@@ -26,6 +26,7 @@ internal static class CheckStory
         var all = own.Length > 1 ? actions.Concat(steps) : steps;
         return new(failure.Sequence, start, failure.Line, failure.Effect)
         {
+            Title = failure.Title,
             Steps = [.. all.OrderBy(step => step.After)],
         };
     }

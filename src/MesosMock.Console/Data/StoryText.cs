@@ -13,7 +13,7 @@ internal static class StoryText
     };
 
     public static ToneText HeadOf(ActionStory story, Instant now) => new TextLine()
-        .Add(Tone.Dim, $"#{story.Sequence} ").Add(Tone.Title, story.Effect)
+        .Add(Tone.Dim, $"#{story.Sequence} ").Add(Tone.Title, story.Title)
         .Add(Tone.Dim, $"  {SpanText.Rough(now - story.Time)} ago").Finish();
 
     public static ToneText LineOf(StoryStep step)

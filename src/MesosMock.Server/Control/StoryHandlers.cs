@@ -29,6 +29,7 @@ internal sealed class StoryHandlers(EndpointServices services)
         json.WriteString("no_effect"u8, story.Suggestion?.Reason);
         json.WriteString("suggested_action"u8, story.Suggestion?.Line);
         json.WriteString("unclear"u8, story.Judgement?.Doubt?.Text);
+        json.WriteString("title"u8, story.Title);
     }
 
     public async Task<ControlAnswer?> ListAsync(HttpContext context)
@@ -46,7 +47,8 @@ internal sealed class StoryHandlers(EndpointServices services)
         }
 
         var view = await services.Loop.TakeViewAsync();
-        ActionStory[] stories = [.. view.Stories.Where(story => story.Sequence == seq)];
+        ActionStory[] stories =
+            [.. view.Stories.Where(story => story.Sequence == seq || story.LastAction == seq)];
         if (stories.Length == 0)
         {
             return ControlAnswer.Refuse(

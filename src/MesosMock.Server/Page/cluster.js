@@ -46,7 +46,7 @@ function showCluster(overview) {
   const speed = clock.speed === 1 ? "" : `${clock.speed}×`;
   setText(byId("speed"), clock.paused ? "paused" : speed);
   setText(byId("seed"), overview.seed);
-  byId("welcome").hidden = frameworks.total > 0;
+  byId("welcome").hidden = frameworks.total > 0 || counts.unknown > 0;
   byId("tasks-box").hidden = tasks.total === 0;
   showList(byId("tiles"), tilesOf(overview), tile => tile.name, tileRow);
   showList(byId("agents"), agents.items, keyOf, agentCard);
@@ -79,20 +79,23 @@ function tilesOf({ counts, frameworks, faults }) {
   const frameworksNote = absent
     ? `${number(absent)} disconnected`
     : `${counted(counts.offers, "offer")} out`;
-  const tasksNote = counts.unreachable
-    ? `${number(counts.unreachable)} unreachable`
-    : `of ${number(counts.living)}`;
   const toneIfAny = (count, tone) => count > 0 ? tone : "";
   const tile = (name, value, note, tone = "") => ({ name, value, note, tone });
   return [
     tile("agents up", counts.agents_well, `of ${number(counts.agents)}`, toneIfAny(away, "bad")),
     tile("frameworks", counts.connected, frameworksNote, toneIfAny(absent, "bad")),
-    tile("tasks running", counts.running, tasksNote, toneIfAny(counts.unreachable, "warn")),
+    tile("tasks running", counts.running + counts.unknown, tasksNoteOf(counts),
+      toneIfAny(counts.unreachable + counts.unknown, "warn")),
     tile("tasks ended", sum(ends), `${number(broken)} failed or lost`),
     tile("waiting", counts.waits, "for the framework", toneIfAny(counts.waits, "warn")),
     tile("faults", faults.total, `${number(counts.faults_fired)} fired`,
       toneIfAny(faults.total, "warn")),
   ];
+}
+
+function tasksNoteOf({ unknown, unreachable, living }) {
+  if (unknown > 0) return `${number(unknown)} unknown to the master`;
+  return unreachable > 0 ? `${number(unreachable)} unreachable` : `of ${number(living)}`;
 }
 
 function tileRow() {
@@ -150,9 +153,9 @@ function taskCell() {
   const node = element("span");
   return [node, task => {
     const count = latest.agents.items.reduce((sum, agent) => sum + agent.tasks.total, 0);
-    setClass(node, `cell ${toneOf(task.state)}`);
+    setClass(node, task.unknown ? "cell good unknown" : `cell ${toneOf(task.state)}`);
     setText(node, count <= NAMED_CELLS_MAX ? task.id : "");
-    node.title = `${task.id}: ${task.state}`;
+    node.title = `${task.id}: ${task.unknown ? "runs on, unknown to the master" : task.state}`;
     node.dataset.chosen = isChosen("task", task);
     node.onclick = () => choose("task", task);
   }];
@@ -207,13 +210,13 @@ function showStories({ stories, run }) {
 }
 
 function storyRow() {
-  const effect = element("b");
+  const title = element("b");
   const badge = element("span");
   const steps = element("ol", "steps");
   const end = element("p");
   const note = element("p", "hint");
-  return [element("li", "", effect, badge, steps, end, note), story => {
-    setText(effect, `#${story.seq} ${story.effect}`);
+  return [element("li", "", title, badge, steps, end, note), story => {
+    setText(title, `#${story.seq} ${story.title}`);
     setBadge(badge, toneOf(story.outcome), story.outcome);
     const placed = story.steps.map((step, place) => ({ ...step, place }));
     showList(steps, placed, step => step.place, stepRow);

@@ -46,7 +46,44 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
 
     /// <summary>What the linter has found in it.</summary>
     public IReadOnlyList<StoryFinding> Findings { get; init; } = [];
+
+    /// <summary>The headline: what the user did. An older mock sends none, so the effect stands
+    /// in for it.</summary>
+    public string Title
+    {
+        get => field.Length > 0 ? field : Effect;
+        init;
+    } = "";
+
+    /// <summary>The <c>undo</c> or <c>panic</c> that has ended the action; null for none.</summary>
+    public StoryRepair? Repair { get; init; }
+
+    /// <summary>The number of its repair, or else of its own action.</summary>
+    public long LastAction => Repair?.Sequence ?? Sequence;
+
+    /// <summary>The end of the story, as if its repair had begun it; null without one.</summary>
+    public ActionStory? SinceRepair()
+    {
+        if (Repair is not { } repair)
+        {
+            return null;
+        }
+
+        return new ActionStory(repair.Sequence, repair.Time, Line, Effect)
+        {
+            Outcome = Outcome,
+            End = End,
+            Judgement = Judgement,
+            Unmended = repair.Unmended,
+        };
+    }
 }
+
+/// <summary>An action that is a step of the story that it ends.</summary>
+/// <param name="Sequence">Its number in the journal.</param>
+/// <param name="Time">When it ran.</param>
+/// <param name="Unmended">A problem that lasted after it, timed from it; null for none.</param>
+internal sealed record StoryRepair(long Sequence, Instant Time, LastingProblem? Unmended);
 
 /// <summary>A rule of the linter, and when it was broken.</summary>
 internal sealed record StoryFinding(string Rule, Instant Time);

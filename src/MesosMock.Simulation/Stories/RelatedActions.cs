@@ -18,6 +18,23 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
 
     public void BeforeAction() => _lasting.RemoveAll(past => !IsInForce(past));
 
+    /// <summary>The stories that an <c>undo</c> or a <c>panic</c> has just ended.</summary>
+    public List<StoryDraft> FindRepaired(ParsedAction action, ActionResult result)
+    {
+        if (action.Action is HealAllAction)
+        {
+            var ended = FindEnded();
+            return [.. stories.Where(story => ended.Contains(story.Head.Sequence))];
+        }
+
+        return action.Action is UndoAction ? [.. stories.Where(IsJustUndone).TakeLast(1)] : [];
+
+        bool IsJustUndone(StoryDraft story) =>
+            story.End.Repair is null
+            && simulator.Actions.History.Find(story.Head.Sequence) is { IsDone: true } past
+            && past.Result.Line == result.Facts.UndoneLine;
+    }
+
     /// <summary>An action has run, and its story has begun if it has one.</summary>
     public void AfterAction(ActionResult result)
     {
@@ -47,9 +64,7 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
 
     private void RelateToEarlierStories(PastAction done)
     {
-        var ended = _lasting.Where(past => !IsInForce(past))
-            .Select(past => past.Result.Sequence)
-            .ToList();
+        var ended = FindEnded();
         var isOfTime = done.Info.Noun == "time";
         foreach (var story in stories)
         {
@@ -59,13 +74,23 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
                 continue;
             }
 
+            var isItsRepair = story.End.Repair?.Sequence == done.Result.Sequence;
+            if (isItsRepair)
+            {
+                // The story goes on under all that has come into force since its start.
+                _lasting.ForEach(past => story.Relate(past.Result.Sequence));
+            }
+
             var changesItsCourse = story.IsFollowed && (isOfTime || ended.Exists(story.IsRelated));
-            if (changesItsCourse || ended.Contains(story.Head.Sequence))
+            if (isItsRepair || changesItsCourse || ended.Contains(story.Head.Sequence))
             {
                 story.Relate(done.Result.Sequence);
             }
         }
     }
+
+    private List<long> FindEnded() =>
+        [.. _lasting.Where(past => !IsInForce(past)).Select(past => past.Result.Sequence)];
 
     private bool IsInForce(PastAction past)
     {

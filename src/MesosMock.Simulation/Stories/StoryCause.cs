@@ -9,8 +9,8 @@ internal sealed class StoryCause(Simulator simulator)
     /// <summary>The ratios that it has set, with their values.</summary>
     public required IReadOnlyList<SettingValue> Ratios { get; init; }
 
-    /// <summary>The first agent that it has cut off; null for none.</summary>
-    public required Agent? Partitioned { get; init; }
+    /// <summary>The agents that it has cut off.</summary>
+    public required IReadOnlyList<Agent> Partitioned { get; init; }
 
     /// <summary>Whether it mends or adds something, and breaks nothing.</summary>
     public required bool IsRepair { get; init; }
@@ -67,9 +67,7 @@ internal sealed class StoryCause(Simulator simulator)
         }
 
         var name = Ratios.Where(IsInEffect).Select(ratio => ratio.Key.Name).FirstOrDefault();
-        return name is null
-            ? null
-            : new(DoubtKind.FaultActive, $"the ratio {name}", $"ratio set {name}=0");
+        return name is null ? null : Doubt.OfRatio(name);
     }
 
     /// <summary>What has yet to happen before the action hits anything; null for nothing.</summary>
@@ -84,9 +82,17 @@ internal sealed class StoryCause(Simulator simulator)
     }
 
     /// <summary>What is still planned to happen after a recovery; null for nothing.</summary>
-    public string? FindPlannedEffect() => Partitioned is { IsPartitioned: true } agent
-        ? $"{SelectorMatcher.ShortIdOf(agent)} has yet to return"
-        : null;
+    public string? FindPlannedEffect()
+    {
+        var away = Partitioned.Count(agent => agent.IsPartitioned);
+        if (away > 1)
+        {
+            return $"{away:N0} agents have yet to return";
+        }
+
+        var last = away == 1 ? Partitioned.First(agent => agent.IsPartitioned) : null;
+        return last is null ? null : $"{SelectorMatcher.ShortIdOf(last)} has yet to return";
+    }
 
     private static bool MayHitAgain(FaultRule rule)
     {

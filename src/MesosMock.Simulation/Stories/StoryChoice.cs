@@ -14,7 +14,7 @@ internal sealed record StoryChoice(long Sequence, string Title)
             return null;
         }
 
-        var failed = view.Stories.LastOrDefault(HasGoneWrong);
+        var failed = view.StoriesByLastAction.LastOrDefault(HasGoneWrong);
         if (view.Scheduler?.Played is { } played)
         {
             var hasNewerFailure = failed is not null && failed.Sequence > played.LastEntry;
@@ -30,22 +30,23 @@ internal sealed record StoryChoice(long Sequence, string Title)
         }
 
         // An action that came when the problem had lasted already is not its cause.
-        var cause = view.Stories.FirstOrDefault(story => story.Sequence < failed.Sequence
-            && failed.Overlaps.Contains(story.Sequence)
-            && HasLastingProblem(story));
+        var failedSince = FindActionBeforeLastingProblem(failed) ?? failed.LastAction;
+        var cause = view.Stories.FirstOrDefault(story =>
+            failed.Overlaps.Contains(story.Sequence)
+            && FindActionBeforeLastingProblem(story) < failedSince);
         return Of(cause ?? failed);
     }
 
-    public static StoryChoice Of(ActionStory story) => new(story.Sequence, story.Effect);
+    public static StoryChoice Of(ActionStory story) => new(story.Sequence, story.Title);
 
     /// <summary>A story, and the others that may have a part in its outcome, the oldest first.
     /// </summary>
     public static IReadOnlyList<ActionStory> WithOverlapping(ActionStory story, ClusterView view)
     {
         IEnumerable<long> overlaps = story.Overlaps;
-        if (HasLastingProblem(story))
+        if (FindActionBeforeLastingProblem(story) is { } action)
         {
-            overlaps = overlaps.Where(other => other < story.Sequence);
+            overlaps = overlaps.Where(other => other < action);
         }
 
         var chosen = overlaps.Append(story.Sequence).ToHashSet();
@@ -71,9 +72,17 @@ internal sealed record StoryChoice(long Sequence, string Title)
         // An older mock does not say what was in force, so its stories cannot stand alone.
         var isOfOlderMock = story.Judgement is null;
         var endsBadly = story.Outcome is StoryOutcome.Failed or StoryOutcome.Disturbed;
-        return !isOfOlderMock && (endsBadly || HasLastingProblem(story));
+        return !isOfOlderMock && (endsBadly || FindActionBeforeLastingProblem(story) is not null);
     }
 
-    private static bool HasLastingProblem(ActionStory story) =>
-        story.Unmended is { } problem && problem.Length >= LastingProblem.LengthMin;
+    /// <returns>The number of the story's action or repair; null if no problem lasted.</returns>
+    private static long? FindActionBeforeLastingProblem(ActionStory story)
+    {
+        if (story.Unmended?.Length >= LastingProblem.LengthMin)
+        {
+            return story.Sequence;
+        }
+
+        return story.Repair?.Unmended?.Length >= LastingProblem.LengthMin ? story.LastAction : null;
+    }
 }

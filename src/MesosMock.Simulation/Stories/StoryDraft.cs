@@ -70,6 +70,14 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         _view = null;
     }
 
+    /// <summary>An <c>undo</c> or a <c>panic</c> has ended the action.</summary>
+    public void OnRepair(long action, string title)
+    {
+        OnNextAction();
+        End.OnRepair(action);
+        Add(simulator.Now, StepText.OfRepair(title), isCaused: false);
+    }
+
     public void Add(Instant time, StepText text, bool isCaused)
     {
         Steps.Add(time, text, isCaused);
@@ -206,6 +214,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             Judgement = Shorten(line.Judgement),
             Related = [.. _related],
             Findings = [.. _findings],
+            Repair = End.Repair,
         };
         _view = new CachedView(story, owed, delay, planned);
         return story;

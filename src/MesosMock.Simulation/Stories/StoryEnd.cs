@@ -26,6 +26,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     private TimeSpan _blamedFor;
     private LastingProblem? _unmendedBefore;
     private bool _hasNextAction;
+    private StoryRepair? _repair;
+    private bool _isRepairNewest;
 
     public Judgement Judgement { get; private set; } = new(Verdict.Open);
 
@@ -45,13 +47,45 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     public TimeSpan? RecoveredAfter => (_firstRecovery ?? FirmRecovery) - start;
 
-    public LastingProblem? Unmended => _hasNextAction ? _unmendedBefore : FindUnmended();
+    public LastingProblem? Unmended => _hasNextAction ? _unmendedBefore : FindUnmended(start);
+
+    /// <summary>The action that has ended the cause; null for none.</summary>
+    public StoryRepair? Repair => _isRepairNewest && _repair is { } repair
+        ? repair with { Unmended = FindUnmended(repair.Time) }
+        : _repair;
+
+    /// <returns>Null without a framework.</returns>
+    public static string? DescribeRunning(Judges judges)
+    {
+        var all = judges.All.ToList();
+        if (all.Count == 0)
+        {
+            return null;
+        }
+
+        var replicas = all.Sum(judge => judge.Steady?.Replicas ?? 0);
+        var kind = all.Exists(judge => judge.HasJobs) ? " services" : "";
+        var count = replicas == 0 ? "" : $", {replicas:N0} of {replicas:N0}{kind} running";
+        var isByNumber = all.Exists(judge => judge.Steady is { IsByNumber: true });
+        var method = isByNumber ? $", {JudgementText.ByNumber}" : "";
+        return count + method;
+    }
 
     /// <summary>Another action begins; it may repair what is wrong now.</summary>
     public void OnNextAction()
     {
         _unmendedBefore = Unmended;
         _hasNextAction = true;
+        _repair = Repair;
+        _isRepairNewest = false;
+    }
+
+    /// <summary>An action has ended the cause, so the framework's time begins anew.</summary>
+    public void OnRepair(long action)
+    {
+        _repair = new StoryRepair(action, simulator.Now, Unmended: null);
+        _isRepairNewest = true;
+        _blamedSince = null;
     }
 
     /// <param name="judgement">The judgement of a look.</param>
@@ -157,7 +191,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         _isRecoveryFirm = false;
     }
 
-    private LastingProblem? FindUnmended()
+    private LastingProblem? FindUnmended(Instant from)
     {
         if (Problem is not { } problem || _blamedSince is not { } since)
         {
@@ -166,7 +200,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
         // A final problem counts as lasting at once, so it gets the minimum length on top.
         var length = problem.IsFinal ? LastingProblem.LengthMin + _blamedFor : _blamedFor;
-        return new(since.At - start, length * simulator.Clock.Speed, JudgementText.Still(problem));
+        return new(since.At - from, length * simulator.Clock.Speed, JudgementText.Still(problem));
     }
 
     /// <summary>While a cause lasts, one look says little, so the outcome stays open.</summary>
@@ -230,7 +264,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
         // If a problem had lasted long, the next action may have ended it, and not the framework.
         var promptLimit = Limits.Usual.Prompt * simulator.Clock.Speed;
-        if (Unmended is { } left && left.Length >= promptLimit)
+        LastingProblem?[] problems = [Unmended, Repair?.Unmended];
+        if (problems.FirstOrDefault(problem => problem?.Length >= promptLimit) is { } left)
         {
             var unclear = Unclear(new Doubt(DoubtKind.OtherAction, "the next action"));
             return unclear with { Text = $"when the next action came, {left.Text}; {end}" };

@@ -114,7 +114,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
 
     /// <param name="action">The action that has run.</param>
     /// <param name="result">What it did; null if it was refused.</param>
-    public void AfterAction(ParsedAction action, ActionResult? result)
+    /// <param name="repaired">The stories of which it is a step.</param>
+    public void AfterAction(ParsedAction action, ActionResult? result, List<StoryDraft> repaired)
     {
         var entries = _entriesOfRunningAction;
         _entriesOfRunningAction = null;
@@ -123,18 +124,17 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
             return;
         }
 
-        FaultRule[] rules = [.. simulator.Faults.Rules.Where(rule => rule.Number > _lastOldRule)];
-        var story = new StoryStart(action, result, simulator).Begin(rules);
         var storyWithProblem = _followed.Find(followed => followed.End.Problem is not null);
         var earlierJudgement = storyWithProblem?.End.Judgement;
-        Add(story);
-        foreach (var rule in rules)
+        if (repaired.Count > 0)
         {
-            _storiesByRule[rule.Number] = story;
+            Continue(repaired, action, result);
+        }
+        else if (StoryStart.NeedsOwnStory(action, result, entries))
+        {
+            Begin(action, result);
         }
 
-        Remember(result.Sequence, story);
-        Follow(story);
         if (earlierJudgement is not null)
         {
             // If this action ends an earlier problem at once, its story also shows a recovery.
@@ -250,6 +250,43 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         Now - _lastFollowedUntil < Steadiness.RecoveryTimeout
         && judges.All.Any(judge => !judge.Framework.IsConnected && judge.HasWorkUndone);
 
+    private void Begin(ParsedAction action, ActionResult result)
+    {
+        FaultRule[] rules = [.. simulator.Faults.Rules.Where(rule => rule.Number > _lastOldRule)];
+        var story = new StoryStart(action, result, simulator).Begin(rules);
+        Add(story);
+        foreach (var rule in rules)
+        {
+            _storiesByRule[rule.Number] = story;
+        }
+
+        Remember(result.Sequence, story);
+        Follow(story);
+    }
+
+    private void Continue(List<StoryDraft> repaired, ParsedAction action, ActionResult result)
+    {
+        AnnounceNextAction();
+        var title = new StoryTitle(action, result, simulator).Write();
+        foreach (var story in repaired)
+        {
+            story.OnRepair(result.Sequence, title);
+            Follow(story);
+        }
+
+        // An entry has one cause. Most effects of a repair are those of agents that return.
+        var ofAgents = repaired.FindLast(story => story.Cause is { NeedsTask: true, Ratios: [] });
+        Remember(result.Sequence, ofAgents ?? repaired[^1]);
+    }
+
+    private void AnnounceNextAction()
+    {
+        foreach (var earlier in _followed.Union(_stories.TakeLast(1)))
+        {
+            earlier.OnNextAction();
+        }
+    }
+
     private void Add(StoryDraft story)
     {
         // Each step of a slider is an action, and only the last one matters.
@@ -259,11 +296,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
             Drop(last);
         }
 
-        foreach (var earlier in _followed.Union(_stories.TakeLast(1)))
-        {
-            earlier.OnNextAction();
-        }
-
+        AnnounceNextAction();
         _stories.Add(story);
         if (_stories.Count > StoriesMax)
         {
@@ -538,7 +571,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     {
         var judgement = judges.Look();
         var changedAt = _hasChanged ? _changedAt : simulator.Now;
-        var running = DescribeRunning();
+        var running = StoryEnd.DescribeRunning(judges);
         _undecided.ForEach(story => story.OnJudgement(judgement, changedAt, running, _followed));
         _hasChanged = false;
         _lookedAt = Now;
@@ -560,22 +593,5 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         }
 
         return judgement.Doubt is { IsFinal: true } && sinceLastEffect >= Limits.Usual.Prompt;
-    }
-
-    /// <returns>Null without a framework.</returns>
-    private string? DescribeRunning()
-    {
-        var all = judges.All.ToList();
-        if (all.Count == 0)
-        {
-            return null;
-        }
-
-        var replicas = all.Sum(judge => judge.Steady?.Replicas ?? 0);
-        var kind = all.Exists(judge => judge.HasJobs) ? " services" : "";
-        var count = replicas == 0 ? "" : $", {replicas:N0} of {replicas:N0}{kind} running";
-        var isByNumber = all.Exists(judge => judge.Steady is { IsByNumber: true });
-        var method = isByNumber ? $", {JudgementText.ByNumber}" : "";
-        return count + method;
     }
 }

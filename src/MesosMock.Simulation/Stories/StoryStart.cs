@@ -25,6 +25,14 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         && info.Name is not ("ratio save" or SchedulerActions.Replay)
         && info.Noun is not ("time" or "record");
 
+    /// <summary>An <c>undo</c> or a <c>panic</c> that ends no story needs one only if it has ended
+    /// something else, such as a fault of the configuration.</summary>
+    public static bool NeedsOwnStory(
+        ParsedAction action, ActionResult result, List<JournalEntry> entries) =>
+        action.Action is not (UndoAction or HealAllAction)
+        || result.Touched.Count > 0
+        || entries.Exists(entry => entry.Kind is JournalKind.Fault or JournalKind.Event);
+
     /// <param name="rules">The fault rules that the action has added.</param>
     public StoryDraft Begin(IReadOnlyList<FaultRule> rules)
     {
@@ -36,6 +44,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             StorySteps.Clip(result.Line),
             StorySteps.Clip(result.Effect))
         {
+            Title = new StoryTitle(action, result, simulator).Write(),
             Suggestion = SuggestForRatio(ratios) ?? SuggestForAgent(agents) ?? SuggestForLaunch(),
         };
 
@@ -45,7 +54,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         {
             Rules = rules,
             Ratios = ratios,
-            Partitioned = name == "agents partition" ? agents.FirstOrDefault() : null,
+            Partitioned = name == "agents partition" ? agents : [],
             IsRepair = Repairs.Contains(name) || setsNoRatioAboveZero,
             NeedsTask = ratios is not [] || AgentFailures.Contains(name)
                 || rules.Any(rule => rule.Definition.Target == FaultTargetKind.Agent),
@@ -87,12 +96,8 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
     /// <summary>Ratios decide how tasks end by themselves, and services never do.</summary>
     private Suggestion? SuggestForRatio(SettingValue[] ratios)
     {
-        var values = simulator.SettingOverrides.Active;
-        var taskRatios = ratios
-            .Select(ratio => ratio.Key)
-            .Where(key => key.IsShare && !key.IsOfAgents);
-        var highest = taskRatios.MaxBy(key => key.Share(values));
-        if (highest is null)
+        var endsTasks = ratios.Any(ratio => ratio.Key.EndsTasks);
+        if (!endsTasks || SetRatios.AppliesToServices(action))
         {
             return null;
         }
@@ -105,12 +110,10 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             return null;
         }
 
-        var percent = (int)Math.Clamp(Math.Round(highest.Share(values) * 100), 1, 100);
-        var state = highest.Name["task_".Length..].ToUpperInvariant();
         return new(
             $"the ratio does not affect {Counts.Of(services, "service")}",
-            $"makes {percent}% {state} now",
-            $"tasks force task(state=RUNNING) {state} --mode {percent}%");
+            $"applies it to them every {ServiceRatio.UsualInterval}",
+            $"{result.Line} --every {ServiceRatio.UsualInterval}");
     }
 
     private Suggestion? SuggestForAgent(List<Agent> agents)

@@ -103,18 +103,26 @@ internal sealed class StorySteps(Instant start)
 
         public string ToText()
         {
-            var names = string.Join(", ", _names);
-            if (_names.Count > 0 && _count > _names.Count)
+            var length = Last - first >= LengthMin ? $"within {SpanText.Rough(Last - first)}" : "";
+            if (_names.Count == 0)
             {
-                names += $" and {_count - _names.Count:N0} more";
+                var times = _count > 1 ? $"({_count:N0} times)" : "";
+                return Clip(Join(text.Before, text.After, times, length));
             }
 
-            var after = _count > 1 ? text.PluralAfter : text.After;
-            var times = _names.Count == 0 && _count > 1 ? $"({_count:N0} times)" : "";
-            var length = Last - first >= LengthMin ? $"within {SpanText.Rough(Last - first)}" : "";
-            string[] parts = [text.Before, names, after, times, length];
-            return Clip(string.Join(' ', parts.Where(part => part.Length > 0)));
+            if (_count == 1 && !text.NamesTaskState)
+            {
+                return Clip(Join(text.Before, _names[0], text.After));
+            }
+
+            // Ids come last, since they may be longer than the screen is wide.
+            var news = Join(text.Before, Counts.Of(_count, text.Noun), text.PluralAfter, length);
+            var more = _count > _names.Count ? ", …" : "";
+            return Clip($"{news}: {string.Join(", ", _names)}{more}");
         }
+
+        private static string Join(params string[] parts) =>
+            string.Join(' ', parts.Where(part => part.Length > 0));
     }
 }
 
@@ -134,7 +142,7 @@ internal sealed partial record StepText(
     /// </summary>
     public bool IsMinor => Kind switch
     {
-        StoryStepKind.Cluster => true,
+        StoryStepKind.Cluster => !IsRepair,
         StoryStepKind.Told => !NamesTaskState,
         _ => IsReconciliation,
     };
@@ -142,7 +150,12 @@ internal sealed partial record StepText(
     /// <summary>The words after several names.</summary>
     public string PluralAfter { get; private init; } = After;
 
-    private bool NamesTaskState { get; init; }
+    /// <summary>What its names are counted as.</summary>
+    public string Noun { get; private init; } = "task";
+
+    public bool NamesTaskState { get; private init; }
+
+    private bool IsRepair { get; init; }
 
     private bool IsReconciliation { get; init; }
 
@@ -180,6 +193,9 @@ internal sealed partial record StepText(
         $"{task.Framework.Info.Name} launched",
         $"{task.Id.Value} on {SelectorMatcher.ShortIdOf(task.Agent)}");
 
+    public static StepText OfRepair(string title) =>
+        new(StoryStepKind.Cluster, title) { IsRepair = true };
+
     public bool EqualsExceptForName(StepText other) => Equals(other with { Name = Name });
 
     private static StepText OfCall(string words, string name = "") =>
@@ -192,9 +208,15 @@ internal sealed partial record StepText(
             {
                 NamesTaskState = true,
             },
-        { Type: "RESCIND" } => new(StoryStepKind.Told, $"{prefix} RESCIND of", entry.Detail ?? ""),
+        { Type: "RESCIND" } => new(StoryStepKind.Told, $"{prefix} RESCIND of", entry.Detail ?? "")
+        {
+            Noun = "offer",
+        },
         { Type: "FAILURE" } =>
-            new(StoryStepKind.Told, $"{prefix} FAILURE of", entry.Detail ?? entry.Agent ?? ""),
+            new(StoryStepKind.Told, $"{prefix} FAILURE of", entry.Detail ?? entry.Agent ?? "")
+            {
+                Noun = entry.Detail is null ? "agent" : "executor",
+            },
         { Type: "ERROR" } => new(StoryStepKind.Told, $"{prefix} ERROR {entry.Detail}"),
         { Type: "MESSAGE" or "INVERSE_OFFERS" } =>
             new(StoryStepKind.Told, $"{prefix} {entry.Type}"),
@@ -204,6 +226,7 @@ internal sealed partial record StepText(
     private static StepText OfAgent(string agent, AgentChange change) =>
         new(StoryStepKind.Cluster, Before: "", agent, change.Summary)
         {
+            Noun = "agent",
             PluralAfter = change.PluralSummary,
         };
 

@@ -20,7 +20,14 @@ internal static class StoryCopies
         Judgement = codec.PartOrNull(source?.Judgement, CopyJudgement),
         Related = codec.List(source?.Related, (part, item) => part.Number<long>(item, "action")),
         Findings = codec.List(source?.Findings, CopyFinding),
+        Title = codec.Text(source?.Title),
+        Repair = codec.PartOrNull(source?.Repair, CopyRepair),
     };
+
+    private static StoryRepair CopyRepair(ViewCodec codec, StoryRepair? source) => new(
+        codec.Number(source?.Sequence),
+        codec.Number(source?.Time),
+        codec.PartOrNull(source?.Unmended, CopyUnmended));
 
     private static StoryFinding CopyFinding(ViewCodec codec, StoryFinding? source) => new(
         codec.Text(source?.Rule),

@@ -28,7 +28,7 @@ public sealed class CtlTests
         Assert.Contains("undo (healing): agents heal agent:S1", output);
         Assert.Contains("mesos-agent-1", agents);
         Assert.StartsWith("{\"seq\":", raw);
-        Assert.Matches(@"(?s)^#\d+ agent S1 partitioned.*\n#\d+ undid", stories);
+        Assert.Matches(@"(?s)^#\d+ partition agent S1.*\n +\+0.0s +undo", stories);
         Assert.Contains("did you mean \"kill\"?", error);
         Assert.Contains("count(task:*) is 0, not == 1", misses);
     }

@@ -20,7 +20,7 @@ test("every button does what it says", async t => {
 
   await press("Fail task", "force");
   await sees(page, "#tasks tr", "failed");
-  await sees(page, "#stories > li", /→ told shop: web-\d FAILED[^]*1 task still missing/);
+  await sees(page, "#stories > li", /→ told shop: 1 task FAILED: web-\d[^]*1 task still missing/);
   await press("Kill task", "tasks kill");
   await sees(page, "#tasks tr", "killed");
 

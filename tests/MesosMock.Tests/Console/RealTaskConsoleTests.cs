@@ -27,7 +27,7 @@ public sealed class RealTaskConsoleTests
         var pause = Assert.Single(cluster.Cluster.View.ActiveChanges);
         cluster.Act(pause.EndLine);
 
-        Assert.Equal("web-1 paused", pause.Text);
+        Assert.Equal("1 task paused: web-1", pause.Text);
         Assert.Empty(cluster.Cluster.View.ActiveChanges);
     }
 
@@ -47,6 +47,21 @@ public sealed class RealTaskConsoleTests
         Assert.Matches(@"(?s)output of web-1.*/runs/1.*one.*\[2Jtwo.*stderr is empty", first);
         Assert.DoesNotContain('\u001b', first);
         Assert.Contains("broken", console.Screen());
+    }
+
+    [Fact]
+    public void A_long_stderr_leaves_the_end_of_stdout_in_sight()
+    {
+        using var console = new HeadlessConsole(100, 30);
+        var cluster = Start(console);
+        static string Lines(string word) =>
+            string.Concat(Enumerable.Range(1, 99).Select(number => $"{word} {number}\n"));
+
+        Answer(console.Press("4", "o"), new("/runs/1", Lines("out"), Lines("err")));
+        console.Obey(cluster.Apply);
+
+        Assert.Matches("(?s)out 99.*earlier lines.*err 99", console.Screen());
+        Assert.Matches("(?s)err 80.*err 98", console.Press("Up").Screen());
     }
 
     private static void Answer(HeadlessConsole console, TaskOutput output) =>

@@ -27,7 +27,7 @@ public sealed class ExportedBugTests
     [InlineData(Bug.IgnoresDropped, "tasks force task({task}) DROPPED@20", "still missing")]
     [InlineData(Bug.IgnoresGoneByOperator, "agents gone agent({agent})@20", "still missing")]
     [InlineData(Bug.WaitsForUnreachable, $"{Cut}@40", "still missing after 40 s")]
-    [InlineData(Bug.WaitsForUnreachable, $"{Cut}@40;undo@6", "recovered after 0.0 s")]
+    [InlineData(Bug.WaitsForUnreachable, $"{Cut}@40;undo@6", "recovered after 40.0 s")]
     [InlineData(Bug.KeepsReplacedTasks, $"{Cut}@70", "twice")]
     [InlineData(Bug.KeepsReplacedTasks, $"{Cut}@15;undo@10", "twice")]
     [InlineData(Bug.StaysOnItsAgent, "agents kill agent({agent})@30", "still missing")]
@@ -131,7 +131,7 @@ public sealed class ExportedBugTests
         return null;
     }
 
-    private static async Task AssertTellsApartAsync(string text, Bug bug)
+    internal static async Task AssertTellsApartAsync(string text, Bug bug)
     {
         var flawed = await HandRun.PlayAsync(text, bug);
         var mended = await HandRun.PlayAsync(text, Bug.None);

@@ -240,7 +240,7 @@ public sealed class StoryTests
         Assert.Contains(second.Steps, step => step.IsCaused);
         Assert.All(
             second.Steps.Where(step => step.IsCaused),
-            step => Assert.EndsWith("FAILED", step.Text));
+            step => Assert.Contains("1 task FAILED: ", step.Text));
     }
 
     [Fact]
@@ -251,7 +251,7 @@ public sealed class StoryTests
         var story = run.Act("agents partition all --mode 100", 10);
 
         Assert.Single(run.Stories);
-        Assert.EndsWith("and 97 more are marked unreachable", story.Steps[0].Text);
+        Assert.StartsWith("100 agents are marked unreachable: S", story.Steps[0].Text);
         Assert.InRange(story.Steps.Count, 1, 8);
     }
 
@@ -304,5 +304,5 @@ public sealed class StoryTests
     private static string Describe(ActionStory story) => string.Join('\n', story.Steps
         .Select(step => $"+{step.After.TotalSeconds:0.0} {step.Kind}"
             + $"{(step.IsCaused ? ", caused" : "")}: {step.Text}")
-        .Prepend(story.Effect).Append($"{story.Outcome}: {story.End}\n"));
+        .Prepend(story.Title).Append($"{story.Outcome}: {story.End}\n"));
 }

@@ -36,7 +36,7 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
             if (checks.FindByStory(story.Sequence) is null)
             {
                 var lines = LinesOf(story, view.Now).Append(EndOf(story));
-                sections.Add((story.Sequence, story, lines));
+                sections.Add((story.LastAction, story, lines));
             }
         }
 

@@ -13,7 +13,9 @@ internal static class CtlStories
 
     private static IEnumerable<string> LinesOfStory(JsonElement story)
     {
-        yield return $"#{story.GetProperty("seq")} {story.GetProperty("effect")}";
+        // An older mock sends no title.
+        var title = story.TryGetProperty("title", out var own) ? own : story.GetProperty("effect");
+        yield return $"#{story.GetProperty("seq")} {title}";
         foreach (var step in story.GetProperty("steps").EnumerateArray())
         {
             var seconds = step.GetProperty("after").GetDouble();

@@ -1,0 +1,99 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Stories;
+
+/// <summary>Words what the user did, such as <c>partition 500 agents</c>.</summary>
+internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simulator simulator)
+{
+    private ActionInfo Info => action.Action.Info;
+
+    public string Write()
+    {
+        var pairs = action.Pairs.Select(pair => $"{pair.Key}={pair.Value}");
+        var given = Info.Parameters
+            .Where(parameter => action.Arguments.Given.Contains(parameter.Name))
+            .Where(parameter => parameter.Type != ParameterType.State)
+            .ToLookup(parameter => parameter.IsPositional, Describe);
+        string[] words = [DescribeDeed(), .. given[true], .. pairs];
+        string[] parts = [string.Join(' ', words), .. given[false]];
+        return StorySteps.Clip(string.Join(", ", parts));
+    }
+
+    private string DescribeDeed()
+    {
+        var verb = Info.Name.Split(' ')[^1];
+        var targets = DescribeTargets();
+        return Info.Name switch
+        {
+            "panic" => "heal all",
+            "undo" => "undo",
+            "master failover" => "fail the master over",
+            "agents gone" => $"mark {targets} as gone",
+            "agents new-id" => $"give {targets} a new id",
+            "tasks force" => $"force {DescribeState()} on {targets}",
+            "tasks message" => $"send a message from {targets}:",
+            "tasks stick" => $"stall the start of {targets}",
+            "tasks drop" => $"drop a message of {targets}",
+            "tasks duplicate" or "tasks hold" => $"{verb} updates of {targets}",
+            "tasks ignore-kill" => $"ignore KILL for {targets}",
+            "tasks flap-health" => $"flap the health of {targets}",
+            "frameworks no-offers" => $"stop offers to {targets}",
+            "frameworks error" => $"send ERROR to {targets}:",
+            "messages hold" => $"hold messages of {targets}",
+            _ => $"{verb} {targets}",
+        };
+    }
+
+    private string DescribeState() =>
+        EnumNames<TaskState>.ShortName(action.Arguments.State("state"));
+
+    private string DescribeTargets()
+    {
+        if (Info.Targets is not { } kind)
+        {
+            return Info.Noun;
+        }
+
+        var noun = SelectorParser.WordOf(kind);
+        if (result.Touched.Count > 0)
+        {
+            return Counts.Of(result.Touched, NameOf, noun);
+        }
+
+        // A fault rule keeps its selector, which may also match targets that come later.
+        var matches = action.Selectors
+            .SelectMany(selector => simulator.Targets.Find(kind, selector))
+            .ToList();
+        return matches switch
+        {
+            [] => string.Join(' ', action.Selectors),
+            [ClusterTask task] => $"{noun} {task.Id.Value}",
+            [Agent agent] => $"{noun} {agent.Id.Value}",
+            [Framework framework] => $"{noun} {framework.Info.Name}",
+            _ => Counts.Of(matches.Count, noun),
+        };
+    }
+
+    private string NameOf(TouchedTarget target)
+    {
+        if (target.Kind != TargetKind.Framework)
+        {
+            return target.Id;
+        }
+
+        var frameworks = simulator.FrameworkTable.Known.Concat(simulator.FrameworkTable.Completed);
+        var framework = frameworks.FirstOrDefault(known => known.Id.Value == target.Id);
+        return framework?.Info.Name ?? target.Id;
+    }
+
+    private string Describe(ActionParameter parameter)
+    {
+        if (parameter.Type == ParameterType.Flag && action.Arguments.Flag(parameter.Name))
+        {
+            return parameter.Name;
+        }
+
+        var value = action.Arguments.Required(parameter.Name).ReplaceLineEndings(" ");
+        return parameter.IsPositional ? value : $"{parameter.Name} {value}";
+    }
+}

@@ -1,0 +1,125 @@
+using MesosMock.Tests.Stories;
+
+namespace MesosMock.Tests.Console;
+
+/// <summary>The screen needs no explaining.</summary>
+public sealed class LiveDemoTests
+{
+    [Fact]
+    public void Tasks_stay_on_the_board_while_no_master_knows_them()
+    {
+        var console = new PlayedConsole(120, 35);
+
+        var during = console.Press("m f").Wait(1).Screen;
+        var after = console.Wait(30).Screen;
+
+        Assert.Contains("3 tasks run on, unknown to the master (flawed)", during);
+        Assert.Matches("● work-0.1 .*● work-1.2 .*● work-2.3", during);
+        Assert.Contains("3 agents · 3 running", during);
+        Assert.DoesNotContain("unknown", after);
+    }
+
+    [Fact]
+    public void A_task_that_ends_while_no_master_knows_it_does_not_run_on()
+    {
+        var cluster = new TestCluster(TestCluster.Options());
+        var framework = cluster.Subscribe();
+        cluster.Advance(1);
+        framework.Launch(framework.Offers.First(), "job");
+        cluster.Advance(1);
+        cluster.Act("master failover --gap 5m");
+        cluster.Advance(1);
+        Assert.Equal(1, cluster.Cluster.View.UnknownTaskCount);
+
+        cluster.Advance(60);
+
+        Assert.Equal(0, cluster.Cluster.View.UnknownTaskCount);
+    }
+
+    [Theory]
+    [InlineData("master failover", "fail the master over")]
+    [InlineData("agents kill agent(S1)", "kill agent S1")]
+    [InlineData("agents restart all --down 9s", "restart 3 agents, down 9s")]
+    [InlineData("tasks force task({task}) failed", "force FAILED on task work-0.1")]
+    [InlineData("tasks crash-loop task({task})", "crash-loop task work-0.1")]
+    [InlineData("frameworks silence all", "silence framework flawed")]
+    [InlineData("fault add kill.lost", "add fault kill.lost")]
+    public void A_headline_says_what_the_user_did(string line, string title)
+    {
+        var console = new PlayedConsole(120, 35);
+
+        var story = console.Run.Act(line, 1);
+
+        Assert.Equal(title, StoryChoice.Of(story).Title);
+        Assert.Contains($"#{story.Sequence} {title} ", console.Wait(0).Screen);
+        Assert.Contains($"#{story.Sequence} {title} ", console.Press("W").Screen);
+    }
+
+    [Fact]
+    public void State_and_count_come_before_the_ids()
+    {
+        var run = new HandRun();
+
+        var story = run.Act("tasks force all FAILED", 4);
+
+        Assert.StartsWith("told flawed: 3 tasks FAILED: work-", story.Steps[0].Text);
+        Assert.StartsWith("flawed launched 3 tasks", story.Steps[1].Text);
+        Assert.StartsWith("0 of 3 running after 4 s; still STARTING: work-", story.End);
+    }
+
+    [Fact]
+    public void Agents_that_are_away_are_counted() => Assert.EndsWith(
+        "2 agents have yet to return", new HandRun().Act("agents partition agent(S0,S1)", 30).End);
+
+    [Fact]
+    public void The_ratio_key_goes_on_failing_services_also_after_a_change()
+    {
+        var console = new PlayedConsole(120, 35).Press("R 3 0 Enter").Wait(25);
+        Assert.Contains("FAILED 30% every 10s", console.Screen);
+        Assert.Contains("3 failures, 3 mended", console.Screen);
+
+        console.Press("6 Right");
+
+        Assert.Equal("ratio set task_failed=0.31 --every 10s", console.Lines[^1]);
+    }
+
+    [Theory]
+    [InlineData("conn.silent", 60, 1)]
+    [InlineData("conn.silent", 130, 0)]
+    [InlineData("conn.reset", 10, 0)]
+    [InlineData("conn.reset --every 1m", 70, 1)]
+    public void A_fault_is_in_force_until_it_has_run_out(string fault, int seconds, int count)
+    {
+        var run = new HandRun();
+
+        run.Act($"fault add {fault}", seconds);
+
+        Assert.Equal(count, run.Cluster.View.ActiveChanges.Count);
+    }
+
+    [Fact]
+    public void An_undo_says_plainly_why_a_forced_state_stays()
+    {
+        var console = new PlayedConsole(160, 35);
+        console.Run.Act("tasks force task({task}) FAILED", 1);
+
+        Assert.Contains("cannot be undone: the update was sent", console.Press("u").Screen);
+    }
+
+    [Fact]
+    public void The_last_line_of_a_run_counts_its_actions()
+    {
+        var run = new HandRun();
+
+        run.Act("agents kill all", 1);
+
+        Assert.Contains("; 1 action; ", RunSummary.Describe(TimeSpan.Zero, run.Cluster.Summary));
+    }
+
+    [Theory]
+    [InlineData(10080, "7 days")]
+    [InlineData(1440, "24 h")]
+    [InlineData(150, "150 min")]
+    public void A_long_time_has_a_large_unit(int minutes, string text) =>
+        Assert.Equal(text, SpanText.Exact(TimeSpan.FromMinutes(minutes)));
+}

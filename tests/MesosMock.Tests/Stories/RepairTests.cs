@@ -1,0 +1,62 @@
+using MesosMock.Tests.Grading;
+
+namespace MesosMock.Tests.Stories;
+
+/// <summary>An undo or a panic is a step of the story that it ends.</summary>
+public sealed class RepairTests
+{
+    private const string Cut = "agents partition agent(S0) --return-after never";
+
+    [Theory]
+    [InlineData("undo", "undo", Bug.None, true)]
+    [InlineData("panic", "heal all", Bug.None, true)]
+    [InlineData("undo", "undo", Bug.KeepsReplacedTasks, false)]
+    [InlineData("panic", "heal all", Bug.KeepsReplacedTasks, false)]
+    public void What_follows_decides_that_story(string line, string words, Bug bug, bool recovers)
+    {
+        var story = Assert.Single(Play(bug, $"{Cut}@200;{line}@130").Stories);
+
+        Assert.Contains(story.Steps, step => step.Text == words);
+        Assert.Empty(story.Overlaps);
+        Assert.Equal(recovers ? StoryOutcome.Recovered : StoryOutcome.Failed, story.Outcome);
+    }
+
+    [Theory]
+    [InlineData($"{Cut}@20;undo@130")]
+    [InlineData($"{Cut}@20;undo@30;tasks force task(work-0.1) FINISHED@20")]
+    [InlineData($"fault add update.duplicate@20;{Cut}@20;panic@30")]
+    [InlineData($"{Cut}@20;fault add kill.slow@20;panic@30")]
+    public Task A_copy_that_stays_fails_the_export(string lines) =>
+        ExportedBugTests.AssertTellsApartAsync(
+            Play(Bug.KeepsReplacedTasks, lines).ExportFailed(), Bug.KeepsReplacedTasks);
+
+    [Fact]
+    public void The_limit_begins_anew()
+    {
+        var lines = "agents deactivate agent(S2)@20;tasks force task({task}) FAILED@100";
+        var run = Play(Bug.IgnoresFailed, lines);
+
+        var story = run.Act($"undo {run.Stories[0].Sequence}", 100);
+
+        Assert.Equal(Verdict.Open, story.Judgement?.Verdict);
+        Assert.Equal(Verdict.Fail, run.Wait(30).Judgement?.Verdict);
+        Assert.Equal(story.Sequence, StoryChoice.FindFailed(run.Cluster.View)?.Sequence);
+    }
+
+    [Fact]
+    public void A_panic_that_ends_nothing_has_no_story() =>
+        Assert.Empty(Play(Bug.None, "panic@1").Stories);
+
+    /// <param name="bug">The framework's bug.</param>
+    /// <param name="lines">Actions, each with <c>@</c> and the seconds that then pass.</param>
+    internal static HandRun Play(Bug bug, string lines)
+    {
+        var run = new HandRun(bug);
+        foreach (var parts in lines.Split(';').Select(line => line.Split('@')))
+        {
+            run.Act(parts[0], double.Parse(parts[1]));
+        }
+
+        return run;
+    }
+}
