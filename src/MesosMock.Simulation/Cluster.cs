@@ -80,10 +80,13 @@ public sealed class Cluster
     }
 
     /// <summary>Advances the time and fires all timers that are due on the way, in order.</summary>
+    /// <remarks>If a timer hits a breakpoint, the time advances only to that moment.</remarks>
     /// <param name="instant">The new time; one before <see cref="Now"/> changes nothing.</param>
     public void AdvanceTo(Instant instant)
     {
-        while (_simulator.Timers.TryTakeDue(instant, out var timer))
+        var end = instant;
+        var stopsBefore = _simulator.Breakpoints.Stops;
+        while (_simulator.Timers.TryTakeDue(end, out var timer))
         {
             if (timer.Due > _simulator.Now)
             {
@@ -94,14 +97,19 @@ public sealed class Cluster
             _simulator.Observers.OnTimerDue(timer);
             timer.Fire(_simulator);
             _simulator.RealTasks?.EndTurn();
+            _simulator.Breakpoints.EndTurn();
             _simulator.Observers.OnTimerFired();
             _simulator.AgentProcesses.Report();
             _simulator.Observers.OnTurnEnded();
+            if (_simulator.Breakpoints.Stops != stopsBefore)
+            {
+                end = _simulator.Now;
+            }
         }
 
-        if (instant > _simulator.Now)
+        if (end > _simulator.Now)
         {
-            _simulator.Now = instant;
+            _simulator.Now = end;
             _simulator.Observers.OnTurnEnded();
         }
     }
@@ -115,6 +123,11 @@ public sealed class Cluster
         _simulator.Observers.OnCommand(command);
         var reply = Handle(command);
         _simulator.RealTasks?.EndTurn();
+        if (command is not (Command.Observe or Command.Report) && !command.OnlyReads())
+        {
+            _simulator.Breakpoints.EndTurn();
+        }
+
         _simulator.Observers.OnCommandApplied(command, reply);
         _simulator.AgentProcesses.Report();
         _simulator.Observers.OnTurnEnded();

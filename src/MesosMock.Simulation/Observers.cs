@@ -104,6 +104,9 @@ internal sealed class Observers
     /// <summary>The master has made an event; faults may yet change it.</summary>
     public void OnEventMade(Event message) => Linter?.Turn.OnMade(message);
 
+    /// <summary>An event waits at a breakpoint, and may leave in a later turn.</summary>
+    public void OnEventStopped(Event message) => Linter?.Turn.OnStopped(message);
+
     /// <summary>An effect leaves the simulator; its entry is the journal's newest.</summary>
     public void OnEffect(Effect effect) => Linter?.Turn.OnEffect(effect);
 

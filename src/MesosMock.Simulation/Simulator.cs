@@ -59,6 +59,7 @@ internal sealed class Simulator
         Actions = new(this);
         Faults = new(this);
         Messages = new(this);
+        Breakpoints = new(this);
         Observers = new(this);
     }
 
@@ -204,6 +205,8 @@ internal sealed class Simulator
     /// <summary>Messages held back on their way to or from schedulers.</summary>
     public HeldMessages Messages { get; }
 
+    public Breakpoints Breakpoints { get; }
+
     public OperatorSubscribers OperatorSubscribers { get; }
 
     /// <summary>What readers of the cluster see now, to be shown later.</summary>
@@ -235,6 +238,15 @@ internal sealed class Simulator
     }
 
     public void SendWithoutFaults(Framework framework, Event message, RecordDamage? damage = null)
+    {
+        if (framework.StreamId is not null && !Breakpoints.TryTake(framework, message, damage))
+        {
+            Deliver(framework, message, damage);
+        }
+    }
+
+    /// <summary>Sends an event that has passed the faults and the breakpoints.</summary>
+    public void Deliver(Framework framework, Event message, RecordDamage? damage)
     {
         if (framework.StreamId is { } stream)
         {
@@ -298,6 +310,11 @@ internal sealed class Simulator
     public void SetClock(ClockState state)
     {
         Clock = state;
+        if (!state.IsPaused)
+        {
+            Breakpoints.OnTimeResumed();
+        }
+
         Emit(new Effect.SetClock(state));
     }
 

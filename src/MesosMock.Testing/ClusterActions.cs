@@ -229,6 +229,11 @@ public sealed class TimeActions
     public Task<ActionReport> PauseAsync(CancellationToken cancellationToken = default) =>
         _control.ActAsync("time pause", cancellationToken);
 
+    /// <summary>Pauses simulated time, and the time limits of the linter and of verdicts.</summary>
+    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    public Task<ActionReport> StopAsync(CancellationToken cancellationToken = default) =>
+        _control.ActAsync("time stop", cancellationToken);
+
     /// <summary>Resumes simulated time at its previous speed.</summary>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> ResumeAsync(CancellationToken cancellationToken = default) =>
@@ -263,6 +268,25 @@ public sealed class MessageActions
     private readonly ControlClient _control;
 
     internal MessageActions(ControlClient control) => _control = control;
+
+    /// <summary>Sets a breakpoint, which stops time and holds all messages at each hit.</summary>
+    /// <param name="expression">An expression of a wait, such as <c>call(KILL)</c>.</param>
+    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    public Task<ActionReport> BreakAsync(
+        string expression, CancellationToken cancellationToken = default) =>
+        _control.ActAsync("break", new() { { "expr", expression } }, cancellationToken);
+
+    /// <summary>Delivers the next message that waits at a breakpoint.</summary>
+    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    public Task<ActionReport> StepAsync(CancellationToken cancellationToken = default) =>
+        _control.ActAsync("break step", cancellationToken);
+
+    /// <summary>Removes a breakpoint. If time is stopped at it, time goes on.</summary>
+    /// <param name="number">The breakpoint's number; null for all.</param>
+    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    public Task<ActionReport> ClearBreakAsync(
+        int? number = null, CancellationToken cancellationToken = default) =>
+        _control.ActAsync("break clear", new() { { "n", number } }, cancellationToken);
 
     /// <summary>Lists the held messages in the report's text.</summary>
     /// <param name="cancellationToken">Cancels the request.</param>

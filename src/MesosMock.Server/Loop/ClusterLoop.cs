@@ -41,6 +41,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     // Written by the current runner only.
     private long _commands;
     private long _ticks;
+    private long _stopsSeen;
     private TimeSpan _lag;
     private TimeSpan _lagTotal;
 
@@ -268,13 +269,13 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         if (posted is null)
         {
             CountTick(now);
-            _cluster.AdvanceTo(now);
+            now = AdvanceTo(now);
             _wakeUp.Disarm();
         }
         else
         {
             _commands++;
-            _cluster.AdvanceTo(now);
+            now = AdvanceTo(now);
             reply = CarryOut(posted, now);
         }
 
@@ -285,8 +286,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         if (isClockSet)
         {
             // After a jump in time, everything that was due on the way happens before the reply.
-            now = _clock.Now;
-            _cluster.AdvanceTo(now);
+            now = AdvanceTo(_clock.Now);
             ApplyEffects();
             _wakeUp.Disarm();
         }
@@ -297,6 +297,21 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         RealTime?.EndTurn(NeedsTurns, _tick);
         _wakeUp.ArmFor(_cluster.NextDue);
         return reply;
+    }
+
+    /// <returns>The time that was reached; an earlier one if a breakpoint was hit.</returns>
+    private Instant AdvanceTo(Instant now)
+    {
+        _cluster.AdvanceTo(now);
+        var stops = _cluster.Simulator.Breakpoints.Stops;
+        if (stops == _stopsSeen)
+        {
+            return now;
+        }
+
+        _stopsSeen = stops;
+        _clock.StopAt(_cluster.Now);
+        return _cluster.Now;
     }
 
     private CallReply CarryOut(MailboxEntry posted, Instant now)
@@ -310,7 +325,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         var reply = _log is null ? _cluster.Apply(command) : ApplyAndRecord(command, now, _log);
 
         // Timers that the command made due at this moment fire in this turn.
-        _cluster.AdvanceTo(now);
+        AdvanceTo(now);
         return reply;
     }
 

@@ -2,7 +2,8 @@ namespace MesosMock.Server.Loop;
 
 /// <summary>
 /// Simulated time: it starts at a given moment and runs <c>speed</c> times as fast as real time,
-/// unless it is paused. It never goes back, even if the computer's clock does.
+/// unless it is paused. It never goes back behind the simulator's time, even if the computer's
+/// clock does.
 /// </summary>
 /// <param name="time">Real time.</param>
 /// <param name="start">The simulated moment at which this clock begins, which is now.</param>
@@ -18,6 +19,10 @@ internal sealed class SimulationClock(TimeProvider time, Instant start, double s
     /// <summary>Changes the speed, or pauses. Called by one thread at a time.</summary>
     public void Set(ClockState state) =>
         _reading = new(NowBy(_reading), time.GetTimestamp(), state);
+
+    /// <summary>Pauses at the moment of a breakpoint, which the clock may have passed.</summary>
+    public void StopAt(Instant moment) =>
+        _reading = new(moment, time.GetTimestamp(), _reading.State with { IsPaused = true });
 
     /// <summary>Jumps forward. Called by one thread at a time.</summary>
     public void Skip(TimeSpan span) =>

@@ -29,6 +29,7 @@ public static class ActionCatalogue
         .. FaultShortcut.All(),
         .. MessageActions.All,
         .. ClusterActions.All,
+        .. BreakActions.All,
         new HealAllAction(),
         new UndoAction(),
     ];
@@ -107,6 +108,9 @@ public sealed record ActionInfo(string Name, string Title, string Help)
 
     /// <summary>The action's key in the console's chaos menu; null for none.</summary>
     public char? Key { get; init; }
+
+    /// <summary>False if only the control API still lists its key.</summary>
+    internal bool IsInMenu { get; init; } = true;
 
     /// <summary>The first word of the name, such as <c>agents</c> or <c>undo</c>.</summary>
     internal string Noun => Name.Split(' ')[0];

@@ -165,7 +165,8 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
     {
         var parameter = FindParameter(written);
         var isJsonObject = parameter?.Type == ParameterType.Json && raw.StartsWith('{');
-        var value = isJsonObject ? raw : ActionLexer.Unquote(raw);
+        var keepsQuotes = parameter is { HasOwnQuotes: true } && !raw.StartsWith('"');
+        var value = isJsonObject || keepsQuotes ? raw : ActionLexer.Unquote(raw);
         if (parameter is null)
         {
             var isPair = Info.TakesPairs && !written.AsSpan().ContainsAnyExcept(KeyCharacters);

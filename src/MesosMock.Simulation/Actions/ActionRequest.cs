@@ -37,6 +37,12 @@ public static class ActionRequest
     public static string ToLine(IReadOnlyList<string> words)
     {
         ArgumentNullException.ThrowIfNull(words);
+        if (words is [BreakActions.Noun, ..])
+        {
+            // An expression takes the rest of the line, and has its own rules for quotes.
+            return string.Join(' ', words);
+        }
+
         return words.Count == 1 ? words[0] : string.Join(' ', words.Select(Requote));
     }
 

@@ -187,6 +187,7 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
         var sequence = ++Last;
         var numbered = entry with { Sequence = sequence, Time = simulator.Now, Cause = Cause };
         journal?.Add(numbered);
+        simulator.Breakpoints.OnJournalEntry(numbered);
         simulator.Observers.OnJournalEntry(numbered);
         return sequence;
     }

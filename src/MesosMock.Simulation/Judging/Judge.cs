@@ -184,7 +184,8 @@ internal sealed class Judge
         _calls.Sample(Now, Framework.Metrics.AllCalls);
         var hasChanged =
             _presence.Stream != streamBefore || _tasks.RunningFingerprint != runningBefore;
-        if (hasChanged || absence is not null || host.IsStopped)
+        var isStopped = host.IsStopped || _simulator.Breakpoints.IsStopped;
+        if (hasChanged || absence is not null || isStopped)
         {
             _calmSince = Now;
         }

@@ -34,6 +34,12 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
     /// <returns>Null if the framework could mend it.</returns>
     public Doubt? Find(Problem problem, TaskSurvey tasks, Func<List<ClusterTask>> findUnplaced)
     {
+        if (simulator.Breakpoints.IsStopped)
+        {
+            // The framework may stand in a debugger, so this excuses every problem.
+            return FindSlowClock(problem);
+        }
+
         if (problem.Kind == ProblemKind.RecentChange)
         {
             return FindFault(Blocks.Running);

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 
@@ -10,6 +11,9 @@ namespace MesosMock.Simulation.Lint;
 internal sealed class LintTurn(Linter linter)
 {
     private readonly List<(Effect Effect, long Entry, bool IsGenuine)> _effects = [];
+
+    // The genuine events among those that wait at a breakpoint.
+    private readonly ConditionalWeakTable<Event, object?> _stopped = [];
     private List<(TaskInfo Task, MasterRefusal Refusal)>? _invalid;
     private DroppedOperation? _dropped;
     private Event? _original;
@@ -38,6 +42,15 @@ internal sealed class LintTurn(Linter linter)
 
     /// <summary>The master has made an event; faults may yet change it.</summary>
     public void OnMade(Event message) => _original = message;
+
+    /// <summary>A breakpoint is no fault, so the event stays as genuine as it is now.</summary>
+    public void OnStopped(Event message)
+    {
+        if (TakeOriginal(message))
+        {
+            _stopped.AddOrUpdate(message, null);
+        }
+    }
 
     /// <summary>A fault decides what happens to the call.</summary>
     public void OnIntercepted() => _isIntercepted = true;
@@ -115,6 +128,13 @@ internal sealed class LintTurn(Linter linter)
 
     private void RecordEvent(Effect effect, Event message)
     {
+        var isGenuine = TakeOriginal(message) || _stopped.Remove(message);
+        _effects.Add((effect, LastEntry, isGenuine));
+    }
+
+    /// <returns>Whether the master has just made the event, and no fault had a part.</returns>
+    private bool TakeOriginal(Event message)
+    {
         var isOriginal = ReferenceEquals(message, _original);
         if (isOriginal)
         {
@@ -122,7 +142,7 @@ internal sealed class LintTurn(Linter linter)
             _original = null;
         }
 
-        _effects.Add((effect, LastEntry, IsGenuine: isOriginal && IsTrustworthy(message)));
+        return isOriginal && IsTrustworthy(message);
     }
 
     /// <summary>

@@ -42,6 +42,11 @@ public sealed class Linter
         get;
         set
         {
+            if (Simulator.Breakpoints.IsStopped)
+            {
+                LeaveOut(field, value);
+            }
+
             field = value;
             var wasProcessStalled = value - _lastTick > TickGapMax;
             if (wasProcessStalled)
@@ -69,6 +74,8 @@ public sealed class Linter
 
     internal LintTurn Turn { get; }
 
+    internal StoppedTime Stopped { get; } = new();
+
     /// <summary>
     /// Whether, at the last tick, a framework wanted offers of a finite cluster and never had one.
     /// </summary>
@@ -80,6 +87,11 @@ public sealed class Linter
     {
         ArgumentNullException.ThrowIfNull(isStalled);
         _lastTick = Now;
+        if (Simulator.Breakpoints.IsStopped)
+        {
+            return;
+        }
+
         IsAnyStarved = Simulator.Options.Capacity == CapacityMode.Finite
             && Simulator.FrameworkTable.Known.Any(AwaitsFirstOffer);
         foreach (var stream in _streams.Values)
@@ -301,6 +313,17 @@ public sealed class Linter
         _streams.Remove(framework.LastStream.Id);
         _frameworks.Remove(framework.Id);
         framework.Caller.Forget(framework);
+    }
+
+    /// <summary>The cluster was stopped for a time, and a framework may be in a debugger.</summary>
+    private void LeaveOut(TimeSpan from, TimeSpan to)
+    {
+        Stopped.Add(from, to);
+        foreach (var stream in _streams.Values)
+        {
+            stream.StalledSince += to - from;
+            stream.SilentSince += to - from;
+        }
     }
 
     /// <summary>This process did not run, so frameworks' answers may have waited for it.</summary>

@@ -86,7 +86,7 @@ internal sealed class WatchedFramework
         }
 
         var start = sent > _unblockedSince ? sent : _unblockedSince;
-        return Now - start;
+        return Now - start - _linter.Stopped.Since(start);
     }
 
     /// <summary>Whether a call that arrives now was sent after an event had arrived.</summary>

@@ -41,9 +41,23 @@ internal static class TrafficCopies
         CopyTrafficMessage(codec, source?.Message)
             ?? throw new FormatException("a held message is missing"));
 
+    public static BreakView CopyBreaks(ViewCodec codec, BreakView? source) => new(
+        codec.List(source?.Breakpoints, CopyBreakpoint),
+        codec.NumberOrNull(source?.Current),
+        codec.Flag(source?.IsAtMessage));
+
+    private static BreakpointView CopyBreakpoint(ViewCodec codec, BreakpointView? source) => new(
+        codec.Number(source?.Number),
+        codec.Text(source?.Expression),
+        codec.Number(source?.Hits),
+        codec.Number(source?.LostUpdates));
+
     private static Interference CopyInterference(ViewCodec codec, Interference? source) => new(
         codec.Number(source?.Kind),
-        codec.PartOrNull(source?.Rule, CopyFaultName));
+        codec.PartOrNull(source?.Rule, CopyFaultName))
+    {
+        IsAtBreakpoint = codec.Flag(source?.IsAtBreakpoint),
+    };
 
     private static FaultName CopyFaultName(ViewCodec codec, FaultName? source) => new(
         codec.Number(source?.Number),

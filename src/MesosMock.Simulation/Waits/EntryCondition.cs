@@ -32,6 +32,26 @@ internal sealed class EntryCondition(
     private string? _nearestText;
     private int _nearestMatches;
 
+    public string Type => type;
+
+    public void Reset() => _count = 0;
+
+    /// <summary>Counts a message if it matches with any of its tasks.</summary>
+    public bool TryCount(in JournalEntry message, IEnumerable<string> taskIds)
+    {
+        var countBefore = _count;
+        foreach (var task in taskIds.DefaultIfEmpty())
+        {
+            Observe(message with { Task = task });
+            if (_count > countBefore)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
     public override void Observe(in JournalEntry entry)
     {
         if (!IsKind(entry) || !IsType(entry))

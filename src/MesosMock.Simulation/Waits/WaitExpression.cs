@@ -10,10 +10,11 @@ public sealed class WaitExpression
 {
     private readonly WaitNode _root;
 
-    private WaitExpression(WaitNode root, IReadOnlySet<string> words)
+    private WaitExpression(WaitNode root, WaitParser parser)
     {
         _root = root;
-        Words = words;
+        Words = parser.Words;
+        Counters = parser.Counters;
     }
 
     /// <summary>Whether the expression asks for findings, and so needs a linter.</summary>
@@ -27,6 +28,9 @@ public sealed class WaitExpression
 
     /// <summary>The words that it uses, such as <c>count</c> and <c>steady</c>.</summary>
     internal IReadOnlySet<string> Words { get; }
+
+    /// <summary>Its conditions that count entries.</summary>
+    internal IReadOnlyList<EntryCondition> Counters { get; }
 
     /// <summary>Why nobody is to blame that <c>steady</c> does not hold; null for no such reason.
     /// </summary>
@@ -47,7 +51,7 @@ public sealed class WaitExpression
     {
         var parser = new WaitParser(text, isOfScenario);
         var root = parser.Parse();
-        expression = root is null ? null : new(root, parser.Words);
+        expression = root is null ? null : new(root, parser);
         error = parser.Error;
         return expression is not null;
     }

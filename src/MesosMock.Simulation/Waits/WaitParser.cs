@@ -48,6 +48,9 @@ internal sealed class WaitParser(string text, bool isOfScenario)
     /// <summary>The functions that the text has named so far.</summary>
     public HashSet<string> Words { get; } = [];
 
+    /// <summary>The conditions so far that count entries.</summary>
+    public List<EntryCondition> Counters { get; } = [];
+
     public WaitNode? Parse()
     {
         if (text.Length > LengthMax)
@@ -207,7 +210,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
     {
         if (id == EntryCondition.AnyType || FaultCatalogue.Find(id) is not null)
         {
-            return new EntryCondition(JournalKind.Fault, id, [], comparison);
+            return AddCounter(new EntryCondition(JournalKind.Fault, id, [], comparison));
         }
 
         var knownIds = FaultCatalogue.All.Select(fault => fault.Id);
@@ -299,7 +302,13 @@ internal sealed class WaitParser(string text, bool isOfScenario)
             fields.Add((field, glob));
         }
 
-        return new EntryCondition(kind, type, fields, comparison);
+        return AddCounter(new EntryCondition(kind, type, fields, comparison));
+    }
+
+    private EntryCondition AddCounter(EntryCondition counter)
+    {
+        Counters.Add(counter);
+        return counter;
     }
 
     private static string? FindTypeProblem(JournalKind kind, string text)

@@ -56,6 +56,9 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     /// <summary>Whether the framework waits for a processor, and gets none.</summary>
     public bool IsStarved => _firstActionAt + _traits.StarvedFor > Now;
 
+    /// <summary>Whether the framework stands still, and the mock does not know that.</summary>
+    public bool IsInDebugger { get; set; }
+
     public bool IsStarted => _framework is not null && !_traits.IsByHand;
 
     public int? ExitCode => IsStarted && !_isKilled ? _framework!.ExitCode : null;
@@ -226,7 +229,8 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
             _linter.Now += Stride;
         }
 
-        _cluster.AdvanceTo(_cluster.Now + Stride);
+        var isStopped = _cluster.Simulator.Breakpoints.IsStopped;
+        _cluster.AdvanceTo(isStopped ? _cluster.Now : _cluster.Now + Stride);
         ShowIfUrgent();
         TakeEffects();
         if (Now.Ticks % _heartbeatInterval.Ticks == 0 && _streamId is not null
@@ -239,7 +243,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         {
             Close();
         }
-        else if (!_isPaused && !IsStarved)
+        else if (!_isPaused && !IsStarved && !IsInDebugger)
         {
             RunFramework();
         }

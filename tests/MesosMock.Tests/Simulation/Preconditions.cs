@@ -51,6 +51,7 @@ internal static class Preconditions
             ["fault add update.duplicate"],
         "messages list" or "messages send" or "messages drop" =>
             ["messages hold all", "offers rescind all"],
+        "break step" or "break clear" => ["break event(RESCIND)", "offers rescind all"],
         _ => [],
     };
 

@@ -29,7 +29,7 @@ internal sealed class HandRun
 
     public IReadOnlyList<ActionStory> Stories => Cluster.View.Stories;
 
-    private SimulatedRunner Runner { get; }
+    public SimulatedRunner Runner { get; }
 
     /// <summary>Runs a line, lets time pass, and returns the newest story.</summary>
     /// <param name="line">In it, <c>{task}</c> and <c>{agent}</c> name a running task.</param>

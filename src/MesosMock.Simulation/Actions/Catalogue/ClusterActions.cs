@@ -93,11 +93,7 @@ internal static class ClusterActions
         })
         {
             Refuse = context => context.Simulator.Clock.IsPaused ? null : "time is not paused",
-            Act = context =>
-            {
-                context.Simulator.SetClock(context.Simulator.Clock with { IsPaused = false });
-                return ActionOutcome.Done("time goes on") with { UndoAction = "time pause" };
-            },
+            Act = Resume,
         },
         new(new ActionInfo(
             "time step",
@@ -213,6 +209,18 @@ internal static class ClusterActions
     {
         var refusal = context.Simulator.RecordJournal(file: null);
         return refusal ?? ActionOutcome.Done("the record is over");
+    }
+
+    private static ActionOutcome Resume(ActionContext context)
+    {
+        var breakpoints = context.Simulator.Breakpoints;
+        var undoLine = breakpoints.IsStopped ? BreakActions.StopTime : "time pause";
+        var wasAtBreakpoint = breakpoints.Current is not null;
+        breakpoints.GoOn();
+        return ActionOutcome.Done(BreakActions.DescribeGoingOn(context.Simulator)) with
+        {
+            UndoAction = wasAtBreakpoint ? null : undoLine,
+        };
     }
 
     private static string? WhyNoNextEvent(Simulator simulator)

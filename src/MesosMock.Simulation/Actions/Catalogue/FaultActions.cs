@@ -296,6 +296,9 @@ internal sealed class FaultShortcut(
             {
                 Targets = TargetKind.Framework,
                 Key = 'm',
+
+                // The console holds messages with breakpoints.
+                IsInMenu = false,
             },
             "message.held",
             new("type", ParameterType.Text, "types to hold, such as UPDATE,KILL; default: all"),

@@ -49,7 +49,7 @@ internal static class MessageActions
             "messages drop",
             "drop",
             "Drops a held message. The agent's retry of an update still arrives, unless --for-good "
-            + "drops retries until the fault heals.")
+            + "drops retries until the fault heals or the breakpoint is removed.")
         {
             Parameters =
             [
@@ -63,6 +63,12 @@ internal static class MessageActions
             Act = Drop,
         },
     ];
+
+    /// <summary>The outcome of a delivery, with the master's reply if that is a refusal.</summary>
+    public static ActionOutcome Sent(HeldMessage held, string effect, CallReply reply) =>
+        reply.IsSuccess
+            ? Done(held, effect)
+            : Done(held, $"{effect}; the master refuses it: {reply.Status} {reply.Body}");
 
     private static ActionOutcome List(ActionContext context)
     {
@@ -98,13 +104,7 @@ internal static class MessageActions
         }
 
         var reply = context.Simulator.Messages.Send(held, changed);
-        var effect = changed is null ? "sent on" : "sent on, changed";
-        if (!reply.IsSuccess)
-        {
-            effect += $"; the master refuses it: {reply.Status} {reply.Body}";
-        }
-
-        return Done(held, effect);
+        return Sent(held, changed is null ? "sent on" : "sent on, changed", reply);
     }
 
     private static ActionOutcome Drop(ActionContext context)
@@ -115,11 +115,23 @@ internal static class MessageActions
         var isForGood = context.Arguments.Flag(ForGood);
         if (isForGood && uuid is { } lost)
         {
-            held.Holder.Lose(lost);
+            DropRetries(held, lost, context.Simulator);
         }
 
         var isRetried = uuid is not null && !isForGood;
         return Done(held, isRetried ? "dropped; its agent sends it again" : "dropped");
+    }
+
+    private static void DropRetries(HeldMessage held, Protocol.Bytes uuid, Simulator simulator)
+    {
+        if (held.Holder is { } fault)
+        {
+            fault.Lose(uuid);
+        }
+        else
+        {
+            simulator.Breakpoints.Current?.LostUpdates.Add(uuid);
+        }
     }
 
     /// <summary>The outcome, with the message's framework as the target.</summary>

@@ -15,6 +15,12 @@ internal sealed class MessageHeld : Fault, IEventFault, ICallFault
 
     private static readonly Dictionary<CallType, MessageType> Calls = TypesOf<CallType>();
 
+    private static readonly HashSet<string?> TypeNames =
+    [
+        .. Events.Keys.Select(EnumNames<EventType>.Name),
+        .. Calls.Keys.Select(EnumNames<CallType>.Name),
+    ];
+
     private readonly HashSet<Bytes> _lost = [];
 
     /// <summary>What can be held: events that leave a stream open, and calls on one.</summary>
@@ -61,6 +67,14 @@ internal sealed class MessageHeld : Fault, IEventFault, ICallFault
         Parameters = [Types, Task],
     };
 
+    /// <summary>Whether an entry stands for a message that can be held.</summary>
+    public static bool CanHold(in JournalEntry entry) =>
+        entry.Kind is JournalKind.Call or JournalKind.Event && TypeNames.Contains(entry.Type);
+
+    /// <summary>The usual answer, which a held call gets at once.</summary>
+    public static CallReply AnswerTo(CallType type) =>
+        type == CallType.UpdateFramework ? CallReply.Done : CallReply.Accepted;
+
     public override Blocks BlocksNow(Framework framework) =>
         Simulator.Messages.Has(framework, this) ? Blocks.Events : Blocks.Nothing;
 
@@ -104,8 +118,7 @@ internal sealed class MessageHeld : Fault, IEventFault, ICallFault
             return CallVerdict.Pass;
         }
 
-        var reply = type == MessageType.UpdateFramework ? CallReply.Done : CallReply.Accepted;
-        return CallVerdict.Answer(reply);
+        return CallVerdict.Answer(AnswerTo(callType));
     }
 
     private bool IsLostOrHeld(Framework framework, Bytes uuid) =>

@@ -30,13 +30,23 @@ internal static class FaultInjector
             return verdict.Reply ?? CallReply.Accepted;
         }
 
+        var reply = simulator.Breakpoints.TryTake(framework, call)
+            ? MessageHeld.AnswerTo(type)
+            : Dispatch(faults, type, call, framework, simulator);
+        return verdict.Reply ?? reply;
+    }
+
+    /// <summary>Carries out a call that the faults have let pass.</summary>
+    public static CallReply Dispatch(
+        ICallFault[] faults, CallType type, Call call, Framework framework, Simulator simulator)
+    {
         var reply = SchedulerCalls.Dispatch(type, call, framework, simulator);
         foreach (var fault in faults)
         {
             fault.AfterCall(framework, call);
         }
 
-        return verdict.Reply ?? reply;
+        return reply;
     }
 
     public static void Send(

@@ -20,6 +20,9 @@ internal sealed class HeldMessages(Simulator simulator)
 
     public int NextNumber => _lastNumber + 1;
 
+    /// <summary>The oldest message that waits at a breakpoint; null for none.</summary>
+    public HeldMessage? NextStopped => _held.FirstOrDefault(held => held.Holder is null);
+
     /// <summary>Finds a message by its number; null if it is not held.</summary>
     public HeldMessage? Find(int number) =>
         _held.FirstOrDefault(candidate => candidate.View.Number == number);
@@ -38,18 +41,19 @@ internal sealed class HeldMessages(Simulator simulator)
         return !isFull;
     }
 
-    public void Hold(TrafficMessage message, Framework framework, MessageHeld holder)
+    public HeldMessage Hold(TrafficMessage message, Framework framework, MessageHeld? holder)
     {
         _lastNumber++;
         var view = new HeldMessageView(
             _lastNumber,
             framework.Id,
             framework.Info.Name,
-            holder.Rule.Number,
+            holder?.Rule.Number ?? HeldMessageView.NoRule,
             simulator.Now,
             message);
-        var held = new HeldMessage(view, framework, holder);
+        var held = new HeldMessage(view, framework, holder) { Cause = simulator.Timers.Cause };
         held.PageSlot = _held.Add(held);
+        return held;
     }
 
     /// <summary>Whether an update with that uuid is held already: its agent repeats it.</summary>
@@ -69,24 +73,17 @@ internal sealed class HeldMessages(Simulator simulator)
     public CallReply Send(HeldMessage held, TrafficMessage? changed = null)
     {
         Remove(held);
-        switch (changed ?? held.View.Message)
+        if (held.Holder is not null || changed is not null)
         {
-            case TrafficMessage.ToScheduler { Event: var message }:
-                simulator.StatusUpdateManager.OnReleased(held.Framework, message);
-                simulator.SendWithoutFaults(held.Framework, message);
-                return CallReply.Accepted;
-            case TrafficMessage.OfScheduler { Call: var call }:
-                var reply = SchedulerCalls.Dispatch(
-                    call.Type ?? CallType.Unknown, call, held.Framework, simulator);
-                if (!reply.IsSuccess)
-                {
-                    simulator.Journal.Refuse(call, reply);
-                }
-
-                return reply;
-            default:
-                throw new InvalidOperationException("Only schedulers' messages are held.");
+            return Deliver(held, changed ?? held.View.Message);
         }
+
+        // A breakpoint causes nothing, so the message keeps the cause that it had.
+        var actionEntry = simulator.Timers.Cause;
+        simulator.Timers.Cause = held.Cause;
+        var reply = Deliver(held, held.View.Message);
+        simulator.Timers.Cause = actionEntry;
+        return reply;
     }
 
     /// <summary>Sends on the held messages in order, except those lost meanwhile.</summary>
@@ -137,16 +134,68 @@ internal sealed class HeldMessages(Simulator simulator)
                     + $"framework {framework.Info.Name}");
         }
     }
+
+    private CallReply Deliver(HeldMessage held, TrafficMessage message)
+    {
+        switch (message)
+        {
+            case TrafficMessage.ToScheduler { Event: var sent }:
+                DeliverEvent(held, sent);
+                return CallReply.Accepted;
+            case TrafficMessage.OfScheduler { Call: var call }:
+                return DeliverCall(held, call);
+            default:
+                throw new InvalidOperationException("Only schedulers' messages are held.");
+        }
+    }
+
+    /// <summary>An event meets the faults first, and then the breakpoints.</summary>
+    private void DeliverEvent(HeldMessage held, Event message)
+    {
+        simulator.StatusUpdateManager.OnReleased(held.Framework, message);
+        if (held.Holder is null)
+        {
+            simulator.Deliver(held.Framework, message, held.Damage);
+        }
+        else
+        {
+            simulator.SendWithoutFaults(held.Framework, message);
+        }
+    }
+
+    private CallReply DeliverCall(HeldMessage held, Call call)
+    {
+        var type = call.Type ?? CallType.Unknown;
+        var passedFaults = held.Holder is null ? simulator.Faults.Calls : null;
+        var reply =
+            FaultInjector.Dispatch(passedFaults ?? [], type, call, held.Framework, simulator);
+        if (!reply.IsSuccess)
+        {
+            simulator.Journal.Refuse(call, reply);
+        }
+
+        return reply;
+    }
 }
 
 /// <summary>A message that is held on its way.</summary>
-internal sealed class HeldMessage(HeldMessageView view, Framework framework, MessageHeld holder)
+internal sealed class HeldMessage(HeldMessageView view, Framework framework, MessageHeld? holder)
 {
     public HeldMessageView View => view;
 
     public Framework Framework => framework;
 
-    public MessageHeld Holder => holder;
+    /// <summary>The fault that holds it; null if it waits at a breakpoint.</summary>
+    public MessageHeld? Holder => holder;
+
+    /// <summary>The journal entry that has led to it.</summary>
+    public long Cause { get; init; }
+
+    /// <summary>The breakpoints that it has hit.</summary>
+    public IReadOnlyList<Breakpoint> Hits { get; set; } = [];
+
+    /// <summary>What a fault does to its record; null for nothing.</summary>
+    public RecordDamage? Damage { get; set; }
 
     public PageSlot PageSlot { get; set; }
 }

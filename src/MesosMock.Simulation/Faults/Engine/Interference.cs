@@ -9,6 +9,11 @@ internal sealed record Interference(InterferenceKind Kind, FaultName? Rule)
     public bool IsWithheld => Kind is InterferenceKind.Lost or InterferenceKind.Swallowed
         or InterferenceKind.Held;
 
+    public bool IsAtBreakpoint { get; init; }
+
+    public static Interference AtBreakpoint(InterferenceKind kind) =>
+        new(kind, Rule: null) { IsAtBreakpoint = true };
+
     /// <summary>What a rule did that has fired on a message, or has taken it.</summary>
     public static Interference Of(FaultRule rule, bool isTaken)
     {
@@ -34,7 +39,8 @@ internal sealed record Interference(InterferenceKind Kind, FaultName? Rule)
     public override string ToString()
     {
         var cause = Rule is null ? "a fault" : $"fault {Rule.Number} {Rule.FaultId}";
-        return $"{Kind.ToString().ToLowerInvariant()} by {cause}";
+        var fate = Kind.ToString().ToLowerInvariant();
+        return IsAtBreakpoint ? $"{fate} at a breakpoint" : $"{fate} by {cause}";
     }
 
     private static InterferenceKind? KindForHeartbeat(StreamShape shape)

@@ -43,9 +43,7 @@ internal static class SchedulerCalls
             return refusal;
         }
 
-        return simulator.Faults.Calls is { } faults
-            ? FaultInjector.Call(faults, type, call, framework, simulator)
-            : Dispatch(type, call, framework, simulator);
+        return FaultInjector.Call(simulator.Faults.Calls ?? [], type, call, framework, simulator);
     }
 
     /// <summary>

@@ -1,0 +1,154 @@
+namespace MesosMock.Simulation.Actions;
+
+/// <summary>Actions that stop the cluster, as a debugger stops a program.</summary>
+internal static class BreakActions
+{
+    public const string Noun = "break";
+    public const string Step = "break step";
+    public const string Clear = "break clear";
+    public const string StopTime = "time stop";
+
+    private const string Expression = "expr";
+    private const string Number = "n";
+
+    public static readonly PlainAction[] All =
+    [
+        new(new ActionInfo(
+            StopTime,
+            "stop",
+            "Pauses simulated time and the time limits of the linter and of verdicts, so that you "
+            + "can debug the framework. Heartbeats go on.")
+        {
+            Undo = UndoKind.Exact,
+        })
+        {
+            Refuse = context =>
+                context.Simulator.Breakpoints.IsStopped ? "time is stopped already" : null,
+            Act = Stop,
+        },
+        new(new ActionInfo(
+            Noun,
+            "break at…",
+            "Stops time whenever an expression of wait becomes true, and holds all messages until "
+            + "time resume.")
+        {
+            Parameters =
+            [
+                ClusterAction.Required(
+                    Expression, ParameterType.Text, "such as call(KILL, task=web-*)") with
+                {
+                    IsRest = true,
+                    HasOwnQuotes = true,
+                },
+            ],
+            Danger = Danger.None,
+            Undo = UndoKind.Exact,
+        })
+        {
+            Act = Add,
+        },
+        new(new ActionInfo(
+            Step,
+            "deliver one message",
+            "Delivers the next message that waits at a breakpoint. Time stays stopped.")
+        {
+            Danger = Danger.None,
+            WhyNoUndo = "the message has arrived",
+        })
+        {
+            Refuse = context => context.Simulator.Messages.NextStopped is null
+                ? "no message waits at a breakpoint"
+                : null,
+            Act = DeliverNext,
+        },
+        new(new ActionInfo(
+            Clear,
+            "remove breakpoints",
+            "Removes a breakpoint, or all. If time is stopped at it, time goes on.")
+        {
+            Parameters =
+            [
+                new(Number, ParameterType.Integer, "the breakpoint's number")
+                {
+                    IsPositional = true,
+                },
+            ],
+            Danger = Danger.None,
+        })
+        {
+            Refuse = RefuseMissing,
+            Act = Remove,
+        },
+    ];
+
+    /// <summary>What has come of an attempt to go on.</summary>
+    public static string DescribeGoingOn(Simulator simulator) =>
+        simulator.Messages.NextStopped is { View: var next }
+            ? $"stopped again at {next.Text} {next.Way}"
+            : "time goes on";
+
+    private static ActionOutcome Stop(ActionContext context)
+    {
+        context.Simulator.Breakpoints.Stop();
+        return ActionOutcome.Done("time is paused, and so are the framework's time limits") with
+        {
+            UndoAction = "time resume",
+        };
+    }
+
+    private static ActionOutcome Add(ActionContext context)
+    {
+        var breakpoints = context.Simulator.Breakpoints;
+        if (breakpoints.Add(context.Arguments.Required(Expression)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var added = breakpoints.All[^1];
+        var effect = $"breakpoint {added.Number} set at {added.Text}";
+        if (added.IsMet)
+        {
+            effect += "; that holds now, so it stops when it becomes true again";
+        }
+
+        return ActionOutcome.Done(effect) with { UndoAction = added.View.ClearLine };
+    }
+
+    private static ActionOutcome DeliverNext(ActionContext context)
+    {
+        var next = context.Simulator.Messages.NextStopped!; // not refused
+        var reply = context.Simulator.Messages.Send(next);
+        return MessageActions.Sent(next, "delivered", reply);
+    }
+
+    private static ActionOutcome Remove(ActionContext context)
+    {
+        var breakpoints = context.Simulator.Breakpoints;
+        var stoodAt = breakpoints.Current;
+        var number = FindNumber(context);
+        var count = breakpoints.Remove(number);
+        var subject = number is null ? Counts.Of(count, "breakpoint") : $"breakpoint {number}";
+        var effect = $"{subject} removed";
+        if (breakpoints.Current != stoodAt)
+        {
+            effect += $"; {DescribeGoingOn(context.Simulator)}";
+        }
+
+        return ActionOutcome.Done(effect);
+    }
+
+    private static string? RefuseMissing(ActionContext context)
+    {
+        var all = context.Simulator.Breakpoints.All;
+        if (FindNumber(context) is not { } number)
+        {
+            return all.Count == 0 ? "no breakpoint is set" : null;
+        }
+
+        var isSet = all.Any(breakpoint => breakpoint.Number == number);
+        return isSet ? null : $"there is no breakpoint {number}";
+    }
+
+    private static int? FindNumber(ActionContext context) =>
+        context.Arguments.Has(Number) ? context.Arguments.Integer(Number) : null;
+}

@@ -1,0 +1,300 @@
+using MesosMock.Protocol.V1.Scheduler;
+
+namespace MesosMock.Simulation;
+
+/// <summary>
+/// Stops the cluster when an expression becomes true. From such a hit on, all calls and events wait
+/// in order among the held messages. A hit is a part of the run, so it depends on no observer.
+/// </summary>
+internal sealed class Breakpoints(Simulator simulator)
+{
+    /// <summary>The most breakpoints at one time; further ones are refused.</summary>
+    public const int CountMax = 20;
+
+    private readonly List<Breakpoint> _all = [];
+    private int _lastNumber;
+
+    public IReadOnlyList<Breakpoint> All => _all;
+
+    /// <summary>Whether time is paused, and counts towards no limit of a framework.</summary>
+    public bool IsStopped { get; private set; }
+
+    /// <summary>The breakpoint at which the cluster stands; null for none.</summary>
+    public Breakpoint? Current { get; private set; }
+
+    /// <summary>Grows whenever time must not advance beyond the present moment.</summary>
+    public long Stops { get; private set; }
+
+    public BreakView View => new(
+        _all.ConvertAll(breakpoint => breakpoint.View),
+        Current?.Number,
+        FindHitOfNext() is not null);
+
+    /// <returns>Why it is refused; null if it is the last of <see cref="All"/> now.</returns>
+    public ActionRefusal? Add(string text)
+    {
+        if (!WaitExpression.TryParse(text, out var expression, out var error))
+        {
+            return ActionRefusal.Bad(error);
+        }
+
+        var added = new Breakpoint(_lastNumber + 1, text, expression!, simulator); // it is valid
+        if (added.Arm() is { } problem)
+        {
+            return ActionRefusal.Bad(problem);
+        }
+
+        if (_all.Find(other => other.Text == text) is { } same)
+        {
+            return ActionRefusal.Impossible($"breakpoint {same.Number} has that expression");
+        }
+
+        if (_all.Count == CountMax)
+        {
+            return ActionRefusal.Impossible(
+                $"{CountMax} breakpoints are set, and no more can be; break clear removes them");
+        }
+
+        _lastNumber++;
+        _all.Add(added);
+        return null;
+    }
+
+    /// <summary>Removes breakpoints. If the cluster stands at one of them, it goes on.</summary>
+    /// <param name="number">Null for all.</param>
+    /// <returns>How many were removed.</returns>
+    public int Remove(int? number)
+    {
+        var count = _all.RemoveAll(breakpoint => number is null || breakpoint.Number == number);
+        if (Current is not null && !_all.Contains(Current))
+        {
+            GoOn();
+        }
+
+        return count;
+    }
+
+    public void Stop()
+    {
+        IsStopped = true;
+        Stops++;
+        if (!simulator.Clock.IsPaused)
+        {
+            simulator.SetClock(simulator.Clock with { IsPaused = true });
+        }
+    }
+
+    /// <summary>Delivers the waiting messages and resumes time, unless one is another hit.
+    /// </summary>
+    public void GoOn()
+    {
+        while (simulator.Messages.NextStopped is { } next)
+        {
+            simulator.Messages.Send(next);
+            if (FindHitOfNext() is { } hit)
+            {
+                StopAt(hit);
+                return;
+            }
+        }
+
+        simulator.SetClock(simulator.Clock with { IsPaused = false });
+    }
+
+    public void OnTimeResumed()
+    {
+        IsStopped = false;
+        Current = null;
+    }
+
+    /// <returns>Whether the event is kept from the framework.</returns>
+    public bool TryTake(Framework framework, Event message, RecordDamage? damage)
+    {
+        if (_all.Count == 0 && Current is null)
+        {
+            return false;
+        }
+
+        var sent = new TrafficMessage.ToScheduler(message);
+        var isLost = sent.ResentUuid is { } uuid && HasLost(uuid);
+        if (!isLost && !TryHold(framework, sent, damage))
+        {
+            return false;
+        }
+
+        var kind = isLost ? InterferenceKind.Lost : InterferenceKind.Held;
+        simulator.Observers.OnEventStopped(message);
+        simulator.StatusUpdateManager.OnLost(framework, message);
+        simulator.Intercepted?.Invoke(framework, message, Interference.AtBreakpoint(kind));
+        return true;
+    }
+
+    /// <returns>Whether the call is kept from the master.</returns>
+    public bool TryTake(Framework framework, Call call)
+    {
+        if (_all.Count == 0 || !TryHold(framework, new TrafficMessage.OfScheduler(call)))
+        {
+            return false;
+        }
+
+        simulator.Observers.OnCallIntercepted();
+        simulator.Faults.Interference ??= Interference.AtBreakpoint(InterferenceKind.Held);
+        return true;
+    }
+
+    /// <summary>Counts what cannot be held. Other messages are counted on their way.</summary>
+    public void OnJournalEntry(in JournalEntry entry)
+    {
+        if (_all.Count == 0 || MessageHeld.CanHold(entry))
+        {
+            return;
+        }
+
+        foreach (var breakpoint in _all)
+        {
+            breakpoint.Observe(entry);
+        }
+    }
+
+    /// <summary>A command or a timer has had all its effects.</summary>
+    public void EndTurn()
+    {
+        foreach (var breakpoint in _all)
+        {
+            if (breakpoint.TryHit())
+            {
+                StopAt(breakpoint);
+            }
+        }
+    }
+
+    private bool HasLost(Protocol.Bytes uuid) =>
+        _all.Exists(breakpoint => breakpoint.LostUpdates.Contains(uuid));
+
+    private Breakpoint? FindHitOfNext() =>
+        simulator.Messages.NextStopped?.Hits.FirstOrDefault(_all.Contains);
+
+    private bool TryHold(Framework framework, TrafficMessage message, RecordDamage? damage = null)
+    {
+        var entry = message.Describe() with { Framework = framework.Info.Name };
+        if (framework.IsPhantom || !MessageHeld.CanHold(entry))
+        {
+            return false;
+        }
+
+        var hits = _all.FindAll(breakpoint => breakpoint.TryHit(entry, message.TaskIds));
+        if (hits.Count == 0 && Current is null)
+        {
+            return false;
+        }
+
+        var isFirst = simulator.Messages.NextStopped is null;
+        if (isFirst && hits.Count > 0)
+        {
+            StopAt(hits[0]);
+        }
+        else if (isFirst)
+        {
+            // A step in time ends at the next message.
+            Stop();
+        }
+
+        if (!simulator.Messages.HasRoom())
+        {
+            return false;
+        }
+
+        var held = simulator.Messages.Hold(message, framework, holder: null);
+        held.Hits = hits;
+        held.Damage = damage;
+        return true;
+    }
+
+    private void StopAt(Breakpoint breakpoint)
+    {
+        Current = breakpoint;
+        Stop();
+        simulator.Note($"Stopped at breakpoint {breakpoint.Number}: {breakpoint.Text}");
+    }
+}
+
+/// <summary>An expression that is hit each time it becomes true. Its calls and events are counted
+/// from its last hit on.</summary>
+internal sealed class Breakpoint(
+    int number, string text, WaitExpression expression, Simulator simulator)
+{
+    private static readonly string[] WordsOfState =
+        ["count", WorkCondition.Copies, WorkCondition.Missing];
+
+    private readonly WaitFacts _facts =
+        new(selector => simulator.Targets.Find(selector.Kind, selector).Count, simulator);
+
+    private int _hits;
+
+    public int Number => number;
+
+    public string Text => text;
+
+    /// <summary>Whether the expression held at the last look.</summary>
+    public bool IsMet { get; private set; }
+
+    /// <summary>The updates that were dropped here with their retries.</summary>
+    public HashSet<Protocol.Bytes> LostUpdates { get; } = [];
+
+    public BreakpointView View => new(number, text, _hits, LostUpdates.Count);
+
+    /// <summary>Takes the first look.</summary>
+    /// <returns>Why the expression cannot be a breakpoint; null if it can.</returns>
+    public string? Arm()
+    {
+        if (expression.NeedsLinter || expression.Words.Contains(SteadyCondition.Word))
+        {
+            return "lint and steady depend on real time, so they cannot stop a run; "
+                + "break at a call, an event or a count";
+        }
+
+        if (expression.Counters.Any(counter => counter.Type == "HEARTBEAT"))
+        {
+            return "heartbeats go on while the cluster is stopped; break at another event";
+        }
+
+        IsMet = expression.IsMet(_facts);
+        return IsMet && !expression.Words.Overlaps(WordsOfState)
+            ? $"{text} holds before anything has happened; name what must come, such as call(KILL)"
+            : null;
+    }
+
+    public void Observe(in JournalEntry entry) => expression.Observe(entry);
+
+    /// <summary>Counts a message on its way; true if that makes the expression true.</summary>
+    public bool TryHit(in JournalEntry message, IEnumerable<string> taskIds)
+    {
+        var isCounted = false;
+        foreach (var counter in expression.Counters)
+        {
+            isCounted |= counter.TryCount(message, taskIds);
+        }
+
+        return isCounted && TryHit();
+    }
+
+    /// <summary>Whether the expression has become true since the last look.</summary>
+    public bool TryHit()
+    {
+        var wasMet = IsMet;
+        IsMet = expression.IsMet(_facts);
+        if (wasMet || !IsMet)
+        {
+            return false;
+        }
+
+        _hits++;
+        foreach (var counter in expression.Counters)
+        {
+            counter.Reset();
+        }
+
+        IsMet = expression.IsMet(_facts);
+        return true;
+    }
+}

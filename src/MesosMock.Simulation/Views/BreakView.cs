@@ -1,0 +1,28 @@
+namespace MesosMock.Simulation.Views;
+
+/// <summary>The breakpoints, and where the cluster stands. Immutable.</summary>
+/// <param name="Breakpoints">The oldest first.</param>
+/// <param name="Current">The breakpoint at which the cluster stands; null for none.</param>
+/// <param name="IsAtMessage">Whether the next waiting message has hit a breakpoint.</param>
+internal sealed record BreakView(
+    IReadOnlyList<BreakpointView> Breakpoints, int? Current, bool IsAtMessage);
+
+/// <param name="Number">The number by which it is removed.</param>
+/// <param name="Expression">Its expression, as the user wrote it.</param>
+/// <param name="Hits">How often that has become true.</param>
+/// <param name="LostUpdates">The number of updates whose retries it drops.</param>
+internal sealed record BreakpointView(int Number, string Expression, int Hits, int LostUpdates)
+{
+    public string ClearLine => $"{BreakActions.Clear} {Number}";
+
+    public ActiveChange ToActiveChange()
+    {
+        var note = Counts.Of(Hits, "hit");
+        if (LostUpdates > 0)
+        {
+            note += $", drops the retries of {Counts.Of(LostUpdates, "update")}";
+        }
+
+        return new(ActiveChangeKind.Breakpoint, $"break {Expression}", ClearLine) { Note = note };
+    }
+}
