@@ -7,6 +7,7 @@ internal static class ActiveChangeText
     {
         ActiveChangeKind.Agent => ToneOf(item.Condition),
         ActiveChangeKind.Clock or ActiveChangeKind.Held => Tone.Changing,
+        ActiveChangeKind.Breakpoint => Tone.Changing,
         _ => Tone.Failed,
     };
 

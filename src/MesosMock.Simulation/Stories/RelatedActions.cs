@@ -66,6 +66,7 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
     {
         var ended = FindEnded();
         var isOfTime = done.Info.Noun == "time";
+        var isOfMessage = done.Info.Name is "messages send" or "messages drop";
         foreach (var story in stories)
         {
             var hasFailedWithoutIt = story.End.Judgement.Verdict == Verdict.Fail;
@@ -81,7 +82,8 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
                 _lasting.ForEach(past => story.Relate(past.Result.Sequence));
             }
 
-            var changesItsCourse = story.IsFollowed && (isOfTime || ended.Exists(story.IsRelated));
+            var changesItsCourse = story.IsFollowed
+                && (isOfTime || isOfMessage || ended.Exists(story.IsRelated));
             if (isItsRepair || changesItsCourse || ended.Contains(story.Head.Sequence))
             {
                 story.Relate(done.Result.Sequence);

@@ -23,7 +23,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
     public static bool HasStory(ActionInfo info) =>
         !info.IsQuestion
         && info.Name is not ("ratio save" or SchedulerActions.Replay)
-        && info.Noun is not ("time" or "record");
+        && info.Noun is not ("time" or "record" or BreakActions.Noun);
 
     /// <summary>An <c>undo</c> or a <c>panic</c> that ends no story needs one only if it has ended
     /// something else, such as a fault of the configuration.</summary>

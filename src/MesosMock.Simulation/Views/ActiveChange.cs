@@ -34,6 +34,7 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
         .. view.Frameworks.Where(framework => framework.IsStarved).Select(DescribeStarved),
         .. view.Faults.Where(IsActive).Select(DescribeFault),
         .. FindHeldMessages(view),
+        .. view.Breaks?.Breakpoints.Select(breakpoint => breakpoint.ToActiveChange()) ?? [],
         .. FindRatios(view),
         .. FindClockChanges(view.Clock),
     ];
@@ -131,6 +132,7 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
     }
 
     private static IEnumerable<ActiveChange> FindHeldMessages(ClusterView view) => view.HeldMessages
+        .Where(message => !message.IsAtBreakpoint)
         .CountBy(message => message.Rule)
         .Select(held => DescribeHeld(rule: held.Key, count: held.Value));
 
@@ -211,4 +213,5 @@ internal enum ActiveChangeKind
     Ratio,
     Clock,
     Scheduler,
+    Breakpoint,
 }

@@ -51,7 +51,11 @@ public sealed partial class ClusterView
         Scheduler = simulator.Observers.Scheduler.View;
         ServiceRatios = [.. overrides.ServiceRatios];
         UnknownFrameworks = [.. simulator.FrameworkTable.Unrecovered.Select(one => one.Info.Name)];
+        Breaks = simulator.Breakpoints.View;
     }
+
+    /// <summary>Null if the mock is too old to have breakpoints.</summary>
+    internal BreakView? Breaks { get; }
 
     /// <summary>The ratios that can apply to services; none from an older mock.</summary>
     internal IReadOnlyList<ServiceRatio> ServiceRatios { get; }

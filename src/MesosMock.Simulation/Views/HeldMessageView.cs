@@ -7,7 +7,7 @@ namespace MesosMock.Simulation.Views;
 /// <param name="Number">Its number, by which it is sent on or dropped.</param>
 /// <param name="FrameworkId">The framework that receives or sent it.</param>
 /// <param name="FrameworkName">The framework's name.</param>
-/// <param name="Rule">The number of the rule that holds it.</param>
+/// <param name="Rule">The number of the rule that holds it; 0 at a breakpoint.</param>
 /// <param name="Since">When it was first held.</param>
 /// <param name="Message">The original message.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -21,6 +21,10 @@ public sealed record HeldMessageView(
 {
     /// <summary>The most messages that are held; further ones pass.</summary>
     public const int CountMax = 1000;
+
+    internal const int NoRule = 0;
+
+    internal bool IsAtBreakpoint => Rule == NoRule;
 
     /// <summary>Whether the message is a call; else it is an event.</summary>
     public bool IsCall => Message is TrafficMessage.OfScheduler;

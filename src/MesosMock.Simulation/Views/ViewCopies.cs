@@ -37,6 +37,7 @@ public sealed partial class ClusterView
         ServiceRatios = codec.List(source?.ServiceRatios, CopyServiceRatio);
         UnknownFrameworks = codec.List(
             source?.UnknownFrameworks, (part, name) => part.Text(name, "name"));
+        Breaks = codec.SharedOrNull(Shapes.Breaks, source?.Breaks);
     }
 
     private static ServiceRatio CopyServiceRatio(ViewCodec codec, ServiceRatio? source) => new(

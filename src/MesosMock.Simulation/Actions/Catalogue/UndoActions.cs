@@ -195,6 +195,12 @@ internal sealed class HealAllAction : ClusterAction
     {
         var done = new List<string>();
         var touched = new List<TouchedTarget>();
+        var removed = context.Simulator.Breakpoints.Remove(number: null);
+        if (removed > 0)
+        {
+            done.Add($"{Counts.Of(removed, "breakpoint")} removed");
+        }
+
         var sent = context.Simulator.Messages.SendAll();
         if (sent > 0)
         {
