@@ -29,7 +29,7 @@ internal sealed class ConsoleCommands(
         ["frameworks reset"] = "connection network drop",
         ["frameworks silence"] = "hang half-open freeze stall",
         ["frameworks throttle"] = "slow bandwidth",
-        ["messages hold"] = "delay late intercept edit change inject",
+        [BreakActions.Noun] = "breakpoint debug hold intercept edit change inject",
         ["master failover"] = "leader election restart crash",
         ["offers rescind"] = "withdraw take revoke",
         ["ratio set"] = "percent share probability chance fail",
@@ -71,6 +71,9 @@ internal sealed class ConsoleCommands(
             case "scenario":
                 var marked = deck.Panes.SelectMany(pane => pane.MarkedEntries).ToHashSet();
                 ScenarioExport.Run(rest, marked, context);
+                break;
+            case BreakActions.Noun when rest.Length == 0:
+                BreakKeys.Open(context);
                 break;
             case "pane":
                 ShowPane(rest);
@@ -212,7 +215,7 @@ internal sealed class ConsoleCommands(
 
     private PaletteEntry EntryOf(ActionInfo info, string? selector)
     {
-        var keys = info.Key is { } key && info.Targets is not null ? $"x {key}" : "";
+        var keys = info is { Key: { } key, Targets: not null, IsInMenu: true } ? $"x {key}" : "";
         var appliesToPane = info.Targets is not null && info.Targets == deck.Focused.Targets;
         var selected = appliesToPane ? selector : null;
         var targets = selected ?? "all";

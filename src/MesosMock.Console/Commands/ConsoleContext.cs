@@ -39,6 +39,9 @@ internal sealed class ConsoleContext(TimeProvider time)
     /// <summary>The story whose suggestion was on the screen last; 0 for none.</summary>
     public long SuggestingStory { get; set; }
 
+    /// <summary>The held message that was open last, and so does not open by itself.</summary>
+    public int? LastShownMessage { get; set; }
+
     public CheckSession Checks => field ??= new(this);
 
     public ConsoleSources Sources { get; } = new() { Time = time };
@@ -221,6 +224,7 @@ internal sealed class ConsoleContext(TimeProvider time)
         _lastDoneAction = null;
         _lastFollowedStory = 0;
         LastRequest = null;
+        LastShownMessage = null;
         Facts = Facts with { Seed = seed };
         Checks.BeginRun();
         Notify("the mock was restarted; earlier actions are gone", Tone.Lost);

@@ -78,6 +78,13 @@ internal static class StatusLine
         parts.Add(new Part(Essential, MasterText.DescribeLeader(view)));
         parts.AddRange(ActiveChangesOf(view).Select(
             text => new Part(Essential, text) { IsActive = true }));
+        if (BreakKeys.FindStopped(context) is { } stopped)
+        {
+            var key = context.KeyOf(BreakKeys.Name, context.Everywhere);
+            var hint = $"{key} opens {stopped.Message.Describe().Type}";
+            parts.Add(new Part(Rank: 1, ToneText.Of(Tone.Changing, hint)));
+        }
+
         if (view.ActiveChanges.Count > 0)
         {
             var key = context.KeyOf(GlobalKeys.ActiveChanges, context.Everywhere);
@@ -121,21 +128,32 @@ internal static class StatusLine
     /// <summary>The clock comes first, since it explains why nothing else moves.</summary>
     private static IEnumerable<ToneText> ActiveChangesOf(ClusterView view)
     {
-        var faults = view.ActiveChanges.Count(item => item.Kind == ActiveChangeKind.Fault);
+        var counts = view.ActiveChanges.CountBy(item => item.Kind).ToDictionary();
         HashSet<string> shown = [];
         var ofClock = view.ActiveChanges.Where(item => item.Kind == ActiveChangeKind.Clock);
         var others = view.ActiveChanges.Where(item => item.Kind != ActiveChangeKind.Clock);
         foreach (var item in ofClock.Concat(others))
         {
-            var text = item.Kind == ActiveChangeKind.Fault && faults > 1
-                ? $"{faults:N0} faults"
-                : ActiveChangeText.LineOf(item, view.Now);
+            var text = Summarize(item, view, counts[item.Kind]);
             if (shown.Add(text))
             {
                 var line = new TextLine().In(ActiveChangeText.ToneOf(item), RowLook.Alarm);
                 yield return line.Add($" {text} ").Finish();
             }
         }
+    }
+
+    private static string Summarize(ActiveChange item, ClusterView view, int countOfKind)
+    {
+        var line = ActiveChangeText.LineOf(item, view.Now);
+        return item switch
+        {
+            { Kind: ActiveChangeKind.Fault } when countOfKind > 1 => $"{countOfKind:N0} faults",
+            { Kind: ActiveChangeKind.Breakpoint } => Counts.Of(countOfKind, "breakpoint"),
+            { IsPause: true } when view.Breaks?.Current is { } number =>
+                $"{line} at breakpoint {number}",
+            _ => line,
+        };
     }
 
     private static ToneText LintOf(LintView lint)

@@ -4,7 +4,7 @@ namespace MesosMock.Console.Panes;
 internal sealed class MessagePage(
     TrafficRow row, IReadOnlyList<TrafficRow> conversation, string url) : Page
 {
-    /// <summary>Maximum size in bytes that is formatted at once; <c>b</c> shows the rest.</summary>
+    /// <summary>Maximum size in bytes that is formatted at once; Enter shows the rest.</summary>
     public const int BytesMax = 256 * 1024;
 
     private static readonly string[] Views = ["JSON", "headers", "raw", "conversation", "curl"];
@@ -61,7 +61,9 @@ internal sealed class MessagePage(
         KeyBinding.Rare("previous-view", "Shift-Tab Left", "shows the previous view",
             _ => Show((_view + Views.Length - 1) % Views.Length)),
         new("fold", "Enter Space", "folds", "folds or unfolds the JSON object", FoldOrOpenLine),
-        new("whole", "b", "full body", "shows all of a large message", _ => ShowWhole()),
+        KeyBinding.Rare("whole", "", "shows all of a large message", _ => ShowWhole()),
+        new(BreakKeys.Name, "b", "breaks", "stops at the next message of this kind",
+            context => BreakKeys.At(row.Record, context)),
         new("copy", "y", "copies", "copies the row, in a format that you choose",
             context => context.Open(CopyMenuOf(row, context))),
     ];
@@ -74,6 +76,12 @@ internal sealed class MessagePage(
 
     private void FoldOrOpenLine(ConsoleContext context)
     {
+        if (!_isWhole && Views[_view] is not ("headers" or "conversation"))
+        {
+            ShowWhole();
+            return;
+        }
+
         if (_tree is not null && _tree.Toggle(Selected))
         {
             return;
@@ -103,7 +111,7 @@ internal sealed class MessagePage(
     {
         "headers" => HeaderLines(),
         "conversation" => [.. conversation.Select(TrafficTexts.LineOf)],
-        _ when !_isWhole => [$"{row.Record.Size:N0} bytes: b shows all of them"],
+        _ when !_isWhole => [$"{row.Record.Size:N0} bytes: Enter shows all of them"],
         "JSON" => LoadJson(),
         "raw" => RawLines(),
         _ => TrafficTexts.Curl(row.Record, url).Split('\n'),

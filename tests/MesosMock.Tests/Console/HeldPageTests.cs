@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>Held messages: listed, read, changed, sent on and dropped by keys.</summary>
+/// <summary>Held messages: read, changed, sent on and dropped by keys.</summary>
 public sealed class HeldPageTests : IDisposable
 {
     private readonly DrivenConsole _console = new(100, 40);
@@ -19,17 +19,9 @@ public sealed class HeldPageTests : IDisposable
     public void Dispose() => _console.Dispose();
 
     [Fact]
-    public void Without_a_message_the_key_says_how_to_hold_some()
-    {
-        using var console = new DrivenConsole().Press("7", "h");
-
-        Assert.Contains("no messages are held; x m on a framework", console.Screen());
-    }
-
-    [Fact]
     public void Help_over_them_presses_the_keys_of_the_pane_and_drops_none()
     {
-        _console.Press("7", "h", "?").Type("enlarges").Press("Enter");
+        _console.Press("7", "b", "?").Type("enlarges").Press("Enter");
 
         Assert.Empty(_console.Answers);
         Assert.Null(_console.App.Context.Dialog);
@@ -37,40 +29,36 @@ public sealed class HeldPageTests : IDisposable
     }
 
     [Fact]
-    public void A_key_of_the_traffic_lists_them_and_Enter_reads_one()
+    public void The_page_shows_one_after_the_other_and_then_closes()
     {
         _console.App.Context.Sources.Traffic = new FakeTraffic();
-        Assert.Contains("2 held (h)", _console.Press("7").Screen());
+        Assert.Contains("2 held (b)", _console.Press("7").Screen());
 
-        var list = _console.Press("h").Screen();
-        Assert.Matches(@"1 +← UPDATE web-1 TASK_\w+ to demo", list);
-        Assert.Matches(@"2 +→ KILL web-1 of demo", list);
+        Assert.Matches(@"held: UPDATE web-1 \w+ to demo · 1 more", _console.Press("b").Screen());
+        Assert.Contains("held: KILL web-1 of demo", _console.Press(";").Screen());
+        _console.Press("x", "d");
 
-        Assert.Contains("\"task_id\": {", _console.Press("Down", "Enter").Screen());
-        _console.Press("s");
-
-        Assert.Equal("messages send 2", Assert.Single(_console.Answers).Line);
-        Assert.DoesNotContain("KILL web-1 of demo  ", _console.Screen());
+        Assert.Null(_console.App.Context.Dialog);
     }
 
     [Theory]
-    [InlineData("s", "messages send 1")]
-    [InlineData("d", "messages drop 1")]
-    [InlineData("D", "messages drop 1 --for-good")]
-    public void In_the_list_a_letter_is_about_the_selected_one(string key, string line)
+    [InlineData(";", "messages send 1")]
+    [InlineData(",", "fault heal 1")]
+    [InlineData("x d", "messages drop 1")]
+    [InlineData("x r", "messages drop 1 --for-good")]
+    public void A_key_is_about_the_one_that_is_shown(string keys, string line)
     {
-        _console.Press("7", "h", key);
+        _console.Press("7", "b").Press(keys.Split(' '));
 
         var (sent, reply) = Assert.Single(_console.Answers);
         Assert.Equal((line, 200), (sent, reply.Status));
-        Assert.Contains("held messages · ", _console.Screen());
     }
 
     [Fact]
     public void A_changed_message_is_typed_over_several_lines()
     {
         var before = _console.Framework.Updates.Count();
-        _console.Press("7", "h", "Enter", "c");
+        _console.Press("7", "b", "x", "e");
         Assert.Contains("\"type\": \"UPDATE\",", _console.Screen());
 
         // The first line is {, the second one begins with the type.

@@ -1,0 +1,105 @@
+using MesosMock.Protocol.V1.Scheduler;
+
+namespace MesosMock.Tests.Console;
+
+/// <summary>Breakpoints are set, stepped through and ended by keys.</summary>
+public sealed class BreakKeyTests : IDisposable
+{
+    private readonly DrivenConsole _console = new(80, 24);
+
+    private ConsoleContext Context => _console.App.Context;
+
+    private ClusterView View => _console.Cluster.Cluster.View;
+
+    public void Dispose() => _console.Dispose();
+
+    [Fact]
+    public void A_hit_opens_the_message_with_its_keys()
+    {
+        BreakKeys.At(View.Frameworks[0].Tasks[0], Context);
+        _console.Press("4");
+
+        Kill();
+
+        var screen = _console.Screen();
+        Assert.Contains("stopped at KILL web-1 of demo", screen);
+        Assert.Contains("; delivers · , goes on · x edits or drops", screen);
+    }
+
+    [Fact]
+    public void A_closed_page_stays_closed_until_the_key_opens_it()
+    {
+        StopAtKill();
+
+        Assert.Contains("b opens KILL", _console.Press("Esc").Screen());
+        Assert.Null(Context.Dialog);
+        Assert.Contains("stopped at KILL", _console.Press("b").Screen());
+    }
+
+    [Fact]
+    public void A_hit_waits_for_a_user_who_types()
+    {
+        _console.Cluster.Act("break call(KILL)");
+        _console.Press(":");
+
+        Kill();
+
+        Assert.IsType<Palette>(Context.Dialog);
+        _console.Press("Esc");
+        Assert.IsType<HeldMessagePage>(Context.Dialog);
+    }
+
+    [Theory]
+    [InlineData(",", 1)]
+    [InlineData("; u", 0)]
+    [InlineData("!", 0)]
+    [InlineData("F a", 0)]
+    public void The_page_closes_when_the_cluster_goes_on(string keys, int inForce)
+    {
+        StopAtKill();
+
+        _console.Press(keys.Split(' '));
+
+        Assert.Null(Context.Dialog);
+        Assert.Equal(inForce, View.ActiveChanges.Count);
+    }
+
+    [Fact]
+    public void The_key_on_a_message_sets_a_breakpoint_and_then_removes_it()
+    {
+        var update = _console.Framework.Events.First(sent => sent.Type == EventType.Update);
+        var record = new TrafficRecord { Message = new TrafficMessage.ToScheduler(update) };
+
+        BreakKeys.At(record, Context);
+        _console.Press("4");
+        var set = Assert.Single(View.ActiveChanges);
+        BreakKeys.At(record, Context);
+        _console.Press("4");
+
+        Assert.Equal("break event(UPDATE, state=TASK_STARTING)", set.Text);
+        Assert.Empty(View.ActiveChanges);
+    }
+
+    [Fact]
+    public void Without_a_message_a_step_is_a_second()
+    {
+        _console.Press(";", ",", ",");
+
+        Assert.Equal(
+            ["time stop", "time step 1s", "time resume", "time stop"],
+            _console.Answers.Select(answer => answer.Line));
+    }
+
+    private void StopAtKill()
+    {
+        _console.Press("3", "b").Type("call(KILL)").Press("Enter");
+        Kill();
+        Assert.IsType<HeldMessagePage>(Context.Dialog);
+    }
+
+    private void Kill()
+    {
+        _console.Framework.Kill("web-1");
+        _console.Refresh();
+    }
+}
