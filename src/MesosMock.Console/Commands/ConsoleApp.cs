@@ -148,6 +148,7 @@ internal sealed class ConsoleApp
     {
         Context.View = view;
         Context.Checks.Update();
+        BreakKeys.Follow(Context);
         return Deck.Update(view);
     }
 
@@ -256,7 +257,10 @@ internal sealed class ConsoleApp
 
     private void ShowResult(ActionResult result)
     {
-        var noun = ActionCatalogue.Read(result.Line, out _)?.Noun;
+        var action = ActionCatalogue.Read(result.Line, out _);
+
+        // A step to the next message counts as a step in time.
+        var noun = action?.Name == BreakActions.Step ? "time" : action?.Noun;
         if (noun != "time")
         {
             _lastUndoable = result.UndoAction is null ? null : result.Sequence;

@@ -1,5 +1,3 @@
-using MesosMock.Protocol.V1.Scheduler;
-
 namespace MesosMock.Console.Panes;
 
 /// <summary>All keys of the console, for the manual and for checking <c>[keys]</c>.</summary>
@@ -12,16 +10,13 @@ internal static class KeyTable
 
         // A page needs a message, but its keys are the same for any.
         var row = new TrafficRow(new TrafficRecord());
-        var message = new TrafficMessage.ToScheduler(new Event());
-        var held = new HeldMessageView(0, new(""), "", 0, default, message);
         (string Place, IReadOnlyList<KeyBinding> Bindings)[] places =
         [
             ("everywhere", app.Context.Everywhere),
             .. app.Deck.Panes.Select(pane => (pane.Title, pane.Bindings)),
             ("a page", new TextPage("", "").Bindings),
             ("a message", new MessagePage(row, conversation: [], url: "").Bindings),
-            ("held messages", new HeldPage(app.Context).Bindings),
-            ("held messages", new HeldMessagePage(held).Bindings),
+            ("held messages", new HeldMessagePage(app.Context).Bindings),
         ];
         foreach (var (place, bindings) in places)
         {

@@ -64,7 +64,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
         {
             if (_heldCount > 0)
             {
-                return $"{_heldCount:N0} held (h)";
+                return $"{_heldCount:N0} held (b)";
             }
 
             if (_shown.Count == 0 || sources.Traffic is not { } traffic)
@@ -200,7 +200,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
             OnRow(OpenMessage)),
         new("routine", "r", "routine", "hides or shows heartbeats, offers and declines",
             ToggleRoutine),
-        new("held", "h", "held", "lists the held messages", HeldPage.Open),
+        KeyBinding.Rare("held", "h", "opens the waiting message", BreakKeys.Open),
         new("next-of-task", "]", "", "goes to the next message of the same task",
             OnRow((row, _) => SelectNextOfTask(row, step: 1))),
         new("previous-of-task", "[", "", "goes to the previous message of the same task",

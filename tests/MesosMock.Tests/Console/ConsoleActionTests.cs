@@ -7,7 +7,8 @@ namespace MesosMock.Tests.Console;
 public sealed class ConsoleActionTests
 {
     public static TheoryData<string> NamesInMenus => [.. ActionCatalogue.Infos
-        .Where(info => info is { Targets: not null, Key: not null }).Select(info => info.Name)];
+        .Where(info => info is { Targets: not null, Key: not null, IsInMenu: true })
+        .Select(info => info.Name)];
 
     public static TheoryData<string> NamesWithoutTargets => [.. ActionCatalogue.Infos
         .Where(info => info.Targets is null).Select(info => info.Name)];
@@ -351,6 +352,7 @@ public sealed class ConsoleActionTests
         ParameterType.Duration => "5s",
         ParameterType.Factor or ParameterType.Integer => "1",
         _ when parameter.Name == "revocable" => "cpus:2",
+        _ when parameter.Name == "expr" => "call(KILL)",
         _ => "update.duplicate",
     };
 

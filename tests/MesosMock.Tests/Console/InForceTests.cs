@@ -54,7 +54,7 @@ public sealed class InForceTests
         var console = new PlayedConsole().Press("c ; ; , u");
 
         Assert.Equal(
-            ["time pause", "time step 1s", "time step 1s", "time resume"], console.Lines[1..^1]);
+            ["time stop", "time step 1s", "time step 1s", "time resume"], console.Lines[1..^1]);
         Assert.Empty(console.Run.Cluster.View.ActiveChanges);
     }
 

@@ -52,7 +52,8 @@ public sealed class KeyDocumentTests
 
     private static string MenuOf(string title, Func<ActionInfo, bool> isInMenu)
     {
-        var entries = ActionCatalogue.Infos.Where(info => info.Key is not null && isInMenu(info))
+        var entries = ActionCatalogue.Infos
+            .Where(info => info.Key is not null && info.IsInMenu && isInMenu(info))
             .Select(info => $"`{info.Key}` {info.Title.TrimEnd('…')}");
         return $"| {title} | {string.Join(" · ", entries)} |\n";
     }

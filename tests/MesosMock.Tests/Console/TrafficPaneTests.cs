@@ -133,7 +133,7 @@ public sealed class TrafficPaneTests : IDisposable
     public void A_message_tells_its_keys()
     {
         _console.Press("Enter");
-        Assert.Contains("Tab other view · Enter folds · b full body", _console.Screen());
+        Assert.Contains("Tab other view · Enter folds · b breaks", _console.Screen());
 
         Assert.Contains("[headers]", _console.Press("Tab").Screen());
     }
@@ -204,8 +204,8 @@ public sealed class TrafficPaneTests : IDisposable
         });
         Update();
 
-        Assert.Contains("b shows all", _console.Press("Enter").Screen());
-        Assert.Contains("{", _console.Press("b").Screen());
+        Assert.Contains("Enter shows all", _console.Press("Enter").Screen());
+        Assert.Contains("{", _console.Press("Enter").Screen());
     }
 
     [Fact]

@@ -50,7 +50,7 @@ internal static class ChaosMenus
     {
         var noun = NounOf(kind);
         var withKey = ActionCatalogue.Infos
-            .Where(info => info.Takes(kind) && info.Key is not null)
+            .Where(info => info.Takes(kind) && info.Key is not null && info.IsInMenu)
             .ToArray();
         var usual = withKey.Where(info => !RareActions.Contains(info.Name));
         var rare = withKey.Where(info => RareActions.Contains(info.Name));

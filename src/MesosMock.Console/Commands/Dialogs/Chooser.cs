@@ -356,7 +356,7 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all) : Chooser
         return
         [
             .. ActionCatalogue.Infos
-                .Where(info => info.Takes(app.Pane.Targets) && info.Key is not null)
+                .Where(info => info.Takes(app.Pane.Targets) && info.IsInMenu)
                 .Select(info => new HelpLine($"{menu} {info.Key}", $"{info.Title}: {info.Help}")
                 {
                     ActionTitle = info.Title,

@@ -26,9 +26,9 @@ internal static class GlobalKeys
             context => context.Open(new StoriesPage(context))),
         new(Export, "E", "export", "writes the failed story, or the whole run, as a test",
             _ => app.Commands.Run(ScenarioExport.Command)),
-        new("pause", ",", "pause", "pauses or resumes simulated time",
-            context => context.Act(IsPaused(context) ? "time resume" : "time pause")),
-        new("step", ";", "step", "pauses simulated time, and advances it by one second", Step),
+        new("pause", ",", "pause", BreakKeys.PauseHelp, BreakKeys.PauseOrGoOn),
+        new("step", ";", "step", BreakKeys.StepHelp, BreakKeys.Step),
+        new(BreakKeys.Name, "b", "", "sets a breakpoint, or opens its message", BreakKeys.Open),
         new("master", "m", "master", "opens the master menu: failover",
             context => context.Open(ChaosMenus.ForNoun("master", "master", context))),
         new(Suggested, "A", "", "runs the suggested action, after an action had no effect",
@@ -73,19 +73,6 @@ internal static class GlobalKeys
         KeyBinding.Rare("suspend", "Ctrl-Z", "pressed twice, suspends the process and the master",
             _ => app.AskToSuspend()),
     ];
-
-    private static bool IsPaused(ConsoleContext context) =>
-        context.View is { Clock.IsPaused: true };
-
-    private static void Step(ConsoleContext context)
-    {
-        if (!IsPaused(context))
-        {
-            context.Act("time pause");
-        }
-
-        context.Act("time step 1s");
-    }
 
     private static void StartDemo(ConsoleApp app, ConsoleContext context)
     {
