@@ -34,6 +34,7 @@ internal sealed class StepList
     // When the preparations will have had their effects; null after any other step.
     private Instant? _preparedAt;
     private long _lastHealAll;
+    private bool _hasPaused;
 
     // The step that has killed or paused the framework's process; null while that runs.
     private WrittenStep? _stop;
@@ -43,7 +44,7 @@ internal sealed class StepList
         bool IsExported(DoneAction action)
         {
             var isChosen = scope.Includes(action.Entry.Sequence);
-            return isChosen && !action.Parsed.Action.Info.IsQuestion;
+            return isChosen && !action.Parsed.Action.Info.IsQuestion && !IsDebugging(action);
         }
 
         _scope = scope;
@@ -111,7 +112,8 @@ internal sealed class StepList
 
         var rule = TrackAddedRule(action);
         var isPartOfStop = TryEndStop(action, undone);
-        if (isPartOfStop || !isExported)
+        _hasPaused |= action.Name == "time pause";
+        if (isPartOfStop || IsDebugging(undone ?? action) || !isExported)
         {
             return;
         }
@@ -144,6 +146,14 @@ internal sealed class StepList
 
         AdvanceTime(step);
     }
+
+    /// <summary>Whether an action only stops the cluster for a look, or goes on.</summary>
+    private bool IsDebugging(DoneAction action) => action.Name switch
+    {
+        BreakActions.StopTime => true,
+        "time resume" => !_hasPaused,
+        _ => action.Parsed.Action.Info.Noun == BreakActions.Noun,
+    };
 
     /// <summary>A scenario has one step for a stop of the process and its end.</summary>
     /// <returns>Whether the action does nothing but end that stop.</returns>
@@ -181,7 +191,8 @@ internal sealed class StepList
             case "time pause" or "time resume":
                 return "after needs the time to run"; // "after" is the key of a step
             case "messages send" or "messages drop":
-                return "the message has another number next time";
+                return "a scenario cannot deliver, edit or drop one certain message "
+                    + "(tasks drop loses a task's next launch, KILL or update)";
             case SchedulerActions.Resume or SchedulerActions.Replay:
                 return "no exported step stops the process";
             case SchedulerActions.Restart:
