@@ -51,6 +51,7 @@ internal sealed class TableModel<TRow>(
     private Task<Outcome>? _work;
     private bool _isStale;
     private TargetKey? _selectedKey;
+    private TargetKey? _wantedKey;
     private TargetKey? _markedLast;
     private TimeSpan _cost;
 
@@ -191,6 +192,7 @@ internal sealed class TableModel<TRow>(
         }
 
         Query = query;
+        _wantedKey = null;
         Refresh();
     }
 
@@ -206,6 +208,24 @@ internal sealed class TableModel<TRow>(
             {
                 Refresh();
             }
+
+            if (_wantedKey is { } wanted)
+            {
+                SelectKey(wanted);
+            }
+        }
+    }
+
+    /// <summary>Selects a row if it is listed, now or after the background work.</summary>
+    public void SelectKey(TargetKey key)
+    {
+        _wantedKey = IsWorking ? key : null;
+        var place = PlaceOf(_index, key, Selected);
+        if (IsAt(_index, place, key))
+        {
+            var hasLostMarks = HasLostMarks;
+            Select(place);
+            HasLostMarks = hasLostMarks;
         }
     }
 
@@ -223,6 +243,7 @@ internal sealed class TableModel<TRow>(
         if (Count > 0)
         {
             place = Math.Clamp(place, 0, Count - 1);
+            _wantedKey = null;
             IsAtEnd = place == Count - 1;
             HasLostMarks = false;
             if (_index.Kept is { Place: var kept } && kept != place)
