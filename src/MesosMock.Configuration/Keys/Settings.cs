@@ -69,6 +69,9 @@ internal sealed record ConsoleSettings
     /// <summary>Maximum frames per second; keys are handled at once.</summary>
     public int FramesPerSecondMax { get; init; } = 10;
 
+    /// <summary>Whether <c>keymap</c> asks for the keys of earlier releases.</summary>
+    public bool HasClassicKeys { get; init; }
+
     /// <summary>Lines by the key that runs them.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Keys { get; init; } = [];
 

@@ -342,6 +342,10 @@ internal static class SettingsReader
             Theme = section.Read("theme", defaults.Theme, ThemeName),
             FramesPerSecondMax = section.Read(
                 "fps", defaults.FramesPerSecondMax, OptionTypes.Integer(1, 60)),
+            HasClassicKeys = section.Read(
+                "keymap",
+                defaults.HasClassicKeys,
+                OptionTypes.Choice(("default", false), ("classic", true))),
             Keys = keys.ReadAll(fallback: "", CommandLine),
         };
     }

@@ -46,6 +46,8 @@ internal sealed record ConsoleFacts
 
     public IReadOnlyList<string> Themes { get; init; } = [];
 
+    public bool HasClassicKeys { get; init; }
+
     /// <summary>Configured lines by the key that runs them.</summary>
     public IReadOnlyDictionary<string, string> Keys { get; init; } =
         new Dictionary<string, string>();

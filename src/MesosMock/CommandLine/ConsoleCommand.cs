@@ -30,6 +30,12 @@ internal sealed class ConsoleCommand
         HelpName = "THEME",
     };
 
+    private readonly Option<string?> _config = new("--config")
+    {
+        Description = "Configuration file (TOML), for its [console] and [keys].",
+        HelpName = "FILE",
+    };
+
     private readonly ConsoleFlags _flags = new();
 
     public static Command Create(CommandContext context)
@@ -47,6 +53,7 @@ internal sealed class ConsoleCommand
             command.Add(option);
         }
 
+        command.Add(options._config);
         options._flags.AddTo(command);
         command.SetAction((result, token) => options.RunAsync(result, context, token));
         return command;
@@ -76,6 +83,7 @@ internal sealed class ConsoleCommand
             return ExitCodes.Usage;
         }
 
+        ConfigCommands.WriteLines(context.Error, loaded.Warnings);
         return await RemoteConsole.RunAsync(
             settings.Console,
             address!, // an invalid address was reported as a problem
@@ -92,7 +100,8 @@ internal sealed class ConsoleCommand
             overrides.Add(new FlagValue("console.theme", _theme.Name, theme, IsNumber: false));
         }
 
-        return _flags.Complete(ConfigurationLoader.Load(path: null, overrides), result);
+        var loaded = ConfigurationLoader.Load(result.GetValue(_config), overrides);
+        return _flags.Complete(KeyLines.Check(loaded), result);
     }
 
     /// <summary>The last option wins, as for <c>ctl</c>.</summary>

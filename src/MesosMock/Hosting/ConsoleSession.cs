@@ -24,7 +24,7 @@ internal static class ConsoleSession
             return null;
         }
 
-        return Open(settings.Console, FactsOf(settings));
+        return Open(settings.Console, FactsOf(settings.Console, settings.Cluster.Seed));
     }
 
     /// <summary>Opens a console on the terminal of this process.</summary>
@@ -92,12 +92,14 @@ internal static class ConsoleSession
         }
     }
 
-    private static ConsoleFacts FactsOf(Settings settings) => new()
+    /// <summary>What the settings decide, for a local and a remote console alike.</summary>
+    public static ConsoleFacts FactsOf(ConsoleSettings settings, ulong seed) => new()
     {
-        Seed = settings.Cluster.Seed,
-        IsReadOnly = settings.Console.IsReadOnly,
+        Seed = seed,
+        IsReadOnly = settings.IsReadOnly,
         Themes = ThemeNames.All,
-        Keys = settings.Console.Keys.ToDictionary(
+        HasClassicKeys = settings.HasClassicKeys,
+        Keys = settings.Keys.ToDictionary(
             pair => KeyNames.Find(pair.Key) ?? pair.Key,
             pair => pair.Value),
     };

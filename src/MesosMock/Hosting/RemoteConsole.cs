@@ -40,13 +40,8 @@ internal static class RemoteConsole
         try
         {
             // Report a wrong address or credential here, before the console opens.
-            var facts = new ConsoleFacts
-            {
-                Seed = await ReadSeedAsync(client, cancellationToken),
-                IsReadOnly = settings.IsReadOnly,
-                IsRemote = true,
-                Themes = ThemeNames.All,
-            };
+            var seed = await ReadSeedAsync(client, cancellationToken);
+            var facts = ConsoleSession.FactsOf(settings, seed) with { IsRemote = true };
             var fault =
                 await OpenAsync(settings, facts, client, (address, access), cancellationToken);
             if (fault is null)
