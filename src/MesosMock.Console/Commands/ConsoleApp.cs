@@ -9,6 +9,7 @@ internal sealed class ConsoleApp
     private static readonly TimeSpan SuspendConfirmTime = TimeSpan.FromSeconds(2);
 
     private readonly Dictionary<Pane, IReadOnlyList<KeyBinding>> _bindings = [];
+    private readonly HashSet<Pane> _visitedSinceBoard = [];
     private long? _suspendAsked;
 
     // The last action that can be undone and is not about time; null for none.
@@ -106,7 +107,7 @@ internal sealed class ConsoleApp
     {
         if (!_bindings.TryGetValue(pane, out var bindings))
         {
-            bindings = [.. pane.Bindings, .. Context.Everywhere];
+            bindings = [.. pane.Bindings, .. Context.Everywhere, .. MainKeys.CreateRefusals()];
             _bindings[pane] = bindings;
         }
 
@@ -123,8 +124,26 @@ internal sealed class ConsoleApp
     /// <summary>The first key of a binding, for a text that names it.</summary>
     public string KeyOf(string name) => Context.KeyOf(name, Bindings);
 
+    /// <summary>Opens a pane. Each list takes the board's selection once.</summary>
     public void Show(Pane pane)
     {
+        var isFirstVisit = pane != Deck.Board && !_visitedSinceBoard.Contains(pane);
+        Focus(pane);
+        if (isFirstVisit && Deck.Board.FindSelection() is { } selection)
+        {
+            pane.Adopt(selection);
+        }
+    }
+
+    /// <summary>Opens a pane with its own selection, as a click on a row does.</summary>
+    public void Focus(Pane pane)
+    {
+        if (pane == Deck.Board)
+        {
+            _visitedSinceBoard.Clear();
+        }
+
+        _visitedSinceBoard.Add(pane);
         Context.IsFiltering = false;
         Context.DropNote();
         Deck.Show(pane);

@@ -36,6 +36,21 @@ internal abstract class Pane(char number, string title)
     /// <summary>Selector that replaces <c>marked</c> in a typed line; null for none.</summary>
     public virtual string? MarkedSelector => null;
 
+    /// <summary>The task under the cursor; null for none.</summary>
+    public virtual TaskView? SelectedTask => null;
+
+    /// <summary>The marked rows, or else the selected one; null if no action takes them.</summary>
+    public virtual Selection? FindSelection() => null;
+
+    /// <summary>Selects the row that belongs to another pane's selection, if it is listed.
+    /// </summary>
+    public virtual void Adopt(Selection selection)
+    {
+    }
+
+    /// <summary>The keys of this pane that work in every pane.</summary>
+    public virtual IEnumerable<KeyBinding> CreateGlobalBindings(PaneDeck deck) => [];
+
     /// <summary>Whether a typed word means this pane.</summary>
     public virtual bool IsCalled(string name) =>
         title.Equals(name, StringComparison.OrdinalIgnoreCase) || name == $"{number}";

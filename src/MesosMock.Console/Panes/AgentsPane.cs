@@ -92,6 +92,17 @@ internal sealed class AgentsPane : TablePane<AgentView>
 
     protected override Placeholder EmptyText => new("no agents");
 
+    public override Selection? FindSelection() =>
+        View is { } view ? Selection.Of(Model.Targets(), view) : null;
+
+    public override void Adopt(Selection selection)
+    {
+        if (selection.Agents is [var agent, ..])
+        {
+            Model.SelectKey(KeyOf(agent));
+        }
+    }
+
     protected override IReadOnlyList<AgentView> RowsOf(ClusterView view)
     {
         _faults.Update(view);
@@ -147,9 +158,10 @@ internal sealed class AgentsPane : TablePane<AgentView>
     [
         new("open", "Enter", "tasks", "lists the row's tasks; Esc returns",
             OnRow((row, context) => context.Goto($"tasks /agent:={ShortId.Of(row.Id.Value)}"))),
-        new("map", "M", "map", "switches between the list and a map of tasks and history",
+        KeyBinding.InMenu("map", "M", 'm',
+            "switches between the list and a map of tasks and history",
             _ => Model.OtherColumns = IsMap ? null : _map),
-        new("add", "+", "add", "adds agents",
+        KeyBinding.InMenu("add", "+", '+', "adds agents",
             context => context.Open(ChaosMenus.FormOf("agents add", context))),
     ];
 

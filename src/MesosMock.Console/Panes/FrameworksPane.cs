@@ -40,6 +40,17 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
         ? new("the new master knows no framework yet", $"{names.Count:N0} had tasks before")
         : new("no frameworks", $"subscribe one at {_sources.Url}/api/v1/scheduler");
 
+    public override Selection? FindSelection() =>
+        View is { } view ? Selection.Of(Model.Targets(), view) : null;
+
+    public override void Adopt(Selection selection)
+    {
+        if (selection.Frameworks is [var id, ..])
+        {
+            Model.SelectKey(new TargetKey(id.Value));
+        }
+    }
+
     protected override IReadOnlyList<FrameworkView> RowsOf(ClusterView view)
     {
         _faults.Update(view);
@@ -126,7 +137,7 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
         var lint = view.Lint with { Findings = findings };
         line.Add(Tone.Dim, "lint  ")
             .Add(FindingText.ToneOf(findings[0]), lint.Summarize())
-            .Add(Tone.Dim, "; e explains");
+            .Add(Tone.Dim, "; d describes");
         return true;
     }
 

@@ -114,10 +114,10 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        new("open", "Enter", "open", "shows message, remedy, source and evidence", OnRow(Open)),
+        new("open", "Enter", "open", "shows message, remedy, source and evidence", OnRow(Describe)),
         new("all", "a", "all", "lists all findings of this rule; Esc returns",
             OnRow((row, _) => UseFilter($"rule:={row.Rule}"))),
-        new("cause", "c", "timeline", "shows the last evidence in the Timeline; Esc returns",
+        KeyBinding.InMenu("cause", "", 'c', "shows the last evidence in the Timeline; Esc returns",
             OnRow(ShowEvidence)),
     ];
 
@@ -140,7 +140,7 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
         }
     }
 
-    private void Open(Finding row, ConsoleContext context)
+    protected override void Describe(Finding row, ConsoleContext context)
     {
         var lines = FindingText.LinesOf(row, sources.Journal).Select(line => line.Text);
         context.Open(new TextPage(FindingText.TitleOf(row), string.Join('\n', lines)));

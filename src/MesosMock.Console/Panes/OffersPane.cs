@@ -28,6 +28,17 @@ internal sealed class OffersPane : TablePane<OfferView>
 
     protected override Placeholder EmptyText => new("no offers", _whyNone);
 
+    public override Selection? FindSelection() =>
+        View is { } view ? Selection.Of(Model.Targets(), view) : null;
+
+    public override void Adopt(Selection selection)
+    {
+        if (selection.Offers is [var offer, ..])
+        {
+            Model.SelectKey(KeyOf(offer));
+        }
+    }
+
     protected override IReadOnlyList<OfferView> RowsOf(ClusterView view)
     {
         OfferView[] rows = [.. view.Frameworks.SelectMany(framework => framework.Offers)];

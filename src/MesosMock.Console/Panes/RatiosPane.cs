@@ -62,8 +62,13 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         }
     }
 
-    /// <summary>Opens the form for the share of tasks that fail, from another pane.</summary>
-    public void AskForFailures(ConsoleContext context)
+    public override IEnumerable<KeyBinding> CreateGlobalBindings(PaneDeck deck) =>
+        [CreateFailureBinding() with { TakesOnlyFreeKeys = true }];
+
+    public KeyBinding CreateFailureBinding() =>
+        new("ratio", "R", "ratio", "sets the share of tasks that fail", AskForFailures);
+
+    private void AskForFailures(ConsoleContext context)
     {
         if (context.View is { } view)
         {
@@ -94,27 +99,30 @@ internal sealed class RatiosPane : TablePane<RatioRow>
             OnRow((row, context) => OpenForm(row, ValueField, context))),
         new("less", "Left h", "-1", "subtracts 1% or 1 s; turns a switch off", Step(tenths: -10)),
         new("more", "Right l", "+1", "adds 1% or 1 s; turns a switch on", Step(tenths: 10)),
-        new("presets", "P", "presets", "applies a preset: calm, flaky or storm", OpenPresets),
-        new("zero", "Delete", "", "sets the value to 0 or off", OnValue(_values.Clear)),
-        new("reset", "r", "reset", "resets all values to the configuration", context =>
+        KeyBinding.InMenu("presets", "", 'p', "applies a preset: calm, flaky or storm",
+            OpenPresets),
+        KeyBinding.InMenu("zero", "Delete", '0', "sets the value to 0 or off",
+            OnValue(_values.Clear)),
+        KeyBinding.InMenu("reset", "", 'r', "resets all values to the configuration", context =>
         {
             _values.Leave();
             context.Act("ratio reset");
         }),
-        new("write", "w", "save", "saves the permanent values to the configuration file",
+        new("write", "w", "write", "saves the permanent values to the configuration file",
             context => context.Act("ratio save")),
         KeyBinding.Rare("much-less", "Shift-Left", "subtracts 10% or 10 s", Step(tenths: -100)),
         KeyBinding.Rare("much-more", "Shift-Right", "adds 10% or 10 s", Step(tenths: 100)),
         KeyBinding.Rare("little-less", "<", "subtracts 0.1% or 0.1 s", Step(tenths: -1)),
         KeyBinding.Rare("little-more", ">", "adds 0.1% or 0.1 s", Step(tenths: 1)),
-        KeyBinding.Rare("for-a-time", "t", "sets the value for a limited time",
+        KeyBinding.InMenu("for-a-time", "t", 't', "sets the value for a limited time",
             OnRow((row, context) => OpenForm(row, DurationField, context))),
-        KeyBinding.Rare("only", "o", "gives this ratio the whole unlocked share", OnShare(GiveAll)),
-        KeyBinding.Rare("even", "=", "makes all unlocked ratios equal, including FINISHED",
+        KeyBinding.InMenu("only", "", 'o', "gives this ratio the whole unlocked share",
+            OnShare(GiveAll)),
+        KeyBinding.InMenu("even", "=", '=', "makes all unlocked ratios equal, including FINISHED",
             OnShare((_, context) => Set(RatioShares.Even(_values.Shares, _values.Locks), context))),
-        KeyBinding.Rare("raise", "+", "adds 1%; if the sum is 100%, the other ratios shrink",
+        KeyBinding.InMenu("raise", "+", '+', "adds 1%; if the sum is 100%, the other ratios shrink",
             OnShare(Raise)),
-        KeyBinding.Rare("lock", "L",
+        KeyBinding.InMenu("lock", "L", 'l',
             "locks or unlocks the ratio; other changes leave a locked one alone",
             OnShare((row, _) => _values.ToggleLock(row))),
     ];

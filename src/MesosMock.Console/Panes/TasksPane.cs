@@ -7,6 +7,7 @@ internal sealed class TasksPane : TablePane<TaskView>
         ["FINISHED", "FAILED", "KILLED", "ERROR", "LOST", "DROPPED", "GONE"];
 
     private readonly TaskRows _rows;
+    private readonly TaskFollower _follower = new();
     private readonly ArmedFaults<TaskView> _faults =
         new(TargetKind.Task, (fault, task, view) => fault.IsFor(task, view));
 
@@ -82,6 +83,30 @@ internal sealed class TasksPane : TablePane<TaskView>
             }
 
             return _unmatched.Text;
+        }
+    }
+
+    public override TaskView? SelectedTask => Model.TrySelected(out var row) ? row : null;
+
+    public override void Update(ClusterView view)
+    {
+        var selected = SelectedTask;
+        base.Update(view);
+        var isPaused = View != view;
+        if (!isPaused && _follower.Follow(selected, view) is { } replacement)
+        {
+            Model.SelectKey(KeyOf(replacement));
+        }
+    }
+
+    public override Selection? FindSelection() =>
+        View is { } view ? Selection.Of(Model.Targets(), view) : null;
+
+    public override void Adopt(Selection selection)
+    {
+        if (selection.Tasks is [var task, ..])
+        {
+            Model.SelectKey(KeyOf(task));
         }
     }
 
@@ -164,12 +189,12 @@ internal sealed class TasksPane : TablePane<TaskView>
     // View is not null in OnRow, because rows come with a snapshot.
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        new("force", "f", "force", "opens a menu to force any task state",
+        new("force", "f", "force", RowKeys.ForceHelp,
             OnTargets((keys, context) => context.Open(ChaosMenus.ForStates(keys, context)))),
-        new("open", "Enter", "why", "explains the state and shows the whole history",
+        new("open", "Enter", "", "explains the state and shows the whole history",
             OnRow((row, context) => Explain(row, View!, context))),
-        OutputPage.KeyFor(() => Model.TrySelected(out var row) ? row : null),
-        new("all", "a", "ended", "shows or hides ended tasks", ToggleEnded),
+        OutputPage.KeyFor(() => SelectedTask),
+        new("all", "a", "all", "shows or hides ended tasks", ToggleEnded),
         new("findings", "l", "", "shows the linter's findings about the object",
             OnRow((row, context) => ShowFindings(row, View!, context))),
     ];

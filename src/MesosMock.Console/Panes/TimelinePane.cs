@@ -247,7 +247,8 @@ internal sealed class TimelinePane(ConsoleSources sources)
     [
         new("all", "a", "all", "switches between important entries and the whole journal",
             ToggleAll),
-        new("cause", "c", "cause", "goes to the entry that caused this one", OnRow(ShowCause)),
+        KeyBinding.InMenu("cause", "", 'c', "goes to the entry that caused this one",
+            OnRow(ShowCause)),
     ];
 
     private void ToggleAll(ConsoleContext context)

@@ -87,6 +87,12 @@ internal sealed class TrafficPane(ConsoleSources sources)
 
     public override void Watch(ClusterView view) => _meter.Update();
 
+    public override IEnumerable<KeyBinding> CreateGlobalBindings(PaneDeck deck) =>
+    [
+        new("break", "b", "break", "stops at a message like this one, or about this task",
+            context => Break(deck.Focused, context)),
+    ];
+
     public override void WriteNote(TextLine line)
     {
         base.WriteNote(line);
@@ -197,10 +203,10 @@ internal sealed class TrafficPane(ConsoleSources sources)
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
         new("open", "Enter", "open", "opens the message: JSON, headers, bytes, conversation, curl",
-            OnRow(OpenMessage)),
-        new("routine", "r", "routine", "hides or shows heartbeats, offers and declines",
+            OnRow(Describe)),
+        new("routine", "a", "all", "hides or shows heartbeats, offers and declines",
             ToggleRoutine),
-        KeyBinding.Rare("held", "h", "opens the waiting message", BreakKeys.Open),
+        KeyBinding.Rare("held", "", "opens the waiting message", BreakKeys.Open),
         new("next-of-task", "]", "", "goes to the next message of the same task",
             OnRow((row, _) => SelectNextOfTask(row, step: 1))),
         new("previous-of-task", "[", "", "goes to the previous message of the same task",
@@ -232,8 +238,24 @@ internal sealed class TrafficPane(ConsoleSources sources)
         return _shown;
     }
 
-    private void OpenMessage(TrafficRow row, ConsoleContext context) =>
+    protected override void Describe(TrafficRow row, ConsoleContext context) =>
         context.Open(new MessagePage(row, Conversation(row), context.Sources.Url));
+
+    private void Break(Pane focused, ConsoleContext context)
+    {
+        if (focused.SelectedTask is { } task)
+        {
+            BreakKeys.At(task, context);
+        }
+        else if (focused == this && Model.TrySelected(out var row))
+        {
+            BreakKeys.At(row.Record, context);
+        }
+        else
+        {
+            BreakKeys.Open(context);
+        }
+    }
 
     private void ToggleRoutine(ConsoleContext context)
     {

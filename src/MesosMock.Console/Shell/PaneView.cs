@@ -135,7 +135,7 @@ internal sealed class PaneView : FramedView
     {
         if (!IsFocused)
         {
-            _app.Show(_pane);
+            _app.Focus(_pane);
         }
     }
 }

@@ -78,7 +78,7 @@ public sealed class ConsoleSessionTests
         await screen.PressAsync("x", "r");
         await screen.WaitForAsync("offers rescind offer");
         using var go = Process.Start("kill", ["-CONT", $"{node.Id}"]);
-        await screen.PressAsync("3", "x", "k");
+        await screen.PressAsync("3", "Home", "K");
         await screen.WaitForAsync("y confirm");
         await screen.PressAsync("y");
         _ = await screen.WaitForMatchAsync(@"▸ S0.*unreachable");

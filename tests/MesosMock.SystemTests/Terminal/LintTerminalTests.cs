@@ -28,7 +28,7 @@ public sealed class LintTerminalTests
         await screen.PressAsync("9");
         _ = await screen.WaitForMatchAsync(
             @"(?s)error +CALL-STREAM-ID +a·\[2Jb +REVIVE.*remedy: Take Mesos-Stream-Id");
-        await screen.PressAsync("c");
+        await screen.PressAsync("x", "c");
         _ = await screen.WaitForMatchAsync("(?s)8 Timeline.*▸[^\n]* call [^\n]*REVIVE");
     }
 }

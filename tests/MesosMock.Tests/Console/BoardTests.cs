@@ -6,8 +6,8 @@ namespace MesosMock.Tests.Console;
 public sealed class BoardTests
 {
     [Theory]
-    [InlineData("f fail", "f", "tasks force task(work-0.1) FAILED")]
-    [InlineData("d drop", "d", "tasks force task(work-0.1) DROPPED")]
+    [InlineData("f force", "f f", "tasks force task(work-0.1) FAILED")]
+    [InlineData("f force", "f d", "tasks force task(work-0.1) DROPPED")]
     [InlineData("c cut off", "c", "agents partition agent(S0)")]
     [InlineData("K kill", "K y", "agents kill agent(S0)")]
     [InlineData("R ratio", "R 3 0 Tab 5 s Enter", "ratio set task_failed=0.3 for 5s --every 10s")]
@@ -65,7 +65,7 @@ public sealed class BoardTests
     [Fact]
     public void A_task_that_has_ended_is_not_failed_again()
     {
-        var console = new PlayedConsole().Press("f").Wait(1).Press("f");
+        var console = new PlayedConsole().Press("f f f");
 
         Assert.Single(console.Lines);
         Assert.Contains("this task has ended", console.Screen);
@@ -80,7 +80,7 @@ public sealed class BoardTests
 
         console.Terminal.Click(rows[y].IndexOf("work-2.3", StringComparison.Ordinal), y);
 
-        Assert.Equal(["tasks force task(work-2.3) FAILED"], console.Press("f").Lines);
+        Assert.Equal(["tasks force task(work-2.3) FAILED"], console.Press("f f").Lines);
     }
 
     [Fact]
@@ -94,11 +94,13 @@ public sealed class BoardTests
     }
 
     [Theory]
-    [InlineData("f")]
+    [InlineData("f f")]
     [InlineData("4 f f")]
-    public void A_task_that_has_ended_stays_under_the_cursor_until_that_leaves(string keys)
+    public void A_task_without_a_replacement_stays_under_the_cursor_until_that_leaves(string keys)
     {
-        var console = new PlayedConsole().Press(keys).Wait(30);
+        var console = new PlayedConsole();
+        console.Run.Act("offers withhold all", 0);
+        console.Press(keys).Wait(30);
         console.Terminal.Time.Advance(TimeSpan.FromSeconds(30));
 
         Assert.Matches("▸.*work-0.1 .*FAILED", console.Wait(1).Screen);
@@ -123,7 +125,7 @@ public sealed class BoardTests
         Assert.Contains(note, screen);
         Assert.Matches($@"(?s)rack:r2 100 of {count / 2:N0} away +[▸?]\?\?\?.*rack:r1", screen);
         Assert.Contains("100 agents cut off 1:00", screen);
-        Assert.Contains("cut off 100 of 100 away", console.Press("b").Screen());
+        Assert.Contains("cut off 100 of 100 away", console.Press("s").Screen());
         Assert.Contains("chaos · 100 agents", console.Press("Home", "x").Screen());
         Assert.Contains("cut off, 0 tasks", console.Press("Esc", "Enter").Screen());
     }
@@ -150,7 +152,7 @@ public sealed class BoardTests
         var console = new PlayedConsole(
             width, height, agents: 5, theme: new ThemeFiles().Find("terminal").Theme);
 
-        console.Press("c").Wait(9).Press("Right K y").Wait(2).Press("Right f").Wait(1);
+        console.Press("c").Wait(9).Press("Right K y").Wait(2).Press("Right f f").Wait(1);
 
         Golden.Verify($"Console/board-{width}x{height}.txt", console.Terminal.StyledScreen());
     }

@@ -154,7 +154,7 @@ public sealed class CheckListTests
     [Fact]
     public void An_action_of_the_user_during_a_check_keeps_its_own_story()
     {
-        var console = Open().Press("X Enter f").Wait(12);
+        var console = Open().Press("X Enter f f").Wait(12);
         _runner.Run = _runner.Run! with { OtherActions = [Assert.Single(_runner.UserActions)] };
 
         Finish(console, CheckState.Unclear);

@@ -52,7 +52,7 @@ public sealed class ChoiceTests
     [Fact]
     public void Help_does_what_is_chosen_and_says_what_cannot_be_done()
     {
-        using var console = new DrivenConsole().Press("3", "?");
+        using var console = new DrivenConsole().Press("3", "?", "Enter");
         Assert.Matches("x a +reactivate +.*is active already", console.Screen());
 
         console.Type("black hole").Press("Enter");
@@ -93,7 +93,7 @@ public sealed class ChoiceTests
         var console = Headless().Press("3");
         var footer = console.Screen().TrimEnd('\n').Split('\n')[^1];
 
-        console.Click(footer.IndexOf("chaos", StringComparison.Ordinal), 29);
+        console.Click(footer.IndexOf("more", StringComparison.Ordinal), 29);
 
         Assert.Contains("chaos · agent", console.Screen());
     }
@@ -101,10 +101,10 @@ public sealed class ChoiceTests
     [Fact]
     public void Columns_can_be_put_away_and_taken_back()
     {
-        var console = Headless().Press("3", "o", "b", "Escape");
+        var console = Headless().Press("3", "x", "v", "o", "b", "Escape");
         Assert.DoesNotContain("HOST", console.Screen());
 
-        Assert.Contains("HOST", console.Press("o", "b", "Escape").Screen());
+        Assert.Contains("HOST", console.Press("x", "v", "o", "b", "Escape").Screen());
     }
 
     [Fact]

@@ -252,6 +252,7 @@ public sealed class ConsoleActionTests
     public void Nothing_is_repeated_on_nothing()
     {
         using var console = new DrivenConsole().Press("4", "f", "f", "/").Type("none");
+        console.App.Context.Facts = new() { HasClassicKeys = true };
 
         Assert.Contains("no task selected", console.Press("Enter", ".").Screen());
         Assert.Single(console.Answers);

@@ -202,7 +202,7 @@ public sealed class ConsoleAppTests
     [Fact]
     public void Shares_never_add_up_to_more_than_all()
     {
-        var console = WithCluster(out _).Press("6", "o", "Down", "Right");
+        var console = WithCluster(out _).Press("6", "x", "o", "Down", "Right");
 
         Assert.Single(console.Wishes());
         Assert.Contains("the ratios add up to 100%", console.Screen());
@@ -221,7 +221,7 @@ public sealed class ConsoleAppTests
     [Fact]
     public void Help_lists_the_keys_of_the_pane_and_closes()
     {
-        var console = WithCluster(out _).Press("3", "?");
+        var console = WithCluster(out _).Press("3", "?", "Enter");
 
         Assert.Contains("help · 3 Agents", console.Screen());
         Assert.Contains("THIS PANE", console.Screen());
@@ -231,7 +231,7 @@ public sealed class ConsoleAppTests
     [Fact]
     public void Esc_leads_out_of_where_Enter_led_also_after_a_detail()
     {
-        using var console = new DrivenConsole().Press("3", "Enter", "d", "Esc");
+        using var console = new DrivenConsole().Press("3", "Enter", "x", "v", "d", "Esc");
         Assert.Equal("Tasks", console.App.Pane.Title);
 
         Assert.Equal("Agents", console.Press("Esc").App.Pane.Title);
@@ -264,7 +264,7 @@ public sealed class ConsoleAppTests
         using var console = new DrivenConsole(60, 15).Press("3", "x", "+", "Home");
         Assert.DoesNotContain("black hole", console.Screen());
 
-        console.Press([.. Enumerable.Repeat("Down", 14)]);
+        console.Press([.. Enumerable.Repeat("Down", 15)]);
 
         Assert.Contains("black hole", console.Screen());
     }
@@ -323,7 +323,7 @@ public sealed class ConsoleAppTests
         using var console = new DrivenConsole(width, height);
 
         Assert.Contains("framework", console.Press(":").Screen());
-        Assert.Contains("THIS PANE", console.Press("Escape", "?").Screen());
+        Assert.Contains("THIS PANE", console.Press("Escape", "?", "Enter").Screen());
     }
 
     private static HeadlessConsole WithCluster(

@@ -35,7 +35,7 @@ public sealed class InForceTests
         var console = new PlayedConsole(120, 35);
         console.Run.Act("messages hold all type=UPDATE", 1);
 
-        Assert.Contains("1 message held", console.Press("f").Wait(1).Screen);
+        Assert.Contains("1 message held", console.Press("f f").Wait(1).Screen);
 
         Assert.Empty(console.Press("F b").Run.Cluster.View.HeldMessages);
     }

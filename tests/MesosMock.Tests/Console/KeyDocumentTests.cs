@@ -13,7 +13,7 @@ public sealed class KeyDocumentTests
         var text = File.ReadAllText(path).ReplaceLineEndings("\n");
         var start = text.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length;
         var end = text.IndexOf(End, StringComparison.Ordinal);
-        var expected = text[..start] + Table() + text[end..];
+        var expected = text[..start] + MainTable() + Table() + ClassicKeys() + text[end..];
         if (Golden.IsRewriting)
         {
             File.WriteAllText(path, expected);
@@ -21,6 +21,24 @@ public sealed class KeyDocumentTests
 
         Assert.Equal(expected, File.ReadAllText(path).ReplaceLineEndings("\n"));
     }
+
+    private static string MainTable()
+    {
+        var rows =
+            from keyGroup in MainKeys.Groups
+            let keys = keyGroup.Keys.Select(key => $"`{key.Key}` {key.Verb}")
+            select $"| {keyGroup.Title} | {string.Join(" · ", keys)} |\n";
+        return $"| to | keys |\n|---|---|\n{string.Concat(rows)}\n### All keys and their names\n\n";
+    }
+
+    private static string ClassicKeys()
+    {
+        var keys = KeyMap.Classic.Select(pair => $"{Code(pair.Value)} ({pair.Key})");
+        return "\n" + FaultPage.Wrap($"The classic keys that differ: {string.Join(", ", keys)}.");
+    }
+
+    private static string KeysOf(KeyBinding binding) =>
+        binding is { Keys: "", MenuLetter: { } letter } ? $"menu: `{letter}`" : Code(binding.Keys);
 
     /// <summary>One row for each meaning, with all places that have it; then the menus.</summary>
     private static string Table()
@@ -30,10 +48,11 @@ public sealed class KeyDocumentTests
         var keys = (
             from row in KeyTable.Rows()
             where !row.Binding.Name.StartsWith("pane-", StringComparison.Ordinal)
-            group row.Place by (row.Binding.Name, row.Binding.Keys, row.Binding.Help) into places
+            let code = KeysOf(row.Binding)
+            group row.Place by (row.Binding.Name, Keys: code, row.Binding.Help) into places
             let place = PlacesOf([.. places.Distinct()], lists)
             orderby place != "everywhere", !place.Contains("lists")
-            select (Place: place, Keys: Code(places.Key.Keys), places.Key.Name, places.Key.Help))
+            select (Place: place, places.Key.Keys, places.Key.Name, places.Key.Help))
             .ToLookup(key => key.Help.StartsWith("moves ", StringComparison.Ordinal));
         var rows = keys[false].Select(
             key => $"| {key.Place} | {key.Keys} | {key.Name} | {key.Help} |\n");
@@ -47,6 +66,7 @@ public sealed class KeyDocumentTests
             + FaultPage.Wrap($"Cursor keys and their names. In {string.Join(" In ", moves)}")
             + $"\n| menu | letters |\n|---|---|\n{string.Concat(menus)}"
             + MenuOf("`m`", info => info.Name.StartsWith("master ", StringComparison.Ordinal))
+            + MenuOf("`P`", info => info.Noun == SchedulerActions.Noun)
             + MenuOf("`T`", info => info.Name.StartsWith("time ", StringComparison.Ordinal));
     }
 
@@ -60,6 +80,11 @@ public sealed class KeyDocumentTests
 
     private static string PlacesOf(string[] places, string[] lists)
     {
+        if (places.Contains("everywhere"))
+        {
+            return "everywhere";
+        }
+
         // Every page has the keys of the plain one, and only Ratios lacks those of a list.
         var isOfPages = places.Contains("a page");
         var isOfLists = lists.Except(places).Count() <= 1;
@@ -77,5 +102,5 @@ public sealed class KeyDocumentTests
     }
 
     private static string Code(string keys) =>
-        string.Join(' ', keys.Split(' ').Select(key => $"`{key}`"));
+        keys.Length == 0 ? "no key" : string.Join(' ', keys.Split(' ').Select(key => $"`{key}`"));
 }

@@ -8,7 +8,7 @@ public sealed class KeyMapTests
         var console = With(("Ctrl-F", "key fail"), ("f", "key none"), ("d", "key cut-off"));
 
         Assert.Contains(" Ctrl-F fail  d cut off  K kill", console.Screen);
-        Assert.Matches("d c +partitions the agent", console.Press("?").Screen);
+        Assert.Matches("d c +partitions the agent", console.Press("? Enter").Screen);
         Assert.Equal(
             ["tasks force task(work-0.1) FAILED", "agents partition agent(S0)"],
             console.Press("Esc f Ctrl-F d").Lines);
@@ -40,7 +40,7 @@ public sealed class KeyMapTests
 
     [Fact]
     public void Every_usual_key_has_a_name_that_a_terminal_can_send() => Assert.All(
-        KeyTable.Rows().SelectMany(row => row.Binding.Keys.Split(' ')),
+        KeyTable.Rows().SelectMany(row => row.Binding.Keys.Split(' ')).Except([""]),
         key => Assert.Equal(key, KeyNames.Find(key)));
 
     [Fact]

@@ -28,7 +28,7 @@ public sealed class LintPaneTests : IDisposable
         var console = Open();
 
         Assert.DoesNotContain("lint", console.Screen());
-        Assert.Contains("nothing found", console.Press("9", "Enter", "c").Screen());
+        Assert.Contains("nothing found", console.Press("9", "Enter", "x", "c").Screen());
         console.App.Update(new TestCluster().Cluster.View);
         Assert.Contains("the linter is off", console.Screen());
     }
@@ -70,7 +70,7 @@ public sealed class LintPaneTests : IDisposable
         CallWithoutStreamId(_shop);
         var console = Open().Press("8", "/").Type("nothing").Press("Enter", "9");
 
-        Assert.Matches("▸.* call .*REVIVE", console.Press("c").Screen());
+        Assert.Matches("▸.* call .*REVIVE", console.Press("x", "c").Screen());
         Assert.Equal("Lint", console.Press("Esc").App.Pane.Title);
     }
 
@@ -82,7 +82,7 @@ public sealed class LintPaneTests : IDisposable
         _journal.Entries.RemoveAll(entry => entry.Kind != JournalKind.Lint);
 
         Assert.Matches(@"entry \d+ is no longer in the journal", console.Press("9").Screen());
-        Assert.Matches("▸.* lint +error CALL-STREAM-ID", console.Press("c").Screen());
+        Assert.Matches("▸.* lint +error CALL-STREAM-ID", console.Press("x", "c").Screen());
     }
 
     [Fact]
@@ -92,7 +92,7 @@ public sealed class LintPaneTests : IDisposable
         var console = Open();
         _journal.Entries.Clear();
 
-        Assert.Contains("the timeline has no entry", console.Press("9", "c").Screen());
+        Assert.Contains("the timeline has no entry", console.Press("9", "x", "c").Screen());
         Assert.Equal("Lint", console.App.Pane.Title);
     }
 

@@ -10,7 +10,7 @@ public sealed class RandomKeysTests
     private static readonly string[] Keys =
     [
         .. KeyTable.Rows().SelectMany(row => row.Binding.Keys.Split(' '))
-            .Concat("abcdefghijklmnopqrstuvwxyz0+".Select(letter => $"{letter}")).Distinct(),
+            .Concat("abcdefghijklmnopqrstuvwxyz0+".Select(letter => $"{letter}")).Except([""]),
         .. Enumerable.Repeat("Esc Esc 1 x y Enter Down".Split(' '), 4).SelectMany(keys => keys),
     ];
 

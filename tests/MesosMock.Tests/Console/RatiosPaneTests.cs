@@ -86,7 +86,7 @@ public sealed class RatiosPaneTests
     [Fact]
     public void What_was_drawn_stands_beside_what_is_set_and_what_was_forced_does_not()
     {
-        using var console = new DrivenConsole().Press("6", "o", "4", "f", "l", "6");
+        using var console = new DrivenConsole().Press("6", "x", "o", "4", "f", "l", "6");
         console.Cluster.Advance(0.1);
         console.Refresh();
         Assert.Contains("the 0 outcomes drawn", console.Screen());
@@ -111,7 +111,7 @@ public sealed class RatiosPaneTests
 
         Assert.Equal("ratio set task_dropped=0.99", console.Answers[^1].Line);
         Assert.Contains("✓ limited to what was left; + takes from the others", console.Screen());
-        Assert.Contains("✓ all tasks end DROPPED now", console.Press("o").Screen());
+        Assert.Contains("✓ all tasks end DROPPED now", console.Press("x", "o").Screen());
     }
 
     [Fact]
@@ -209,7 +209,7 @@ public sealed class RatiosPaneTests
     [Fact]
     public void A_preset_sets_all_shares_in_one_action_that_is_undone_exactly()
     {
-        using var console = new DrivenConsole().Press("6", "Right", "P", "s");
+        using var console = new DrivenConsole().Press("6", "Right", "x", "p", "s");
 
         Assert.Equal(2, console.Answers.Count);
         Assert.True(console.Answers[1].Reply.IsSuccess, console.Answers[1].Reply.Body);
@@ -227,7 +227,7 @@ public sealed class RatiosPaneTests
     [Fact]
     public void A_locked_share_stays_while_others_are_set()
     {
-        using var console = new DrivenConsole().Press("6", "Right", "L", "Down", "o");
+        using var console = new DrivenConsole().Press("6", "Right", "L", "Down", "x", "o");
 
         Assert.Equal("ratio set task_dropped=0.99", console.Answers[^1].Line);
         Assert.Contains(" FAILED lock ", console.Screen());
@@ -241,7 +241,7 @@ public sealed class RatiosPaneTests
     [Fact]
     public void Plus_raises_a_share_at_the_cost_of_the_others()
     {
-        using var console = new DrivenConsole().Press("6", "o", "Down", "+");
+        using var console = new DrivenConsole().Press("6", "x", "o", "Down", "+");
 
         Assert.Equal("ratio set task_failed=0.99 task_dropped=0.01", console.Answers[^1].Line);
         Assert.True(console.Answers[^1].Reply.IsSuccess, console.Answers[^1].Reply.Body);

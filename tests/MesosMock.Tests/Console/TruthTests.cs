@@ -10,7 +10,7 @@ public sealed class TruthTests
     {
         var console = new PlayedConsole(140, 40).Press("c").Wait(9).Press("u").Wait(2);
 
-        var page = console.Press("Enter").Screen;
+        var page = console.Terminal.Type("/work-0.1").Press("Enter", "Enter").Screen();
 
         Assert.Matches("(?s)why is work-0.1 KILLED.*because [\\d:.]+ call KILL work-0.1", page);
         Assert.DoesNotMatch("because [\\d:.]+ call ACKNOWLEDGE", page);
@@ -51,7 +51,7 @@ public sealed class TruthTests
         console.Obey(new Cluster(new(), Instant.Epoch).Apply);
 
         var all = console.Press("7").Screen();
-        var quiet = console.Press("r").Screen();
+        var quiet = console.Press("a").Screen();
 
         Assert.Matches("UPDATE .* FAILED +✓ acknowledged in 25.0 ms", all);
         Assert.DoesNotContain("in  ACKNOWLEDGE", all);

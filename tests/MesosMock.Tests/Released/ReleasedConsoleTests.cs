@@ -3,6 +3,8 @@ namespace MesosMock.Tests.Released;
 /// <summary>Keys that people know. The letters of the menus are part of the actions.</summary>
 public sealed class ReleasedConsoleTests
 {
+    private static readonly KeyMap Classic = new(new ConsoleFacts().Keys, isClassic: true);
+
     // The released help wrote several keys in one entry, and also listed filters and [keys].
     private static readonly Dictionary<string, string> Spelled = new()
     {
@@ -33,7 +35,7 @@ public sealed class ReleasedConsoleTests
             from key in Spelled.GetValueOrDefault(parts[1], parts[1])
                 .Split(' ', StringSplitOptions.RemoveEmptyEntries)
             let bindings = app.BindingsOf(pane)
-            where new KeyMap(new ConsoleFacts().Keys).Find(key, bindings) is not { } binding
+            where Classic.Find(key, bindings) is not { IsRefusal: false } binding
                 || (parts[0] == "everywhere" && !app.Context.Everywhere.Contains(binding))
             select $"{pane.Title}: {key}";
 
@@ -41,25 +43,35 @@ public sealed class ReleasedConsoleTests
         Assert.Empty(lost);
     }
 
-    /// <summary>The names stand in people's <c>[keys]</c>.</summary>
     [Fact]
-    public void Every_key_still_runs_the_binding_of_the_same_name()
+    public void Every_classic_key_has_its_released_meaning() =>
+        Assert.All(ReleasedPanes(), pane => Assert.Empty(FindChanged(pane, Classic)));
+
+    [Fact]
+    public void Only_keys_with_several_verbs_have_changed()
     {
-        var released = File.ReadAllLines(
-            ReleasedFiles.PathOf(ReleasedFiles.Third, "console-bindings.txt"));
-        var app = new ConsoleApp(PaneTable.Create, TimeProvider.System);
+        var map = new KeyMap(new ConsoleFacts().Keys, isClassic: false);
 
-        var lost =
-            from line in released
-            let parts = line.Split(": ", 3)
-            from pane in PanesOf(app, parts[0])
-            let keys = app.BindingsOf(pane).Where(binding => binding.Name == parts[1])
-                .SelectMany(binding => binding.Keys.Split(' '))
-            where parts[2].Split(' ').Except(keys).Any()
-            select line;
+        var changed = ReleasedPanes().SelectMany(pane => FindChanged(pane, map)).Distinct();
 
-        Assert.NotEmpty(released);
-        Assert.Empty(lost);
+        Assert.Equal(". P b c d f h o r".Split(' '), changed.Order(StringComparer.Ordinal));
+    }
+
+    /// <summary>A key that <c>[keys]</c> gave to a name kept its meaning in other panes.</summary>
+    [Fact]
+    public void A_released_name_takes_a_key_in_the_same_panes_as_before()
+    {
+        var panes = ReleasedPanes().ToArray();
+        foreach (var name in panes.SelectMany(pane => pane.Keys).Select(key => key.Name).Distinct())
+        {
+            var lines = new Dictionary<string, string> { ["z"] = $"key {name}" };
+            var map = new KeyMap(lines, isClassic: false);
+            foreach (var pane in panes)
+            {
+                var expected = pane.Keys.Any(key => key.Name == name) ? name : "zoom";
+                Assert.Equal(expected, map.Find("z", pane.Bindings)?.Name);
+            }
+        }
     }
 
     [Fact]
@@ -70,6 +82,45 @@ public sealed class ReleasedConsoleTests
             .Press("Enter").App.Pane.Number);
     }
 
+    /// <summary>Of two bindings with one key, the second gets it while the first is disabled.
+    /// </summary>
+    private static IEnumerable<string> FindChanged(ReleasedPane pane, KeyMap map)
+    {
+        foreach (var names in pane.Keys.GroupBy(key => key.Key, key => key.Name))
+        {
+            var enabled = pane.Bindings.ToList();
+            foreach (var name in names)
+            {
+                if (map.Find(names.Key, enabled)?.Name != name)
+                {
+                    yield return names.Key;
+                }
+
+                enabled.RemoveAll(binding => binding.Name == name);
+            }
+        }
+    }
+
+    private static IEnumerable<ReleasedPane> ReleasedPanes()
+    {
+        var released = File.ReadAllLines(
+            ReleasedFiles.PathOf(ReleasedFiles.Third, "console-bindings.txt"));
+        Assert.NotEmpty(released);
+        var app = new ConsoleApp(PaneTable.Create, TimeProvider.System);
+        foreach (var pane in app.Deck.Panes.Where(pane => pane is not OutputPane))
+        {
+            var keys =
+                from line in released
+                let parts = line.Split(": ", 3)
+                where PanesOf(app, parts[0]).Contains(pane)
+                from key in parts[2].Split(' ')
+                select (key, parts[1]);
+            var enabled = app.BindingsOf(pane)
+                .Select(binding => binding with { Applies = () => true });
+            yield return new ReleasedPane([.. keys], [.. enabled]);
+        }
+    }
+
     private static Pane[] PanesOf(ConsoleApp app, string place)
     {
         Pane[] panes =
@@ -77,4 +128,7 @@ public sealed class ReleasedConsoleTests
         Assert.NotEmpty(panes);
         return panes;
     }
+
+    /// <summary>The released keys of a pane, and its bindings of today.</summary>
+    private sealed record ReleasedPane((string Key, string Name)[] Keys, KeyBinding[] Bindings);
 }

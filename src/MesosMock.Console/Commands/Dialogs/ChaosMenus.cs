@@ -46,7 +46,10 @@ internal static class ChaosMenus
         new(ActionCatalogue.Infos.Single(info => info.Name == action), kind, ids, arguments);
 
     public static Menu ForTargets(
-        TargetKind kind, IReadOnlyList<TargetKey> ids, ConsoleContext context)
+        TargetKind kind,
+        IReadOnlyList<TargetKey> ids,
+        ConsoleContext context,
+        params MenuEntry[] others)
     {
         var noun = NounOf(kind);
         var withKey = ActionCatalogue.Infos
@@ -61,7 +64,9 @@ internal static class ChaosMenus
         MenuEntry[] entries = [.. infos.Select(info => EntryOf(info, noun, ids, context))];
         context.Check(entries);
         var title = $"chaos · {Describe(noun, ids)}";
-        return Fold(title, note, entries, shown: usual.Count(), selected: 0, context);
+        var usualCount = usual.Count();
+        MenuEntry[] all = [.. entries[..usualCount], .. others, .. entries[usualCount..]];
+        return Fold(title, note, all, shown: usualCount + others.Length, selected: 0, context);
     }
 
     public static Menu ForStates(IReadOnlyList<TargetKey> ids, ConsoleContext context)
@@ -305,6 +310,11 @@ internal sealed record ChaosRequest(
     /// named.</summary>
     public static string SelectorOf(string kind, IReadOnlyList<TargetKey> targets)
     {
+        if (targets is TargetGroup group)
+        {
+            return $"{kind}({group.Condition})";
+        }
+
         var idsByFramework = targets.GroupBy(target => target.Framework, target => target.Id);
         var selectors = idsByFramework.Select(ids => $"{kind}({MatchesOf(ids.Key, ids)})");
         return string.Join(' ', selectors);

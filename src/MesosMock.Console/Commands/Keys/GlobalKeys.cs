@@ -13,7 +13,13 @@ internal static class GlobalKeys
     public const string Demo = "demo";
 
     public static IReadOnlyList<KeyBinding> Of(ConsoleApp app) =>
-        [.. ClusterKeys(app), .. SchedulerKeys.Create(), .. PaneKeys(app), .. TerminalKeys(app)];
+    [
+        .. ClusterKeys(app),
+        .. app.Deck.Panes.SelectMany(pane => pane.CreateGlobalBindings(app.Deck)),
+        .. SchedulerKeys.Create(),
+        .. PaneKeys(app),
+        .. TerminalKeys(app),
+    ];
 
     private static KeyBinding[] ClusterKeys(ConsoleApp app) =>
     [
@@ -50,7 +56,7 @@ internal static class GlobalKeys
     private static KeyBinding[] PaneKeys(ConsoleApp app) =>
     [
         new("back", "Esc", "", "goes back: detail, filter, marks, pane, zoom", _ => app.Back()),
-        new("next-pane", "Tab", "", "opens the next pane; 1 to 9 select one", _ => app.Step(1)),
+        new("next-pane", "Tab", "", "opens the next pane; 0 to 9 select one", _ => app.Step(1)),
         new("zoom", "z", "", "maximizes or restores the pane",
             _ => app.Deck.IsZoomed = !app.Deck.IsZoomed),
         KeyBinding.Rare("previous-pane", "Shift-Tab", "opens the previous pane", _ => app.Step(-1)),

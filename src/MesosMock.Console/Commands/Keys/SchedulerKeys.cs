@@ -11,7 +11,10 @@ internal static class SchedulerKeys
     [
         new(Replay, ".", "", "plays the failed story again, with a fresh cluster and framework",
             context => context.Act(SchedulerActions.Replay)),
-        new(Output, "o", "", "shows the framework's output", context => context.Goto("output")),
+        new(Output, "o", "", "shows the framework's output", context => context.Goto("output"))
+        {
+            TakesOnlyFreeKeys = true,
+        },
         new(Process, "P", "", "restarts, kills or pauses the framework's process", OpenMenu),
     ];
 

@@ -201,6 +201,17 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     protected virtual void Explain(TRow row, ClusterView view, ConsoleContext context) =>
         Explanations.Of(ExplainedBy(row), FindingsOf(row, view), view, context);
 
+    protected virtual void Describe(TRow row, ConsoleContext context)
+    {
+        if (Targets is not null && View is { } view)
+        {
+            Explain(row, view, context);
+            return;
+        }
+
+        IsDetailed = !IsDetailed;
+    }
+
     protected virtual void OpenCopyMenu(ConsoleContext context)
     {
         var rows = Model.Targets();
@@ -222,13 +233,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
 
     protected sealed override IEnumerable<KeyBinding> CreateBindings()
     {
-        List<KeyBinding> bindings = [];
-        if (Targets is { } kind)
-        {
-            bindings.Add(CreateMenuBinding(kind));
-        }
-
-        bindings.AddRange(CreateOwnBindings());
+        List<KeyBinding> bindings = [CreateMenuBinding(), .. CreateOwnBindings()];
         if (Targets is not null)
         {
             bindings.AddRange(CreateTargetBindings());
@@ -241,10 +246,12 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         }
 
         bindings.AddRange(KeyBinding.CreateMoves(() => Model, Select));
-        return bindings;
+
+        // A pane's own binding replaces the common one of that name.
+        return bindings.DistinctBy(binding => binding.Name);
     }
 
-    /// <summary>Runs with the selected row; does nothing in an empty list.</summary>
+    /// <summary>Runs with the selected row; an empty list says that it has none.</summary>
     protected Action<ConsoleContext> OnRow(Action<TRow, ConsoleContext> run) =>
         context => RunOnRow(run, context);
 
@@ -253,6 +260,10 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         if (Model.TrySelected(out var row))
         {
             run(row, context);
+        }
+        else
+        {
+            context.Notify("no row is selected: the list is empty", Tone.Lost);
         }
     }
 
@@ -264,20 +275,30 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     private void RunOnTargets(
         Action<IReadOnlyList<TargetKey>, ConsoleContext> run, ConsoleContext context)
     {
+        if (!RefusesAction(context))
+        {
+            run(TargetKeys(), context);
+        }
+    }
+
+    /// <summary>Whether an action has no rows to act on; says so if it has none.</summary>
+    private bool RefusesAction(ConsoleContext context)
+    {
         if (Model.HasLostMarks)
         {
             Model.HasLostMarks = false;
             context.Notify("the marked rows are no longer listed; nothing was done", Tone.Lost);
             context.IgnoreTyping();
+            return true;
         }
-        else if (TargetKeys() is { Count: > 0 } keys)
-        {
-            run(keys, context);
-        }
-        else
+
+        if (Model.Targets().Count == 0)
         {
             context.Notify($"no {Noun} selected", Tone.Lost);
+            return true;
         }
+
+        return false;
     }
 
     protected virtual TargetKey KeyOf(TRow row) => new(IdOf(row));
@@ -306,28 +327,52 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         }
     }
 
-    private KeyBinding CreateMenuBinding(TargetKind kind) => new(
-        "chaos", "x", "chaos", "opens the menu of actions",
-        OnTargets((keys, context) => context.Open(ChaosMenus.ForTargets(kind, keys, context))));
+    private KeyBinding CreateMenuBinding() =>
+        new("chaos", "x", "more", "opens the menu of actions", OpenMenu)
+        {
+            TakesOnlyFreeKeys = Targets is null,
+        };
 
-    private KeyBinding[] CreateTargetBindings() =>
-    [
-        new("explain", "e", "", "shows the action, fault, ratio or call behind the state",
-            OnRow((row, context) => Explain(row, View!, context))), // rows come with a snapshot
-        new("repeat", ".", "", "repeats the last action on this row or the marked ones",
-            OnTargets(Repeat)),
-    ];
+    private void OpenMenu(ConsoleContext context)
+    {
+        if (Targets is not { } kind)
+        {
+            ListMenu.Open(this, context);
+        }
+        else if (!RefusesAction(context))
+        {
+            var ofList = ListMenu.EntryOf(this, context);
+            context.Open(ChaosMenus.ForTargets(kind, TargetKeys(), context, ofList));
+        }
+    }
+
+    private KeyBinding[] CreateTargetBindings()
+    {
+        var rowKeys = new RowKeys(
+            () => Targets, context => RefusesAction(context) ? null : FindSelection());
+        return
+        [
+            .. rowKeys.Create().Select(binding => binding with { TakesOnlyFreeKeys = true }),
+            KeyBinding.Rare("explain", "e",
+                "shows the action, fault, ratio or call behind the state", OnRow(Describe)),
+            KeyBinding.InMenu("repeat", "", '.',
+                "repeats the last action on this row or the marked ones", OnTargets(Repeat)),
+        ];
+    }
 
     private KeyBinding[] CreateListBindings() =>
     [
         new("filter", "/", "filter", "filters the rows: words, !word, column:word",
             context => context.IsFiltering = true),
-        new("mark", "Space", MarkWord, "marks the row", _ => ToggleMarkAndMoveDown()),
-        new("mark-all", "*", "", "marks all rows that are shown", _ => Model.MarkShown()),
+        RowKeys.CreateDescribe(OnRow(Describe)),
+        new("mark", "Space", MarkWord, "marks the row", OnRow((_, _) => ToggleMarkAndMoveDown())),
+        KeyBinding.InMenu("mark-all", "*", '*', "marks all rows that are shown",
+            _ => Model.MarkShown()),
         new("sort", "s", "", "sorts by the next column", _ => SortByNextColumn()),
-        new("detail", "d Enter", "", "enlarges or shrinks the detail view",
+        KeyBinding.InMenu("detail", "Enter", 'd', "enlarges or shrinks the detail view",
             _ => IsDetailed = !IsDetailed),
-        new("freeze", "p", "", "pauses the list, not the cluster", _ => _isPaused = !_isPaused),
+        KeyBinding.InMenu("freeze", "p", 'p', "pauses the list, not the cluster",
+            _ => _isPaused = !_isPaused),
         new("write", "w", "", "writes the shown or marked rows to a file: .csv or .jsonl",
             OnRow((_, context) => OpenFileForm(context))),
         new("copy", "y", "", "copies the row, in a format that you choose",
@@ -337,12 +382,12 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     private KeyBinding[] CreateRareBindings() =>
     [
         KeyBinding.Rare("unmark", "\\", "removes all marks", _ => Model.ClearMarks()),
-        KeyBinding.Rare("mark-range", "v", "marks all rows from the last marked row to here",
+        KeyBinding.InMenu("mark-range", "v", 'v', "marks all rows from the last marked row to here",
             _ => Model.MarkRange()),
-        KeyBinding.Rare("reverse", "S", "reverses the order",
+        KeyBinding.InMenu("reverse", "S", 's', "reverses the order",
             _ => Model.Ask(Model.Query with { IsDescending = !Model.Query.IsDescending })),
-        KeyBinding.Rare(
-            "columns", "o", "chooses the columns", context => ChooseColumns(selected: 0, context)),
+        KeyBinding.InMenu("columns", "", 'o', "chooses the columns",
+            context => ChooseColumns(selected: 0, context)),
         KeyBinding.Rare("next-match", "n", "goes to the next match of the last filter or search",
             context => FindNext(step: 1, context)),
         KeyBinding.Rare("previous-match", "N", "goes to the previous match",

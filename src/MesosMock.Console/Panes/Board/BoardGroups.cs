@@ -64,6 +64,26 @@ internal sealed class BoardGroups
     /// <summary>A group as it was last shown; null if there is none of that name.</summary>
     public BoardGroup? Find(string name) => Array.Find(_shown.Groups, group => group.Name == name);
 
+    /// <summary>The condition that selects a group's agents and no others, such as
+    /// <c>rack=r2</c>; null if there is none, as for those without the attribute.</summary>
+    public string? FindCondition(IReadOnlyList<AgentView> agents)
+    {
+        if (Key == ByState || agents is not [var first, ..])
+        {
+            return null;
+        }
+
+        var name = Key == "rack" ? Key : ChaosRequest.Quote($"attr.{Key}");
+        var condition = $"{name}={ChaosRequest.Quote(ValueOf(first, Key))}";
+        if (!Selector.TryParse($"agent({condition})", out var selector, out _) || selector is null)
+        {
+            return null;
+        }
+
+        var matches = Data.Agents.Where(agent => selector.IsFor(agent, Data.View)).ToHashSet();
+        return matches.SetEquals(agents) ? condition : null;
+    }
+
     /// <summary>Attributes with a few values come first, then the state, then the rest.</summary>
     private static int OrderOf(string key, AgentView[] sample)
     {

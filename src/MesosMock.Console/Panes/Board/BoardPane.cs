@@ -1,6 +1,5 @@
 using System.Drawing;
 using MesosMock.Protocol.V1;
-using MesosMock.Simulation.Master;
 
 namespace MesosMock.Console.Panes;
 
@@ -15,7 +14,10 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
     // The page of a group lists so many agents.
     private const int ListedMax = 1_000;
 
+    private const string NothingSelected = "nothing is selected: the board is empty";
+
     private readonly BoardHead _head = new(sources);
+    private readonly TaskFollower _follower = new();
 
     private BoardData? _data;
     private BoardGroups? _groups;
@@ -47,10 +49,14 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
                 return null;
             }
 
-            var keys = Selection;
+            var keys = FindSelection()?.KeysOf(kind) ?? [];
             return keys.Count > 0 ? ChaosRequest.SelectorOf(ChaosMenus.NounOf(kind), keys) : null;
         }
     }
+
+    public override TaskView? SelectedTask => _cursor.Kind == BoardKind.Task ? _task : null;
+
+    private RowKeys Keys => field ??= new(() => Picture.Selected is null ? null : Targets, Choose);
 
     private BoardPicture Picture => Draw(_size);
 
@@ -68,14 +74,6 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
 
     private AgentView? CursorAgent => _data?.View.FindAgent(new AgentId(_cursor.Id));
 
-    private IReadOnlyList<TargetKey> Selection => _cursor.Kind switch
-    {
-        BoardKind.Framework => [new(_cursor.Id)],
-        BoardKind.Task => KeysOf(_task),
-        BoardKind.Offers => OffersOf(Agents),
-        _ => [.. Agents.Select(agent => new TargetKey(agent.Id.Value))],
-    };
-
     // Earlier releases called this pane "overview".
     public override bool IsCalled(string name) =>
         base.IsCalled(name) || name.Equals("overview", StringComparison.OrdinalIgnoreCase);
@@ -86,7 +84,11 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
     {
         _data = new BoardData(view);
         _picture = null;
-        if (_task is not null)
+        if (_follower.Follow(_task, view) is { } replacement)
+        {
+            MoveTo(replacement);
+        }
+        else if (_task is not null)
         {
             _task = TaskRows.FindNewest(_task, view);
         }
@@ -101,6 +103,29 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
                 ? default
                 : new BoardTarget(BoardKind.Task, _task.AgentId.Value, TaskRows.KeyOf(_task));
         }
+    }
+
+    public override Selection? FindSelection()
+    {
+        if (Picture.Selected is null || _data?.View is not { } view)
+        {
+            return null;
+        }
+
+        if (SelectedTask is { } task)
+        {
+            return Selection.Of([task], view);
+        }
+
+        if (_cursor.Kind == BoardKind.Framework)
+        {
+            var framework = view.FindFramework(new FrameworkId(_cursor.Id));
+            return framework is null ? null : Selection.Of([framework], view);
+        }
+
+        var agents = Selection.Of(Agents, view);
+        var condition = _cursor.Kind == BoardKind.Group ? _groups?.FindCondition(Agents) : null;
+        return agents with { Tasks = [.. agents.Tasks.Take(1)], Condition = condition };
     }
 
     public override void WriteNote(TextLine line)
@@ -140,22 +165,20 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
 
     protected override IEnumerable<KeyBinding> CreateBindings() =>
     [
-        OnAgent("fail", "f", "fail", "fails the task; on an agent, its first running task",
-            context => Force("FAILED", context)),
-        OnAgent("drop", "d", "drop", "drops the task: TASK_DROPPED",
-            context => Force("DROPPED", context)),
-        OnAgent("cut-off", "c", "cut off", "partitions the agent for a minute",
-            context => ActOnAgents("agents partition", context)),
-        OnAgent("kill", "K", "kill", "kills the agent; asks first",
-            context => ActOnAgents("agents kill", context)),
-        OnAgent("rescind", "r", "rescind", "rescinds the agent's offers", Rescind),
-        OutputPage.KeyFor(() => _cursor.Kind == BoardKind.Task ? _task : null),
-        new("ratio", "R", "ratio", "sets the share of tasks that fail", ratios.AskForFailures),
+        .. Keys.CreateShortcuts(),
+        .. Keys.Create(),
+        OutputPage.KeyFor(() => SelectedTask),
+        ratios.CreateFailureBinding(),
         new("chaos", "x", "more", "opens the menu of actions", OpenMenu),
-        new("group-by", "b", "group", "groups the agents by the next attribute, or by state",
+        new("group-by", "s", "group", "groups the agents by the next attribute, or by state",
             _ => GroupByNext())
         {
             Applies = () => ShowsGroups,
+        },
+        RowKeys.CreateDescribe(Open),
+        new("filter", "/", "", "opens the list of what is selected, to filter it", FilterList)
+        {
+            TakesOnlyFreeKeys = true,
         },
         new("open", "Enter", "", "explains the state; lists a group's agents, or offers", Open),
         KeyBinding.Rare("up", "Up k", "moves up", _ => StepVertically(-1)),
@@ -186,28 +209,23 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         return string.Join('\n', lines);
     }
 
-    private static TargetKey[] OffersOf(IEnumerable<AgentView> agents) =>
-        [.. agents.SelectMany(agent => agent.Offers)
-            .Select(offer => new TargetKey(offer.Id.Value))];
-
-    private KeyBinding OnAgent(
-        string name, string key, string word, string help, Action<ConsoleContext> run)
+    private Selection? Choose(ConsoleContext context)
     {
-        return new KeyBinding(name, key, word, help, ChooseAndRun)
+        _hasUserChosen = true;
+        var selection = FindSelection();
+        if (selection is null)
         {
-            Applies = () => Picture.Selected is { Target.Kind: not BoardKind.Framework },
-        };
-
-        void ChooseAndRun(ConsoleContext context)
-        {
-            _hasUserChosen = true;
-            run(context);
+            context.Notify(NothingSelected, Tone.Lost);
         }
+
+        return selection;
     }
 
-    private IReadOnlyList<TargetKey> KeysOf(params TaskView?[] tasks) => _data is { } data
-        ? TaskRows.NamesOf([.. tasks.OfType<TaskView>()], TaskRows.AllOf(data.View))
-        : [];
+    private void MoveTo(TaskView task)
+    {
+        _task = task;
+        _cursor = new BoardTarget(BoardKind.Task, task.AgentId.Value, TaskRows.KeyOf(task));
+    }
 
     /// <summary>Moves the cursor if its place is gone, or is another kind of place now.</summary>
     private void CorrectCursor(BoardPicture picture)
@@ -272,8 +290,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         // A card may have more tasks than rows, and then scrolls.
         if (FindNextTask(step) is { } next)
         {
-            _cursor = _cursor with { Task = TaskRows.KeyOf(next) };
-            _task = next;
+            MoveTo(next);
             _hasUserChosen = true;
             _picture = null;
         }
@@ -338,79 +355,27 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         }
     }
 
-    private void Force(string state, ConsoleContext context)
+    private void FilterList(ConsoleContext context)
     {
-        var running = Agents.SelectMany(agent => agent.Tasks)
-            .Where(task => task.State == TaskState.Running);
-        if (_task is { } ended && ended.State.IsTerminal())
-        {
-            // Its id may already belong to a new task on another agent.
-            context.Notify("this task has ended; the arrows move the cursor to another", Tone.Lost);
-            return;
-        }
-
-        var keys = KeysOf(_task ?? running.FirstOrDefault());
-        if (keys.Count > 0)
-        {
-            context.Act(ChaosMenus.RequestOf("tasks force", "task", keys, state));
-        }
-        else
-        {
-            context.Notify("nothing was done: no task was running on this agent", Tone.Lost);
-        }
-    }
-
-    private void ActOnAgents(string action, ConsoleContext context) => context.Act(
-        ChaosMenus.RequestOf(
-            action, "agent", [.. Agents.Select(agent => new TargetKey(agent.Id.Value))]));
-
-    private void Rescind(ConsoleContext context)
-    {
-        if (Agents is [var agent] && agent.Offers.Count > 0)
-        {
-            // The line names the agent, since the offer on the screen may just have been replaced.
-            context.Act($"offers rescind offer(agent={ShortId.Of(agent.Id.Value)})");
-        }
-        else if (OffersOf(Agents) is { Length: > 0 } offers)
-        {
-            context.Act(ChaosMenus.RequestOf("offers rescind", "offer", offers));
-        }
-        else
-        {
-            SuggestOffer(context);
-        }
-    }
-
-    private void SuggestOffer(ConsoleContext context)
-    {
-        var other = _data?.Agents.FirstOrDefault(agent => agent.Offers.Count > 0);
-        if (other is null)
-        {
-            context.Suggest(new Suggestion(
-                "no offer is outstanding",
-                "rescinds the next one",
-                "fault add offer.timeout --max 1 timeout=0s"));
-            return;
-        }
-
-        var id = ShortId.Of(other.Id.Value);
-        context.Suggest(new Suggestion(
-            "this agent has no outstanding offer",
-            $"rescinds one of {id}",
-            $"offers rescind offer(agent={id})"));
+        context.Goto($"{ChaosMenus.NounOf(Targets ?? TargetKind.Task)}s");
+        context.IsFiltering = true;
     }
 
     private void OpenMenu(ConsoleContext context)
     {
-        _hasUserChosen = true;
-        var keys = Picture.Selected is null ? [] : Selection;
-        if (Targets is { } kind && keys.Count > 0)
+        if (Choose(context) is not { } selection || Targets is not { } kind)
+        {
+            return;
+        }
+
+        var keys = selection.KeysOf(kind);
+        if (keys.Count > 0)
         {
             context.Open(ChaosMenus.ForTargets(kind, keys, context));
         }
-        else if (Targets == TargetKind.Offer)
+        else if (kind == TargetKind.Offer)
         {
-            SuggestOffer(context);
+            RowKeys.SuggestOffer(selection, context);
         }
     }
 
@@ -418,6 +383,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
     {
         if (Picture.Selected is null || _data?.View is not { } view)
         {
+            context.Notify(NothingSelected, Tone.Lost);
             return;
         }
 

@@ -1,0 +1,221 @@
+namespace MesosMock.Console.Commands;
+
+internal sealed record HelpLine(string Keys, string Text) : Choice
+{
+    public bool IsTitle { get; init; }
+
+    /// <summary>Replaces the text while the action is not possible; empty for a key.</summary>
+    public string ActionTitle { get; init; } = "";
+
+    /// <summary>What Enter does; null for plain text.</summary>
+    public Action? Run { get; init; }
+}
+
+/// <summary>The main keys on one screen. Under "more", and for a search, it lists all keys and the
+/// actions on the selected row; Enter runs the selected line.</summary>
+internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOverview overview)
+    : Chooser
+{
+    private const int KeyColumns = 15;
+
+    private static readonly (Tone Tone, string Word)[] Signs =
+    [
+        (Tone.Running, "up"), (Tone.Changing, "changing"), (Tone.Failed, "failed"),
+        (Tone.Lost, "lost"), (Tone.Unreachable, "unreachable"), (Tone.Away, "away"),
+    ];
+
+    private readonly IReadOnlyList<HelpLine> _all = all;
+    private IReadOnlyList<HelpLine> _found = all;
+    private bool _showsMore;
+
+    public override string Title => title;
+
+    public override string Prompt => "search:";
+
+    public override string Detail
+    {
+        get
+        {
+            if (ShowsOverview)
+            {
+                return _all[^1].Text; // the signs
+            }
+
+            return Selected < Count && !_found[Selected].IsTitle ? _found[Selected].Text : "";
+        }
+    }
+
+    public override int Count => ShowsOverview ? overview.Count + 1 : _found.Count;
+
+    private bool ShowsOverview => !_showsMore && Text.Length == 0;
+
+    public static Help For(ConsoleApp app)
+    {
+        var pane = app.Pane;
+        var context = app.Context;
+        IEnumerable<HelpLine> LinesOf(IEnumerable<KeyBinding> bindings) =>
+            bindings.Select(binding => LineOf(binding, app)).OfType<HelpLine>();
+
+        var chaos = ActionsOf(app);
+        context.Check(chaos);
+        var signs = Signs.Select(sign => $"{context.Sources.Theme.MarkOf(sign.Tone)} {sign.Word}");
+        HelpLine[] lines =
+        [
+            .. Section("THIS PANE", LinesOf(pane.Bindings.Where(binding => !binding.IsRare))),
+            .. Section("ACTIONS ON WHAT IS SELECTED", chaos),
+            .. Section("EVERYWHERE", LinesOf(context.Everywhere.Where(binding => !binding.IsRare))),
+            .. Section("YOUR KEYS", ConfiguredKeysOf(app)),
+            .. Section("RARELY NEEDED", LinesOf(app.Bindings.Where(binding => binding.IsRare))),
+            new("signs", string.Join("  ", signs)),
+        ];
+        var help = new Help($"help · {pane.Number} {pane.Title}", lines, new KeyOverview(app))
+        {
+            // A classic key has several verbs, so only the list can show it.
+            _showsMore = context.Facts.HasClassicKeys,
+        };
+        help.Select(help.ShowsOverview ? KeyBinding.EndOfList : 0);
+        return help;
+    }
+
+    public override void Write(int place, TextLine line)
+    {
+        if (ShowsOverview)
+        {
+            WriteOverview(place, line);
+            return;
+        }
+
+        var help = _found[place];
+        if (help.IsTitle)
+        {
+            line.Add(Tone.Title, help.Text);
+            return;
+        }
+
+        if (help.Reason.Length == 0)
+        {
+            line.Add(Tone.Key, help.Keys).PadTo(KeyColumns).Add(' ').Add(Tone.Text, help.Text);
+        }
+        else
+        {
+            line.Add(Tone.Dim, help.Keys).PadTo(KeyColumns).Add(' ');
+            line.Add(Tone.Dim, help.ActionTitle).Add("  ").Add(Tone.Lost, help.Reason);
+        }
+    }
+
+    public override bool Press(string key, ConsoleContext context)
+    {
+        if (key == "?")
+        {
+            context.Close(this);
+            return true;
+        }
+
+        return base.Press(key, context);
+    }
+
+    public override void Enter(ConsoleContext context)
+    {
+        if (ShowsOverview)
+        {
+            _showsMore = true;
+            Select(0);
+            return;
+        }
+
+        // Close everything first: the keys are for the pane, not for a text above it.
+        context.Close(context.Dialogs[0]);
+        _found.ElementAtOrDefault(Selected)?.Run?.Invoke();
+    }
+
+    protected override void Search()
+    {
+        _found = Text.Length == 0 ? _all : [.. _all.Where(Matches)];
+    }
+
+    private void WriteOverview(int place, TextLine line)
+    {
+        if (place < overview.Count)
+        {
+            overview.Write(place, line);
+            return;
+        }
+
+        line.Add(Tone.Text, "more: Enter lists all keys and actions, and typing searches them");
+    }
+
+    private bool Matches(HelpLine line) =>
+        !line.IsTitle && (HasSearchText(line.Keys) || HasSearchText(line.Text));
+
+    private bool HasSearchText(string text) =>
+        text.Contains(Text, StringComparison.OrdinalIgnoreCase);
+
+    private static HelpLine[] Section(string title, IEnumerable<HelpLine> lines)
+    {
+        var body = lines.ToArray();
+        if (body.Length == 0)
+        {
+            return [];
+        }
+
+        var heading = new HelpLine(Keys: "", title) { IsTitle = true };
+        var gap = new HelpLine(Keys: "", Text: "") { IsTitle = true };
+        return [heading, .. body, gap];
+    }
+
+    private static HelpLine[] ActionsOf(ConsoleApp app)
+    {
+        var menu = app.KeyOf("chaos");
+        var selector = app.Pane.SelectedSelector ?? "all";
+        return
+        [
+            .. ActionCatalogue.Infos
+                .Where(info => info.Takes(app.Pane.Targets) && info.IsInMenu)
+                .Select(info => new HelpLine($"{menu} {info.Key}", $"{info.Title}: {info.Help}")
+                {
+                    ActionTitle = info.Title,
+                    Check = $"{info.Name} {selector}",
+                    Run = () => RunFromMenu(info, app),
+                }),
+        ];
+    }
+
+    private static void RunFromMenu(ActionInfo action, ConsoleApp app)
+    {
+        app.Run("chaos");
+        if (app.Context.Dialog is Menu)
+        {
+            app.Press($"{action.Key}");
+        }
+    }
+
+    /// <summary>The line of a binding; null if other bindings take all of its keys. One that never
+    /// had a key is listed, since Enter runs it.</summary>
+    private static HelpLine? LineOf(KeyBinding binding, ConsoleApp app)
+    {
+        var keys = string.Join(' ', app.Context.Keys.KeysOf(binding, app.Bindings));
+        if (keys.Length == 0 && binding.MenuLetter is { } letter)
+        {
+            var submenu = app.Pane.Targets is null ? "" : $"{ListMenu.Letter} ";
+            keys = $"{app.KeyOf("chaos")} {submenu}{letter}";
+        }
+
+        if (keys.Length == 0 && binding.Keys.Length > 0)
+        {
+            return null;
+        }
+
+        return new HelpLine(keys, binding.Help) { Run = () => app.Run(binding.Name) };
+    }
+
+    private static IEnumerable<HelpLine> ConfiguredKeysOf(ConsoleApp app)
+    {
+        foreach (var (key, line) in app.Context.Facts.Keys)
+        {
+            if (KeyMap.NameIn(line) is null)
+            {
+                yield return new HelpLine(key, line) { Run = () => app.Press(key) };
+            }
+        }
+    }
+}

@@ -1,0 +1,68 @@
+namespace MesosMock.Console.Commands;
+
+/// <summary>The main keys in columns that fit 80x24. Those that cannot act here are dim.</summary>
+internal sealed class KeyOverview(ConsoleApp app)
+{
+    private const int ColumnWidthMin = 24;
+
+    private readonly List<ToneText>[] _columns =
+    [
+        ColumnOf(app, MainKeys.Move, MainKeys.Keep),
+        ColumnOf(app, MainKeys.Inspect, MainKeys.Stop),
+        ColumnOf(app, MainKeys.Break, MainKeys.Mend),
+    ];
+
+    public int Count => _columns.Max(column => column.Count);
+
+    public void Write(int row, TextLine line)
+    {
+        var width = Math.Max(ColumnWidthMin, line.Room / _columns.Length);
+        foreach (var (place, column) in _columns.Index())
+        {
+            if (row < column.Count)
+            {
+                line.PadTo(place * width).Add(column[row]);
+            }
+        }
+    }
+
+    private static List<ToneText> ColumnOf(ConsoleApp app, params KeyGroup[] groups)
+    {
+        var keyWidth = groups.SelectMany(group => group.Keys).Max(key => key.Key.Length);
+        List<ToneText> cells = [];
+        foreach (var group in groups)
+        {
+            cells.Add(ToneText.Of(Tone.Title, group.Title.ToUpperInvariant()));
+            foreach (var main in group.Keys)
+            {
+                var (key, canAct) = FindKey(main, app);
+                var cell = new TextLine()
+                    .Add(canAct ? Tone.Key : Tone.Dim, key).PadTo(keyWidth).Add(' ')
+                    .Add(canAct ? Tone.Text : Tone.Dim, main.Verb);
+                cells.Add(cell.Finish());
+            }
+        }
+
+        return cells;
+    }
+
+    /// <summary>The key as it is configured; empty if it was taken away.</summary>
+    private static (string Key, bool CanAct) FindKey(MainKey main, ConsoleApp app)
+    {
+        if (main.Names.Count == 0)
+        {
+            return (main.Key, true);
+        }
+
+        foreach (var binding in app.Bindings.Where(binding => main.Names.Contains(binding.Name)))
+        {
+            var keys = app.Context.Keys.KeysOf(binding, app.Bindings);
+            if (binding.Applies() && keys is [var key, ..])
+            {
+                return (key, !binding.IsRefusal);
+            }
+        }
+
+        return ("", false);
+    }
+}

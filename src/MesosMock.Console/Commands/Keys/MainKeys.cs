@@ -1,0 +1,102 @@
+namespace MesosMock.Console.Commands;
+
+/// <summary>A key with one verb in every pane.</summary>
+/// <param name="Key">Its usual key, or a word for several keys.</param>
+/// <param name="Verb">What it does, in a few words.</param>
+/// <param name="Names">The bindings that do so; none for several keys.</param>
+/// <param name="Refusal">What it says in a pane without them; null if all panes have one.</param>
+internal sealed record MainKey(
+    string Key, string Verb, IReadOnlyList<string> Names, string? Refusal = null);
+
+internal sealed record KeyGroup(string Title, IReadOnlyList<MainKey> Keys);
+
+/// <summary>The keys on the first screen of the help.</summary>
+internal static class MainKeys
+{
+    private const string InLists = "open a list, such as 3 Agents or 4 Tasks";
+
+    public static readonly KeyGroup Move = new("move",
+    [
+        new("arrows", "select", []),
+        new("0-9", "go to a pane", []),
+        new("Tab", "next pane", ["next-pane"]),
+        new("Enter", "open", ["open", "detail"]),
+        new("Esc", "back", ["back"]),
+        new("/", "filter", ["filter"], $"nothing to filter here; {InLists}"),
+        new(":", "command", ["command"]),
+        new("?", "help", [GlobalKeys.Help]),
+        new("q", "quit", ["quit"]),
+    ]);
+
+    public static readonly KeyGroup Inspect = new("look",
+    [
+        new("d", "describe", [RowKeys.Describe], $"nothing to describe here; {InLists}"),
+        new("o", "output", [SchedulerKeys.Output]),
+        new("a", "all rows", ["all", "routine"],
+            "no more rows to show here; 4 Tasks has the ended tasks"),
+        new("s", "sort or group", ["sort", "group-by"], $"nothing to sort here; {InLists}"),
+        new("y", "copy", ["copy"], $"nothing to copy here; {InLists}"),
+        new("w", "write to a file", ["write"], $"nothing to write here; {InLists}"),
+        new("z", "zoom", ["zoom"]),
+    ]);
+
+    public static readonly KeyGroup Break = new("break",
+    [
+        new("f", "force a task state", ["force"],
+            "no task to force here; select one in 1 Board or 4 Tasks"),
+        new("c", "cut off", ["cut-off"],
+            "nothing to cut off here; select an agent or a framework in panes 1 to 3"),
+        new("K", "kill the agent", ["kill"],
+            "no agent to kill here; select one in 1 Board or 3 Agents"),
+        new("r", "rescind offers", ["rescind"],
+            "no offer to rescind here; select one in 1 Board or 5 Offers"),
+        new("R", "ratio of failures", ["ratio"]),
+        new("m", "master failover", ["master"]),
+        new("x", "other actions", ["chaos"]),
+        new("Space", "mark", ["mark"], $"nothing to mark here; {InLists}"),
+    ]);
+
+    public static readonly KeyGroup Mend = new("mend",
+    [
+        new("u", "undo", [GlobalKeys.Undo]),
+        new("F", "what is in force", [GlobalKeys.ActiveChanges]),
+        new("!", "heal all", ["panic"]),
+        new("A", "do as suggested", [GlobalKeys.Suggested]),
+    ]);
+
+    public static readonly KeyGroup Stop = new("stop",
+    [
+        new("b", "break at a message", ["break"]),
+        new(",", "pause or go on", ["pause"]),
+        new(";", "step", ["step"]),
+        new(".", "play the story again", [SchedulerKeys.Replay]),
+        new("P", "framework's process", [SchedulerKeys.Process]),
+    ]);
+
+    public static readonly KeyGroup Keep = new("keep",
+    [
+        new("W", "stories", [GlobalKeys.Stories]),
+        new("X", "checks", [GlobalKeys.Trial]),
+        new("E", "export as a test", [GlobalKeys.Export]),
+    ]);
+
+    public static readonly IReadOnlyList<KeyGroup> Groups =
+        [Move, Inspect, Break, Mend, Stop, Keep];
+
+    /// <summary>The last bindings of each pane, so that no main key is silent.</summary>
+    public static IEnumerable<KeyBinding> CreateRefusals()
+    {
+        foreach (var key in Groups.SelectMany(group => group.Keys))
+        {
+            if (key.Refusal is { } reason)
+            {
+                yield return new KeyBinding(
+                    key.Names[0], key.Key, "", reason, context => context.Notify(reason, Tone.Lost))
+                {
+                    IsRefusal = true,
+                    TakesOnlyFreeKeys = true,
+                };
+            }
+        }
+    }
+}

@@ -1,0 +1,153 @@
+using MesosMock.Simulation.Master;
+
+namespace MesosMock.Console.Commands;
+
+/// <summary>The keys that break what is selected, alike on the board and in the lists.</summary>
+/// <param name="findKind">Finds the kind of the selected rows; null for none.</param>
+/// <param name="select">Finds the rows, or says why there are none and returns null.</param>
+internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, Selection?> select)
+{
+    public const string Describe = "describe";
+    public const string ForceHelp = "forces a task state: then f fails, d drops";
+
+    public static KeyBinding CreateDescribe(Action<ConsoleContext> run) =>
+        new(Describe, "d", "describe", "describes the row, with its cause and findings", run);
+
+    public KeyBinding[] Create() =>
+    [
+        OnAgents("force", "f", "force", ForceHelp, OpenStates) with { TakesOnlyFreeKeys = true },
+        OnRows("cut-off", "c", "cut off",
+            "partitions the agent for a minute; disconnects a framework", CutOff),
+        OnAgents("kill", "K", "kill", "kills the agent, also that of a task; asks first",
+            (rows, context) => ActOnAgents("agents kill", rows, context)),
+        OnRows("rescind", "r", "rescind",
+            "rescinds the offer, or those of the agent or framework", Rescind),
+    ];
+
+    /// <summary>Bindings that force a state without the menu.</summary>
+    public KeyBinding[] CreateShortcuts() =>
+    [
+        OnAgents("fail", "", "fail", "fails the task; on an agent, its first running task",
+            (rows, context) => Force("FAILED", rows, context)),
+        OnAgents("drop", "", "drop", "drops the task: TASK_DROPPED",
+            (rows, context) => Force("DROPPED", rows, context)),
+    ];
+
+    public static void SuggestOffer(Selection rows, ConsoleContext context)
+    {
+        var other = rows.View.Agents.FirstOrDefault(agent => agent.Offers.Count > 0);
+        if (other is null)
+        {
+            context.Suggest(new Suggestion(
+                "no offer is outstanding",
+                "rescinds the next one",
+                "fault add offer.timeout --max 1 timeout=0s"));
+            return;
+        }
+
+        var id = ShortId.Of(other.Id.Value);
+        var owner = rows.Kind == TargetKind.Framework ? "framework" : "agent";
+        context.Suggest(new Suggestion(
+            $"this {owner} has no outstanding offer",
+            $"rescinds one of {id}",
+            $"offers rescind offer(agent={id})"));
+    }
+
+    private KeyBinding OnAgents(
+        string name, string key, string word, string help, Action<Selection, ConsoleContext> run) =>
+        OnRows(name, key, word, help, run) with
+        {
+            Applies = () => findKind() is not (null or TargetKind.Framework),
+        };
+
+    private KeyBinding OnRows(
+        string name, string key, string word, string help, Action<Selection, ConsoleContext> run)
+    {
+        return new KeyBinding(name, key, word, help, SelectAndRun)
+        {
+            Applies = () => findKind() is not null,
+        };
+
+        void SelectAndRun(ConsoleContext context)
+        {
+            if (select(context) is { } rows)
+            {
+                run(rows, context);
+            }
+        }
+    }
+
+    private static void OpenStates(Selection rows, ConsoleContext context)
+    {
+        if (FindForceProblem(rows) is { } problem)
+        {
+            context.Notify(problem, Tone.Lost);
+
+            // The next letter was meant for the menu.
+            context.IgnoreTyping();
+            return;
+        }
+
+        context.Open(ChaosMenus.ForStates(rows.KeysOf(TargetKind.Task), context));
+    }
+
+    private static void Force(string state, Selection rows, ConsoleContext context)
+    {
+        if (FindForceProblem(rows) is { } problem)
+        {
+            context.Notify(problem, Tone.Lost);
+            return;
+        }
+
+        context.Act(rows.RequestOf("tasks force", TargetKind.Task, state));
+    }
+
+    private static string? FindForceProblem(Selection rows) => rows.Tasks switch
+    {
+        [] => "nothing was done: no task was running on this agent",
+
+        // Its id may already belong to a new task on another agent.
+        [var task] when task.State.IsTerminal() =>
+            "this task has ended; the arrows move the cursor to another",
+        _ => null,
+    };
+
+    private static void CutOff(Selection rows, ConsoleContext context)
+    {
+        if (rows.Kind == TargetKind.Framework)
+        {
+            context.Act(rows.RequestOf("frameworks disconnect", TargetKind.Framework));
+            return;
+        }
+
+        ActOnAgents("agents partition", rows, context);
+    }
+
+    private static void ActOnAgents(string action, Selection rows, ConsoleContext context)
+    {
+        if (rows.Agents.Count == 0)
+        {
+            context.Notify("nothing was done: the master no longer knows the agent", Tone.Lost);
+            return;
+        }
+
+        context.Act(rows.RequestOf(action, TargetKind.Agent));
+    }
+
+    private static void Rescind(Selection rows, ConsoleContext context)
+    {
+        if (rows.Offers.Count == 0)
+        {
+            SuggestOffer(rows, context);
+        }
+        else if (rows is { Kind: not TargetKind.Offer, Agents: [var agent] })
+        {
+            // The line names the agent, since the offer on the screen may just have been replaced.
+            context.Act($"offers rescind offer(agent={ShortId.Of(agent.Id.Value)})");
+        }
+        else
+        {
+            context.Act(rows.RequestOf("offers rescind", TargetKind.Offer));
+        }
+    }
+}

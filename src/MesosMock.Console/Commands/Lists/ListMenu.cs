@@ -1,0 +1,32 @@
+namespace MesosMock.Console.Commands;
+
+/// <summary>The menu of what a list can do besides its main keys.</summary>
+internal static class ListMenu
+{
+    /// <summary>Its letter in a menu of actions.</summary>
+    public const char Letter = 'v';
+
+    public static MenuEntry EntryOf(Pane pane, ConsoleContext context) =>
+        new(Letter, "this list…", () => Open(pane, context))
+        {
+            Help = string.Join(", ", EntriesOf(pane, context).Select(entry => entry.Title)),
+        };
+
+    public static void Open(Pane pane, ConsoleContext context) =>
+        context.Open(new Menu(pane.Title, "Esc closes", [.. EntriesOf(pane, context)]));
+
+    private static IEnumerable<MenuEntry> EntriesOf(Pane pane, ConsoleContext context)
+    {
+        foreach (var binding in pane.Bindings)
+        {
+            if (binding.MenuLetter is { } letter)
+            {
+                var title = binding.Name.Replace('-', ' ');
+                yield return new MenuEntry(letter, title, () => binding.Run(context))
+                {
+                    Note = binding.Help,
+                };
+            }
+        }
+    }
+}

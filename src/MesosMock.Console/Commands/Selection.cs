@@ -1,0 +1,84 @@
+using System.Collections.ObjectModel;
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Console.Commands;
+
+/// <summary>The selected or marked rows, and what belongs to them.</summary>
+/// <param name="Kind">The kind of the rows.</param>
+/// <param name="View">The snapshot that has them.</param>
+internal sealed record Selection(TargetKind Kind, ClusterView View)
+{
+    public IReadOnlyList<FrameworkId> Frameworks { get; init; } = [];
+
+    public IReadOnlyList<AgentView> Agents { get; init; } = [];
+
+    /// <summary>For an agent, its first running task.</summary>
+    public IReadOnlyList<TaskView> Tasks { get; init; } = [];
+
+    public IReadOnlyList<OfferView> Offers { get; init; } = [];
+
+    /// <summary>What selects just these agents, such as <c>rack=r2</c>; null if only their ids do.
+    /// </summary>
+    public string? Condition { get; init; }
+
+    public static Selection Of(IReadOnlyList<FrameworkView> frameworks, ClusterView view) =>
+        new(TargetKind.Framework, view)
+        {
+            Frameworks = [.. frameworks.Select(framework => framework.Id)],
+            Offers = [.. frameworks.SelectMany(framework => framework.Offers)],
+        };
+
+    public static Selection Of(IReadOnlyList<AgentView> agents, ClusterView view) =>
+        new(TargetKind.Agent, view)
+        {
+            Agents = agents,
+            Tasks = [.. agents.Select(FindRunningTask).OfType<TaskView>()],
+            Offers = [.. agents.SelectMany(agent => agent.Offers)],
+        };
+
+    public static Selection Of(IReadOnlyList<TaskView> tasks, ClusterView view) =>
+        OfAgents(tasks.Select(task => task.AgentId), view) with
+        {
+            Kind = TargetKind.Task,
+            Frameworks = [.. tasks.Select(task => task.FrameworkId).Distinct()],
+            Tasks = tasks,
+        };
+
+    public static Selection Of(IReadOnlyList<OfferView> offers, ClusterView view) =>
+        OfAgents(offers.Select(offer => offer.AgentId), view) with
+        {
+            Kind = TargetKind.Offer,
+            Offers = offers,
+        };
+
+    /// <summary>The targets of a kind, for selectors.</summary>
+    public IReadOnlyList<TargetKey> KeysOf(TargetKind kind) => kind switch
+    {
+        TargetKind.Task => TaskRows.NamesOf(Tasks, TaskRows.AllOf(View)),
+        TargetKind.Agent => KeysOf(Agents.Select(agent => agent.Id.Value)),
+        TargetKind.Offer => KeysOf(Offers.Select(offer => offer.Id.Value)),
+        _ => KeysOf(Frameworks.Select(id => id.Value)),
+    };
+
+    public ChaosRequest RequestOf(string action, TargetKind kind, string arguments = "") =>
+        ChaosMenus.RequestOf(action, ChaosMenus.NounOf(kind), KeysOf(kind), arguments);
+
+    private static Selection OfAgents(IEnumerable<AgentId> ids, ClusterView view) =>
+        Of(ids.Distinct().Select(view.FindAgent).OfType<AgentView>().ToArray(), view);
+
+    private static TaskView? FindRunningTask(AgentView agent) =>
+        agent.Tasks.FirstOrDefault(task => task.State == TaskState.Running);
+
+    private IReadOnlyList<TargetKey> KeysOf(IEnumerable<string> ids)
+    {
+        TargetKey[] keys = [.. ids.Select(id => new TargetKey(id))];
+        return Condition is null ? keys : new TargetGroup(keys, Condition);
+    }
+}
+
+/// <summary>Targets that one condition selects, so that a line need not name each.</summary>
+internal sealed class TargetGroup(IList<TargetKey> keys, string condition)
+    : ReadOnlyCollection<TargetKey>(keys)
+{
+    public string Condition => condition;
+}

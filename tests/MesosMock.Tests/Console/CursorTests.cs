@@ -1,0 +1,81 @@
+using MesosMock.Tests.Grading;
+using MesosMock.Tests.Stories;
+
+namespace MesosMock.Tests.Console;
+
+/// <summary>Where the cursor goes by itself, and what it stands for.</summary>
+public sealed class CursorTests
+{
+    [Theory]
+    [InlineData("Right f f", "work-1.4")]
+    [InlineData("Right 4 f f", "work-1.4")]
+    [InlineData("Right 4 K y", "work-1.4")]
+    [InlineData("Right f f m f", "work-1.4")]
+    [InlineData("Right 4 f f m f", "work-1.4")]
+    [InlineData("Right m f", "work-1.2")]
+    [InlineData("Right 4 m f", "work-1.2")]
+    public void It_stays_with_a_task_or_its_replacement(string keys, string task)
+    {
+        var console = new PlayedConsole().Press(keys);
+
+        for (var i = 0; i < 20; i++)
+        {
+            console.Wait(2);
+        }
+
+        Assert.Equal($"tasks force task({task}) DROPPED", console.Press("f d").Lines[^1]);
+    }
+
+    [Fact]
+    public void It_stays_on_an_ended_task_that_the_user_selects()
+    {
+        var console = new PlayedConsole().Press("4 f f Down Up").Wait(8);
+
+        Assert.Contains("work-0.4", console.Screen);
+        Assert.Equal("work-0.1", console.Terminal.App.Pane.SelectedTask?.Id.Value);
+    }
+
+    [Fact]
+    public void The_export_keeps_the_selector_of_a_group()
+    {
+        var cluster = new ClusterOptions { Agents = [new() { Count = 3, Attributes = "rack:r1" }] };
+        var run = new HandRun(new(Bug.None), new MasterServerOptions { Cluster = cluster });
+
+        run.Act("agents partition agent(rack=r1)", 1);
+
+        Assert.Contains("do = \"agents partition agent(rack=r1)", run.Export());
+    }
+
+    [Fact]
+    public async Task A_large_list_selects_the_row_when_it_is_ready()
+    {
+        var model = new TableModel<int>([], row => new TargetKey($"{row}"));
+        model.Update([.. Enumerable.Range(0, TableModel<int>.RowsAtOnceMax + 1)]);
+
+        model.SelectKey(new TargetKey("77"));
+        await model.Work;
+        model.Synchronize();
+
+        Assert.Equal(77, model.Selected);
+    }
+
+    [Theory]
+    [InlineData("rack:r1", "rack:r2", "c Enter", "agents partition agent(rack=r1)")]
+    [InlineData("row:a", "row:b", "x k y", "agents kill agent(attr.row=a)")]
+    [InlineData("", "rack:right", "c Enter", "agents partition agent(S0,S1,")]
+    public void A_group_is_named_by_its_selector_if_it_has_one(
+        string first, string second, string keys, string line)
+    {
+        AgentGroupOptions GroupOf(string text) => new() { Count = 100, Attributes = text };
+        var options = new ClusterOptions { Agents = [GroupOf(first), GroupOf(second)] };
+        var cluster = new Cluster(options, Instant.Epoch);
+        var console = new HeadlessConsole(80, 24);
+        console.Obey(cluster.Apply);
+
+        var answers = console.Press("Home").Press(keys.Split(' ')).Obey(cluster.Apply);
+
+        Assert.StartsWith(line, ShortId.Shorten(Assert.Single(answers).Line));
+        var hit = cluster.View.AllAgents.Count(agent => agent.Condition != AgentCondition.Well);
+        Assert.Equal(100, hit);
+    }
+}

@@ -1,0 +1,110 @@
+using MesosMock.Tests.Grading;
+
+namespace MesosMock.Tests.Console;
+
+/// <summary>A key has one verb in every pane.</summary>
+public sealed class MainKeysTests
+{
+    private static readonly MainKey[] All = [.. MainKeys.Groups.SelectMany(group => group.Keys)];
+
+    [Fact]
+    public void The_help_shows_36_keys_on_a_small_screen_and_the_rest_under_more()
+    {
+        var console = new PlayedConsole(80, 24).Press("?");
+
+        var screen = console.Screen;
+
+        Assert.Equal(36, All.DistinctBy(key => key.Key).Count());
+        var words = string.Join(' ', screen.Split(' ', StringSplitOptions.RemoveEmptyEntries));
+        Assert.All(All, key => Assert.Contains($"{key.Key} {key.Verb}", words));
+        Assert.Contains("more: Enter", screen);
+        Assert.Contains("Ctrl-Z", console.Press("Enter End").Screen);
+        Golden.Verify("Console/help-80x24.txt", screen);
+    }
+
+    [Fact]
+    public void Every_pane_gives_each_key_its_verb_and_shows_no_other_key()
+    {
+        var app = new PlayedConsole().Terminal.App;
+        var map = app.Context.Keys;
+        string[] allowed = ["Left", "Right", .. All.Select(key => key.Key)];
+
+        foreach (var bindings in app.Deck.Panes.Select(app.BindingsOf))
+        {
+            Assert.All(
+                All.Where(key => key.Names.Count > 0),
+                key => Assert.Contains(map.Find(key.Key, bindings)?.Name ?? "", key.Names));
+            var inBar = bindings.Where(binding => binding.Word.Length > 0)
+                .SelectMany(binding => map.KeysOf(binding, bindings).Take(1));
+            Assert.Empty(inBar.Except(allowed));
+        }
+    }
+
+    [Theory]
+    [InlineData("Right 3 K y", "agents kill agent(S1)")]
+    [InlineData("Right 4 K y", "agents kill agent(S1)")]
+    [InlineData("Right 3 f d", "tasks force task(work-1.2) DROPPED")]
+    [InlineData("Right Tab Tab Tab f f", "tasks force task(work-1.2) FAILED")]
+    [InlineData("Right 4 Down 3 4 c", "agents partition agent(S2)")]
+    [InlineData("4 1 Right 4 c", "agents partition agent(S1)")]
+    [InlineData("4 Space Space c Enter", "agents partition agent(S0,S1)")]
+    [InlineData("2 c", "frameworks disconnect framework(")]
+    [InlineData("8 R 3 0 Enter", "ratio set task_failed=0.3")]
+    public void A_list_acts_like_the_board_and_begins_with_its_selection(string keys, string line)
+    {
+        var console = new PlayedConsole().Press(keys);
+
+        Assert.StartsWith(line, Assert.Single(console.Lines));
+    }
+
+    [Theory]
+    [InlineData("2 r Enter", "offer(O")]
+    [InlineData("Right 3 r", "offer(agent=S1)")]
+    [InlineData("5 r", "offer(O")]
+    public void Offers_are_rescinded_from_a_list(string keys, string selector)
+    {
+        var console = new PlayedConsole(bug: Bug.HoldsOffers).Press(keys);
+
+        Assert.StartsWith($"offers rescind {selector}", Assert.Single(console.Lines));
+    }
+
+    [Theory]
+    [InlineData("d", "why is work-0.1 RUNNING?")]
+    [InlineData("4 d", "why is work-0.1 RUNNING?")]
+    [InlineData("/ c K y", "nothing matches the filter")]
+    [InlineData("8 c", "nothing to cut off here")]
+    [InlineData("9 c", "nothing to cut off here")]
+    [InlineData("7 r", "no offer to rescind here")]
+    [InlineData("2 K", "no agent to kill here")]
+    [InlineData("Up Up f", "no task to force here")]
+    [InlineData("Space", "nothing to mark here")]
+    [InlineData("7 d", "the list is empty")]
+    [InlineData("5 K", "no offer selected")]
+    public void A_key_that_looks_or_cannot_act_breaks_nothing(string keys, string text)
+    {
+        var console = new PlayedConsole().Press(keys);
+
+        Assert.Contains(text, console.Screen);
+        Assert.Empty(console.Lines);
+    }
+
+    [Theory]
+    [InlineData("[console]\nkeymap = 'classic'", "d", "d drop", "DROPPED")]
+    [InlineData("[keys]\nf = 'key fail'", "f", "f fail", "FAILED")]
+    public void A_file_brings_a_released_key_back(string text, string key, string hint, string end)
+    {
+        using var file = new TemporaryFile(text);
+        var settings = ConfigurationLoader.Load(file.Path, []).Settings;
+        Assert.NotNull(settings);
+        var console = new PlayedConsole();
+        console.Terminal.App.Context.Facts = ConsoleSession.FactsOf(settings.Console, seed: 0);
+
+        Assert.Contains(hint, console.Screen);
+        Assert.DoesNotContain("f force", console.Screen);
+        Assert.Equal([$"tasks force task(work-0.1) {end}"], console.Press(key).Lines);
+    }
+
+    [Fact]
+    public void No_action_has_the_letter_of_the_menu_of_a_list() =>
+        Assert.DoesNotContain(ActionCatalogue.Infos, info => info.Key == ListMenu.Letter);
+}
