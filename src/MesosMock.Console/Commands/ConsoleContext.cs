@@ -28,7 +28,7 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     public ConsoleFacts Facts { get; set; } = new();
 
-    public KeyMap Keys => new(Facts.Keys);
+    public KeyMap Keys => new(Facts.Keys, Facts.HasClassicKeys);
 
     /// <summary>Whether keys go into the filter of the focused pane.</summary>
     public bool IsFiltering { get; set; }
