@@ -11,8 +11,9 @@ public sealed class DemoCommandTests
         await using var mock = await MockProcess.StartAsync("demo", "--speed", "20");
         await mock.Control.WaitAsync(ServicesRun);
 
+        // The number in the id is not certain: after a stall of a second, the demo launches anew.
         await mock.Control.DoAsync("tasks force task:web-1 FAILED");
-        await mock.Control.WaitAsync("count(task(state=RUNNING,id=web-1.2)) == 1");
+        await mock.Control.WaitAsync("count(task(state=RUNNING,name=web-1)) == 1");
         await mock.Control.DoAsync("agents partition agent:S1 --return-after 60s");
         await mock.Control.DoAsync("fault add update.duplicate for 60s");
         await mock.Control.DoAsync("panic");
@@ -20,6 +21,6 @@ public sealed class DemoCommandTests
 
         var (code, _, errors) = await mock.StopAsync("TERM");
         Assert.Equal(0, code);
-        Assert.Contains("demo: web-1.1 is TASK_FAILED: it is replaced", errors);
+        Assert.Matches(@"demo: web-1\.\d+ is TASK_FAILED: it is replaced", errors);
     }
 }

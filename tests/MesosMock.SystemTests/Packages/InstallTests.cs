@@ -19,7 +19,7 @@ public sealed class InstallTests : IDisposable
         $program ctl --port "$(cat port)" - <<'END'
         wait count(task(web-1,state=RUNNING)) == 1 --timeout 2m
         tasks force task:web-1 FAILED
-        wait event(UPDATE, task=web-1.2, state=RUNNING) --timeout 2m
+        wait count(task(web-1,state=RUNNING)) == 1 --timeout 2m
         END
         $program config init && $program config validate config.toml
         $program help install
