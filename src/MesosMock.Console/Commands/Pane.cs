@@ -10,6 +10,9 @@ internal abstract class Pane(char number, string title)
 
     public string Title => title;
 
+    /// <summary>Its title in a tab, if the whole titles do not fit.</summary>
+    public virtual string ShortTitle => title;
+
     /// <summary>The keys of this pane, the most important first.</summary>
     public IReadOnlyList<KeyBinding> Bindings => field ??= [.. CreateBindings()];
 

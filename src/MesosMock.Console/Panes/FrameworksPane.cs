@@ -34,6 +34,8 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
         ];
     }
 
+    public override string ShortTitle => "Fwks";
+
     protected override IReadOnlyList<TableColumn<FrameworkView>> Columns { get; }
 
     protected override Placeholder EmptyText => View is { UnknownFrameworks: [_, ..] names }

@@ -19,7 +19,9 @@ internal sealed class OutputPane() : TablePane<OutputLine>('0', "Output", target
     ];
 
     protected override Placeholder EmptyText =>
-        _hasProcess ? new("no output yet") : new("no output", SchedulerActions.NoProcess);
+        _hasProcess
+            ? new("no output yet")
+            : new("no output", "mesosmock -- COMMAND runs a framework");
 
     protected override string MissingRows =>
         View?.Scheduler?.Output is [{ Number: > 1 } oldest, ..]

@@ -89,7 +89,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
 
     public override IEnumerable<KeyBinding> CreateGlobalBindings(PaneDeck deck) =>
     [
-        new("break", "b", "break", "stops at a message like this one, or about this task",
+        new(BreakKeys.Name, "b", "break", "stops at a message like this one, or about this task",
             context => Break(deck.Focused, context)),
     ];
 

@@ -4,9 +4,6 @@ namespace MesosMock.Console.Shell;
 /// important keys.</summary>
 internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
 {
-    // Most titles are no longer than this.
-    private const int TitleMedium = 6;
-
     // The shortest titles that still differ.
     private const int TitleShort = 3;
     private const int TitleMin = 2;
@@ -31,12 +28,19 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
         var titlesWidth = panes.Sum(pane => pane.Title.Length);
         var isWide = titlesWidth + (WideTabExtra * panes.Count) <= line.Room;
         var lengthMax = TitleLengthMax(titlesWidth, panes.Count, line.Room);
+        var shortTitlesWidth = panes.Sum(pane => pane.ShortTitle.Length);
+        var fitsShortTitles = shortTitlesWidth + (NarrowTabExtra * panes.Count) < line.Room;
         _tabs.Clear();
         var isBracketOpen = false;
         foreach (var pane in panes)
         {
             var isShown = pane == app.Pane;
             var title = pane.Title[..Math.Min(lengthMax, pane.Title.Length)];
+            if (title != pane.Title && fitsShortTitles)
+            {
+                title = pane.ShortTitle;
+            }
+
             var tone = isShown ? Tone.Title : Tone.Dim;
 
             // In narrow terminals, the closing bracket replaces the next tab's space.
@@ -177,11 +181,6 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
         if (titlesWidth < roomForTitles)
         {
             return int.MaxValue;
-        }
-
-        if (TitleMedium * tabs <= roomForTitles)
-        {
-            return TitleMedium;
         }
 
         return TitleShort * tabs < roomForTitles ? TitleShort : TitleMin;
