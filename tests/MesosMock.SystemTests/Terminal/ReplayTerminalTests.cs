@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using MesosMock.SystemTests.Recipes;
 
 namespace MesosMock.SystemTests.Terminal;
 

@@ -1,5 +1,3 @@
-using MesosMock.Scenarios.Processes;
-
 namespace MesosMock.Tests.ScenarioFiles;
 
 public sealed class OutputLogTests
