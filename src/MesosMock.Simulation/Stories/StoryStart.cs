@@ -25,11 +25,11 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         && info.Name is not ("ratio save" or SchedulerActions.Replay)
         && info.Noun is not ("time" or "record" or BreakActions.Noun);
 
-    /// <summary>An <c>undo</c> or a <c>panic</c> that ends no story needs one only if it has ended
-    /// something else, such as a fault of the configuration.</summary>
+    /// <summary>An <c>undo</c> that ends no story needs one only if it has reached the cluster. A
+    /// <c>panic</c> always does, since programs ask for its story by its number.</summary>
     public static bool NeedsOwnStory(
         ParsedAction action, ActionResult result, List<JournalEntry> entries) =>
-        action.Action is not (UndoAction or HealAllAction)
+        action.Action is not UndoAction
         || result.Touched.Count > 0
         || entries.Exists(entry => entry.Kind is JournalKind.Fault or JournalKind.Event);
 

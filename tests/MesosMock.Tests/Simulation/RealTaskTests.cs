@@ -388,7 +388,7 @@ public sealed class RealTaskTests
         Apply(new Command.CheckDone(2, null));
         Apply(new Command.ProcessEnded(1, WaitStatus.Killed));
 
-        AssertCaused("t KILLED");
+        AssertCaused("KILLED: t");
     }
 
     [Fact]
@@ -399,7 +399,7 @@ public sealed class RealTaskTests
         _cluster.Act("tasks kill all");
         Send(StatusOf(TaskState.Killed));
 
-        AssertCaused("t KILLED");
+        AssertCaused("KILLED: t");
     }
 
     [Fact]

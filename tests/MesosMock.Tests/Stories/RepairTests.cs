@@ -44,8 +44,8 @@ public sealed class RepairTests
     }
 
     [Fact]
-    public void A_panic_that_ends_nothing_has_no_story() =>
-        Assert.Empty(Play(Bug.None, "panic@1").Stories);
+    public void A_panic_that_ends_no_story_has_its_own() =>
+        Assert.Equal("heal all", Assert.Single(Play(Bug.None, "panic@1").Stories).Title);
 
     /// <param name="bug">The framework's bug.</param>
     /// <param name="lines">Actions, each with <c>@</c> and the seconds that then pass.</param>
