@@ -15,6 +15,9 @@ internal sealed class ClusterSeries(
 
     public HostedCluster Current { get; private set; } = first;
 
+    /// <summary>The only cluster that writes the record and the journal's file.</summary>
+    public HostedCluster First { get; } = first;
+
     public LiveConfiguration Configuration { get; } =
         new(first.Server, LiveOptions.Of(settings.Cluster));
 

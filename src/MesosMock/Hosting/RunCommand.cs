@@ -98,7 +98,8 @@ internal static class RunCommand
         var time = TimeProvider.System;
         var ratios = settings.File is { } path ? new RatioFile(path) : null;
         var start = time.GetTimestamp();
-        var options = OptionsOf(settings, ratios, production);
+        using var folder = new PrivateFolder();
+        var options = OptionsOf(settings, ratios, production, folder);
         var first = await HostedCluster.StartAsync(options, settings.Framework, loggers);
         await using var clusters = new ClusterSeries(first, settings, console, loggers);
         var server = first.Server;
@@ -125,7 +126,7 @@ internal static class RunCommand
         }
 
         await clusters.DisposeAsync();
-        return Conclude(clusters.Current.Server, time.GetElapsedTime(start), settings, loggers);
+        return Conclude(clusters, time.GetElapsedTime(start), settings, loggers);
 
         void GoOnHeadless(Exception error)
         {
@@ -146,7 +147,7 @@ internal static class RunCommand
     }
 
     private static MasterServerOptions OptionsOf(
-        Settings settings, RatioFile? ratios, ProductionDemo? production)
+        Settings settings, RatioFile? ratios, ProductionDemo? production, PrivateFolder folder)
     {
         var options = settings.Server with
         {
@@ -156,6 +157,15 @@ internal static class RunCommand
             BeginsRecordLater = true,
             Cluster = settings.Cluster with { ChangedKeys = ChangedKeys.Of(settings.Rows) },
         };
+
+        // Clients must also trust the fresh cluster of a replay.
+        var mayReplay = settings.Framework is not null;
+        if (mayReplay && options.Tls is { IsEnabled: true, AuthorityFile: null })
+        {
+            var tls = options.Tls with { AuthorityFile = folder.PathOf("ca.pem") };
+            options = options with { Tls = tls };
+        }
+
         return production is null ? options : production.Complete(options);
     }
 
@@ -188,8 +198,9 @@ internal static class RunCommand
 
     /// <returns>The exit code, and the last lines: failing findings, then the summary.</returns>
     private static (int ExitCode, string LastLines) Conclude(
-        MasterServer server, TimeSpan uptime, Settings settings, RunLoggers loggers)
+        ClusterSeries clusters, TimeSpan uptime, Settings settings, RunLoggers loggers)
     {
+        var server = clusters.Current.Server;
         var summary = RunSummary.Describe(uptime, server.Summary);
         var lint = server.Findings;
         if (lint.Findings.Count > 0)
@@ -197,7 +208,7 @@ internal static class RunCommand
             summary += $"; lint: {lint.Summarize()}";
         }
 
-        var hasBrokenFile = server.HasBrokenFiles || loggers.HasBrokenFile;
+        var hasBrokenFile = clusters.First.Server.HasBrokenFiles || loggers.HasBrokenFile;
         if (hasBrokenFile)
         {
             summary += "; a file is incomplete, see the log";
