@@ -233,7 +233,7 @@ internal sealed class CheckSession(ConsoleContext context)
         }
 
         var hasFailed = Current is { } run
-            ? run.State is CheckState.Fail or CheckState.Weak
+            ? run.State is CheckState.Fail or CheckState.Weak || run.Entry.IsReplay
             : view.StoriesByLastAction
                 is [.., { Outcome: StoryOutcome.Failed or StoryOutcome.Disturbed }];
         return hasFailed || scheduler.State == SchedulerState.Exited

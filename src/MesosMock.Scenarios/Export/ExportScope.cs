@@ -22,6 +22,10 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
     /// <summary>Whether an action is only there because it was in force.</summary>
     public bool IsPreparation(long action) => Stories is [var first, ..] && action < first.Sequence;
 
+    /// <summary>Counts the earlier stories that are left out. A bug may still need them.</summary>
+    public int CountEarlierLeftOut(ClusterView view) =>
+        view.Stories.Count(story => IsPreparation(story.Sequence) && !Includes(story.Sequence));
+
     /// <summary>Keeps the findings of the chosen stories, with the times that they had there.
     /// </summary>
     public IEnumerable<Finding> Narrow(IEnumerable<Finding> findings)

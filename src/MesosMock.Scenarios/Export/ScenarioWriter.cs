@@ -79,9 +79,18 @@ internal static class ScenarioWriter
             return (Scenario: null, Problem: ExplainEmpty(steps, run, isMarked));
         }
 
+        List<string> notes = [.. bugs.Describe(), .. WarningsOf(steps, run, view)];
+        var leftOut = scope.CountEarlierLeftOut(view);
+        if (leftOut > 0)
+        {
+            var earlier = Counts.Of(leftOut, "earlier action");
+            notes.Add($"It leaves out {earlier}; if it passes with the bug, export all actions.");
+            title += $" (without {earlier})";
+        }
+
         string[] lines =
         [
-            .. bugs.Describe().Concat(WarningsOf(run, view)).Select(Comment),
+            .. notes.Select(Comment),
             SeedLineOf(view),
             .. TimeoutOf(steps.RealTime + bugs.RealTime),
             "",
@@ -94,7 +103,8 @@ internal static class ScenarioWriter
         var noun = isMarked ? "marked action" : "action";
         var what = count == 0 ? "a run without actions" : Counts.Of(count, noun);
         var body = string.Join('\n', lines) + "\n";
-        return (AddHead(body, title ?? what, source), Problem: "");
+        var text = AddHead(body, title ?? what, source);
+        return (text with { LacksMessageChange = steps.LacksMessageChange }, Problem: "");
     }
 
     private static ScenarioText AddHead(string body, string what, ScenarioSource source)
@@ -141,8 +151,13 @@ internal static class ScenarioWriter
             : "nothing was done or found yet; break something first";
     }
 
-    private static IEnumerable<string> WarningsOf(PastRun run, ClusterView view)
+    private static IEnumerable<string> WarningsOf(StepList steps, PastRun run, ClusterView view)
     {
+        if (steps.LacksMessageChange)
+        {
+            yield return "An edit or a drop of a message is left out, so the bug may not show.";
+        }
+
         if (run.HasGaps)
         {
             yield return "Older entries of the journal are gone, so actions may be missing.";

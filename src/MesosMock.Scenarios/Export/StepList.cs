@@ -83,6 +83,9 @@ internal sealed class StepList
     /// <summary>The lowest speed of simulated time in the steps.</summary>
     public double Speed => _lowestSpeed;
 
+    /// <summary>Whether an action on a held message is left out.</summary>
+    public bool LacksMessageChange { get; private set; }
+
     /// <summary>How long the pauses take.</summary>
     public TimeSpan RealTime { get; private set; }
 
@@ -191,6 +194,7 @@ internal sealed class StepList
             case "time pause" or "time resume":
                 return "after needs the time to run"; // "after" is the key of a step
             case "messages send" or "messages drop":
+                LacksMessageChange = true;
                 return "a scenario cannot deliver, edit or drop one certain message "
                     + "(tasks drop loses a task's next launch, KILL or update)";
             case SchedulerActions.Resume or SchedulerActions.Replay:

@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace MesosMock.Scenarios.Grading;
 
 /// <summary>Plays the export of a story on a fresh mock that a person uses. So its verdict is the
@@ -21,20 +23,53 @@ internal static class LiveReplay
     {
         var scenario = Read(played).Scenario!; // SchedulerHost has refused an invalid one
         var assumptions = scenario.Assumptions with { EndsAtFailure = true };
+        ConcurrentQueue<long> ownActions = [];
         var plan = new RunPlan(Command: null, Work: null)
         {
             StartFramework = new BorrowedProcess(process).Start,
-            OnAction = (sequence, _) => onAction(sequence),
+            OnAction = OnAction,
         };
 
         process.Keep(played);
         await using var runner = new ScenarioRunner(live.Server, live.Setup, plan, live.Time);
         var result = await runner.PlayAsync(
-            scenario with { Assumptions = assumptions }, cancellationToken);
+            scenario with { Name = played.Title, Assumptions = assumptions }, cancellationToken);
         process.Keep(played with { LastEntry = live.Server.Journal.Last });
-        return cancellationToken.IsCancellationRequested
-            ? (Verdict.Skipped, "it has no verdict")
-            : Conclude(result);
+        if (cancellationToken.IsCancellationRequested)
+        {
+            return (Verdict.Skipped, "it has no verdict");
+        }
+
+        // The scenario may end before its last action has a reply, and so a number.
+        await runner.LastAction.WaitAsync(cancellationToken);
+        var run = new PastRun(live.Server.Journal, await live.Server.TakeViewAsync());
+        var own = ownActions.ToHashSet();
+        return Weigh(result, run.Actions.Where(action => !own.Contains(action.Entry.Sequence)));
+
+        void OnAction(long sequence, string line)
+        {
+            ownActions.Enqueue(sequence);
+            onAction(sequence);
+        }
+    }
+
+    /// <summary>The user's actions may have caused a failure, or mended it. One that only stops
+    /// the cluster can make a limit run out, but cannot cause a pass. A crash always counts.
+    /// </summary>
+    public static (Verdict Verdict, string Sentence) Weigh(
+        ScenarioResult result, IEnumerable<DoneAction> ofUser)
+    {
+        var (verdict, sentence) = Conclude(result);
+        var relevant = verdict == Verdict.Pass
+            ? ofUser.Where(action => StoryStart.HasStory(action.Parsed.Action.Info))
+            : ofUser.Where(action => !action.Parsed.Action.Info.IsQuestion);
+        if (result.Framework.HasExited || relevant.FirstOrDefault() is not { } other)
+        {
+            return (verdict, sentence);
+        }
+
+        var doubt = new Doubt(DoubtKind.OtherAction, $"your {other.Name}");
+        return (Verdict.Unclear, $"{doubt.Text}: {sentence}");
     }
 
     private static (Verdict Verdict, string Sentence) Conclude(ScenarioResult result)
@@ -42,7 +77,7 @@ internal static class LiveReplay
         var verdict = result.HasFailure ? Verdict.Fail : result.Verdict;
         if (verdict == Verdict.Pass)
         {
-            return (verdict, $"{result.Framework.Name} did all that the test expects");
+            return (verdict, result.Scenario.Name);
         }
 
         if (result.Steps.FirstOrDefault(step => step.Verdict == verdict) is not { } step)

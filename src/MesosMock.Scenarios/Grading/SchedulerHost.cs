@@ -34,6 +34,12 @@ internal sealed class SchedulerHost(IReadOnlyList<string> command, TimeProvider 
             Story = story ?? StoryChoice.FindFailed(view)?.Sequence,
         };
         var (scenario, problem) = ScenarioWriter.Write(source);
+        if (scenario is { LacksMessageChange: true })
+        {
+            return "an edit or a drop of one message cannot be played again; "
+                + "use an action such as tasks drop";
+        }
+
         if (scenario is not null)
         {
             return Replay(new PlayedScenario(scenario.What, scenario.Body));

@@ -43,6 +43,12 @@ internal sealed class SchedulerProcess(
             // A process that is to be killed must do nothing until the loop gets to it.
             _child?.TrySuspend(isSuspended: change != SchedulerChange.Resume);
             _view = _view with { State = StateAfter(change), ExitCode = null, LastLines = [] };
+            if (_view.Played is { } played)
+            {
+                // The next exit is that of another process.
+                _view = _view with { Played = played with { HasSeenExit = false } };
+            }
+
             return null;
         }
     }

@@ -13,7 +13,7 @@ internal sealed class SchedulerDriver(
         if (view.State != Watch.View?.State)
         {
             // The stream of a killed process may stay open for a while, so that counts as a pause.
-            lint?.IsPaused = view.State is SchedulerState.Paused or SchedulerState.Starting;
+            lint?.IsPaused = view.IsStopped || view.State == SchedulerState.Starting;
         }
 
         Watch.Update(view);

@@ -17,8 +17,9 @@ internal sealed record StoryChoice(long Sequence, string Title)
         var failed = view.StoriesByLastAction.LastOrDefault(HasGoneWrong);
         if (view.Scheduler?.Played is { } played)
         {
-            var hasNewerFailure = failed is not null && failed.Sequence > played.LastEntry;
-            if (!hasNewerFailure)
+            var newer = view.StoriesByLastAction.Where(story => story.Sequence > played.LastEntry);
+            failed = newer.LastOrDefault(story => HasGoneWrong(story) || MayYetFail(story));
+            if (failed is null)
             {
                 return new StoryChoice(played.FirstEntry, played.Title);
             }
@@ -61,11 +62,17 @@ internal sealed record StoryChoice(long Sequence, string Title)
             return false;
         }
 
-        var isInStory = view.Stories.Any(
-            story => story.Judgement?.Problem?.Kind == ProblemKind.ProcessEnded);
+        var lastJudged = view.StoriesByLastAction.LastOrDefault(HasJudgedFramework);
+        var isInStory = lastJudged?.Judgement?.Problem?.Kind == ProblemKind.ProcessEnded;
         var isInScenario = scheduler.Played is { HasSeenExit: true };
         return !isInStory && !isInScenario;
     }
+
+    private static bool HasJudgedFramework(ActionStory story) =>
+        story.Judgement?.Doubt?.Kind is not (DoubtKind.NoFramework or DoubtKind.NotInjected);
+
+    private static bool MayYetFail(ActionStory story) =>
+        story.Outcome is StoryOutcome.Open or StoryOutcome.Recovering && HasJudgedFramework(story);
 
     private static bool HasGoneWrong(ActionStory story)
     {

@@ -20,4 +20,7 @@ internal sealed record ScenarioText(string Text, string What, string RunLine)
 {
     /// <summary>The text without its first comment, which says how to run it.</summary>
     public string Body { get; init; } = "";
+
+    /// <summary>Whether the user has edited or dropped a message, which it cannot repeat.</summary>
+    public bool LacksMessageChange { get; init; }
 }

@@ -37,7 +37,8 @@ public sealed class FirstCommandTests
         await screen.PressAsync("c");
         await screen.WaitForMatchAsync("(?s)CUT OFF.*told demo: .*UNREACHABLE.*demo launched");
         await screen.WaitForAsync("✓ recovered after");
-        await screen.PressAsync("u");
+        await screen.PressAsync("u", "W");
         await screen.WaitForMatchAsync("(?s)demo killed.*✓ recovered after");
+        await screen.PressAsync("Enter");
     }
 }

@@ -114,6 +114,34 @@ public sealed class SchedulerConsoleTests
     }
 
     [Fact]
+    public void A_run_without_a_failure_is_only_discarded_after_a_question()
+    {
+        _console.Run.Act("agents add 1", 20);
+
+        Assert.Empty(_console.Wait(0).Press(".").Lines);
+        Assert.Equal(["scheduler replay"], _console.Press("Enter").Lines);
+    }
+
+    [Fact]
+    public void Healing_all_resumes_the_process()
+    {
+        Show(Running with { State = SchedulerState.Paused });
+
+        Assert.Equal(["scheduler resume", "panic"], _console.Press("!").Lines);
+    }
+
+    [Fact]
+    public void A_story_that_is_still_open_goes_before_an_earlier_replay()
+    {
+        Show(Running with { Played = new("old", "") { LastEntry = 1 } });
+        Assert.Equal("old", StoryChoice.FindFailed(_console.Run.Cluster.View)?.Title);
+
+        var open = _console.Run.Act(Fail, 1);
+
+        Assert.Equal(open.Sequence, StoryChoice.FindFailed(_console.Run.Cluster.View)?.Sequence);
+    }
+
+    [Fact]
     public void The_output_has_a_pane() => Assert.Contains("hello", _console.Press("o").Screen);
 
     private void Crash()

@@ -58,9 +58,9 @@ public sealed class ExportedBugTests
             var run = new HandRun(bug);
             if (TryAll(run) is { } trial)
             {
-                found.Add($"{bug}: {trial}\n");
                 await AssertTellsApartAsync(run.Export(), bug);
-                await AssertTellsApartAsync(run.ExportFailed(), bug);
+                var note = await FailsAloneAsync(run.ExportFailed(), bug) ? "" : ", not alone";
+                found.Add($"{bug}: {trial}{note}\n");
             }
         }
 
@@ -97,6 +97,15 @@ public sealed class ExportedBugTests
 
         Assert.Contains("this scenario should fail: lint error ACK-MISSING", text);
         await AssertTellsApartAsync(text, Bug.NeverAcknowledges);
+    }
+
+    /// <summary>Some bugs need earlier stories. The file of one story then warns of that.</summary>
+    private static async Task<bool> FailsAloneAsync(string text, Bug bug)
+    {
+        Assert.Equal(Verdict.Pass, (await HandRun.PlayAsync(text, Bug.None)).Verdict);
+        var hasFailed = (await HandRun.PlayAsync(text, bug)).Verdict == Verdict.Fail;
+        Assert.True(hasFailed || text.Contains("if it passes with the bug"), text);
+        return hasFailed;
     }
 
     /// <summary>Runs the trials as a patient user does, until a story ends badly.

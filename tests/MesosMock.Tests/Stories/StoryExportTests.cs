@@ -60,6 +60,34 @@ public sealed class StoryExportTests
         Assert.Null(StoryChoice.FindFailed(run.Cluster.View));
     }
 
+    [Fact]
+    public void A_story_with_a_dropped_message_is_not_played_without_it()
+    {
+        var run = Play($"break event(UPDATE)@0;{Fail}@0");
+        run.Act($"messages drop {run.Cluster.View.HeldMessages[0].Number}", 0);
+        var host = new SchedulerHost(["true"], TimeProvider.System);
+
+        var refusal = host.Replay(run.Cluster.View, run.Journal, run.Stories[0].Sequence);
+
+        Assert.Contains("cannot be played again", refusal);
+    }
+
+    [Theory]
+    [InlineData(Bug.None, "time stop", "Pass")]
+    [InlineData(Bug.None, "panic", "Unclear")]
+    [InlineData(Bug.IgnoresDropped, "fault list", "Fail")]
+    [InlineData(Bug.IgnoresDropped, "time stop", "Unclear")]
+    public async Task A_replay_is_unclear_if_the_user_may_have_caused_its_verdict(
+        Bug bug, string line, string expected)
+    {
+        var result = await HandRun.PlayAsync(Play($"{Drop}@20").ExportFailed(), bug);
+        var parsed = Assert.IsType<ParsedAction>(ActionLines.Parse(line));
+
+        var (verdict, _) = LiveReplay.Weigh(result, [new(default, parsed, ActionFacts.None)]);
+
+        Assert.Equal(expected, $"{verdict}");
+    }
+
     private static HandRun Play(string lines)
     {
         var run = new HandRun(Bug.IgnoresDropped);

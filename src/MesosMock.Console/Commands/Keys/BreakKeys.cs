@@ -23,7 +23,7 @@ internal static class BreakKeys
         var expression = $"event(UPDATE, task={id}) or call(KILL, task={id})";
         if (task.State.IsTerminal() && FindBreakpoint(expression, context) is null)
         {
-            context.Notify("this task has ended; break at one that lives", Tone.Lost);
+            context.Notify("this task has ended; break at a running task", Tone.Lost);
             return;
         }
 

@@ -41,8 +41,7 @@ internal static class GlobalKeys
         new(Trial, "X", "", "lists checks to play, with their verdicts", ChecksDialog.Open),
         new("time", "T", "", "opens the time menu: next event, step, speed",
             context => context.Open(ChaosMenus.ForNoun("time", "time", context))),
-        new("panic", "!", "", "heals all but drains, deactivations and ratios for jobs",
-            context => context.Act("panic")),
+        new("panic", "!", "", "heals all but drains, deactivations and ratios for jobs", HealAll),
         new(Demo, "D", "", "starts the demo framework, if there is no framework yet",
             context => StartDemo(app, context)),
         new("command", ": Ctrl-K Ctrl-P", "command", "runs or finds a command; finds web-1 or S2",
@@ -78,6 +77,18 @@ internal static class GlobalKeys
         KeyBinding.Rare("suspend", "Ctrl-Z", "pressed twice, suspends the process and the master",
             _ => app.AskToSuspend()),
     ];
+
+    private static void HealAll(ConsoleContext context)
+    {
+        // The action knows only the cluster, and not the framework's process.
+        var changes = context.View?.ActiveChanges ?? [];
+        foreach (var stop in changes.Where(change => change.Kind == ActiveChangeKind.Scheduler))
+        {
+            context.Act(stop.EndLine);
+        }
+
+        context.Act("panic");
+    }
 
     private static void StartDemo(ConsoleApp app, ConsoleContext context)
     {

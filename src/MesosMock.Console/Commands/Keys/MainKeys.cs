@@ -66,7 +66,7 @@ internal static class MainKeys
 
     public static readonly KeyGroup Stop = new("stop",
     [
-        new("b", "break at a message", ["break"]),
+        new("b", "set a breakpoint", ["break"]),
         new(",", "pause or go on", ["pause"]),
         new(";", "step", ["step"]),
         new(".", "play the story again", [SchedulerKeys.Replay]),

@@ -10,7 +10,7 @@ internal static class SchedulerKeys
     public static KeyBinding[] Create() =>
     [
         new(Replay, ".", "", "plays the failed story again, with a fresh cluster and framework",
-            context => context.Act(SchedulerActions.Replay)),
+            PlayAgain),
         new(Output, "o", "", "shows the framework's output", context => context.Goto("output"))
         {
             TakesOnlyFreeKeys = true,
@@ -25,6 +25,27 @@ internal static class SchedulerKeys
         .Add(Tone.Key, context.KeyOf(Replay, context.Everywhere))
         .Add(Tone.Dim, " plays this again")
         .Finish();
+
+    /// <summary>Without a failure the key may be a slip, which would discard the whole run.
+    /// </summary>
+    private static void PlayAgain(ConsoleContext context)
+    {
+        void Play() => context.Act(SchedulerActions.Replay);
+
+        if (context.View is { } view && HasOnlyGoodStories(view))
+        {
+            var detail = "No story has failed. A fresh cluster replaces this one.";
+            context.Open(new Question("play all actions again", detail, Play));
+            return;
+        }
+
+        Play();
+    }
+
+    private static bool HasOnlyGoodStories(ClusterView view) =>
+        view.Scheduler is { State: not SchedulerState.Exited }
+        && view.Stories.Count > 0
+        && StoryChoice.FindFailed(view) is null;
 
     private static void OpenMenu(ConsoleContext context)
     {

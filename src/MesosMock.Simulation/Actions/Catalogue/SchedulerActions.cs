@@ -63,6 +63,7 @@ internal static class SchedulerActions
                     IsPositional = true,
                 },
             ],
+            Danger = Danger.Lasting,
             Key = '.',
         })
         {
