@@ -135,7 +135,7 @@ internal sealed class SidePanels(
     {
         var nextCheck = size.Height > 1 ? Context.Checks.Suggest() : null;
         var height = nextCheck is null ? size.Height : size.Height - 1;
-        ToneText[] state = [.. CheckText.LineOf(run).Wrap(size.Width, wrap).Take(height)];
+        ToneText[] state = [.. StateOf(run, view).Wrap(size.Width, wrap).Take(height)];
         var room = height - state.Length;
         var story = CheckStory.Of(run, view.Stories);
         ToneText[] lines = story is null ? [] : [.. WriteBriefly(story, view.Now, room)];
@@ -147,6 +147,19 @@ internal sealed class SidePanels(
         }
 
         return all;
+    }
+
+    /// <summary>A verdict may take minutes, so a playing check says what it waits for.</summary>
+    private static ToneText StateOf(CheckRun run, ClusterView view)
+    {
+        var failure = CheckStory.FindFailure(run, view.Stories);
+        if (run.IsOver || failure is not { Outcome: StoryOutcome.Disturbed or StoryOutcome.Failed })
+        {
+            return CheckText.LineOf(run);
+        }
+
+        var text = $"  ◐ {CheckText.NameOf(run.Entry)}, playing: {failure.End}";
+        return ToneText.Of(Tone.Changing, text);
     }
 
     private static IEnumerable<ToneText> WriteBriefly(ActionStory story, Instant now, int height)

@@ -21,7 +21,7 @@ internal sealed class LivePlay(
     private static readonly TimeSpan ReplyTimeout = TimeSpan.FromSeconds(5);
 
     // The steps that tidy up, or keep the cluster as large as it was.
-    private static readonly string[] SideActions = ["agents add", "agents reactivate"];
+    public static readonly string[] SideActions = ["agents add", "agents reactivate"];
 
     private readonly LiveFramework _framework = new(id);
 
@@ -140,23 +140,26 @@ internal sealed class LivePlay(
         }
 
         _firstEntry = Server.Journal.Last;
+
+        // The user may see the bug, and ask for a replay, before the check has its verdict.
+        var process = facts.HasProcess ? live.Scheduler?.Process : null;
+        var toKeep = process?.View.Played;
+        process?.Keep(ScenarioOf(file, rule: null, before));
         try
         {
             var result = await bed.PlayAsync(WithoutHealAll(), facts, isSteady: true);
             var weighed = Weigh(result, before, await TakeViewAsync(runner));
-            if (facts.HasProcess && weighed.Verdict is Verdict.Fail or Verdict.Weak)
+            if (weighed.Verdict is Verdict.Fail or Verdict.Weak)
             {
-                live.Scheduler?.Process.Keep(ScenarioOf(file, weighed.Rule, before) with
-                {
-                    FirstEntry = _firstEntry.Value,
-                    LastEntry = Server.Journal.Last,
-                });
+                var failed = ScenarioOf(file, weighed.Rule, before);
+                toKeep = failed with { LastEntry = Server.Journal.Last };
             }
 
             return weighed;
         }
         finally
         {
+            process?.Keep(toKeep);
             await HealAsync(before, await TakeViewAsync(runner));
         }
     }
@@ -193,7 +196,10 @@ internal sealed class LivePlay(
             CheckFile.Write(steps, file.Variables).TrimEnd(),
             .. ClusterTables.LinesOf(view),
         ];
-        return new PlayedScenario($"check {check.Id}", string.Join('\n', lines) + "\n");
+        return new PlayedScenario($"check {check.Id}", string.Join('\n', lines) + "\n")
+        {
+            FirstEntry = _firstEntry ?? 0,
+        };
     }
 
     /// <summary>A scenario may end before its last action has a reply. That action must not be

@@ -12,7 +12,7 @@ internal static class LiveReplay
     /// <param name="played">The scenario, which starts the framework.</param>
     /// <param name="live">The mock.</param>
     /// <param name="process">The framework.</param>
-    /// <param name="onAction">Gets the number of each action.</param>
+    /// <param name="onAction">Gets the number of each action that breaks something.</param>
     /// <param name="cancellationToken">Ends it with <see cref="Verdict.Skipped"/>.</param>
     public static async Task<(Verdict Verdict, string Sentence)> PlayAsync(
         PlayedScenario played,
@@ -49,7 +49,10 @@ internal static class LiveReplay
         void OnAction(long sequence, string line)
         {
             ownActions.Enqueue(sequence);
-            onAction(sequence);
+            if (!LivePlay.SideActions.Contains(ActionLines.Parse(line)?.Action.Info.Name))
+            {
+                onAction(sequence);
+            }
         }
     }
 
@@ -83,6 +86,14 @@ internal static class LiveReplay
         if (result.Steps.FirstOrDefault(step => step.Verdict == verdict) is not { } step)
         {
             return (verdict, result.AbortReason ?? "");
+        }
+
+        var newest = result.Findings.Select(proven => proven.Finding)
+            .Where(finding => finding.Severity >= Severity.Warning)
+            .MaxBy(finding => finding.Last);
+        if (step is { Step.Verb: Verb.Never, Because: null } && newest is not null)
+        {
+            return (verdict, $"{step.Text}; the linter's last finding: {newest.Message}");
         }
 
         var details = string.Join("; ", step.Details.Prepend(step.Text));

@@ -53,11 +53,13 @@ internal sealed class SchedulerProcess(
         }
     }
 
-    public void Keep(PlayedScenario played)
+    /// <param name="played">What an export and a replay are to take; null for nothing.</param>
+    public void Keep(PlayedScenario? played)
     {
         lock (_lock)
         {
-            var kept = played with { HasSeenExit = _view.State == SchedulerState.Exited };
+            var hasExited = _view.State == SchedulerState.Exited;
+            var kept = played is null ? null : played with { HasSeenExit = hasExited };
             _view = _view with { Played = kept };
         }
     }
@@ -199,9 +201,11 @@ internal sealed class SchedulerProcess(
     {
         var newestFirst = _output.Lines.Reverse()
             .TakeWhile(line => line.Source != OutputSource.Mock)
-            .Select(line => line.Text)
-            .Where(text => text.Any(char.IsLetterOrDigit));
-        return [.. newestFirst.Take(LastLinesMax).Reverse()];
+            .Where(line => line.Text.Any(char.IsLetterOrDigit));
+        var last = newestFirst.Take(LastLinesMax).Reverse();
+
+        // Two pipes have no common order, so the stack trace on stderr is put last.
+        return [.. last.OrderBy(line => line.Source).Select(line => line.Text)];
     }
 
     private void PublishOutput(Action<IReadOnlyList<OutputLine>> onOutput)

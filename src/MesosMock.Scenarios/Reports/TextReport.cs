@@ -92,12 +92,18 @@ internal static class TextReport
         return lines;
     }
 
-    /// <summary>The verdict, and what was learned of the framework.</summary>
+    /// <summary>The verdict, with the first failure or what was learned of the framework.</summary>
     public static string Summarize(ScenarioResult result)
     {
         var word = ScenarioResult.WordOf(result.Verdict);
         var text = $"{result.Scenario.Name}: {word} after {Watch.Text(result.Duration)}";
         var framework = result.Framework;
+        var failed = result.Steps.FirstOrDefault(step => step.Verdict == Verdict.Fail);
+        if (failed is not null)
+        {
+            return $"{text}; {failed.Problem?.Text ?? failed.Because ?? failed.Text}";
+        }
+
         if (framework.Replicas is { } replicas)
         {
             var tasks = Counts.Of(replicas, "task");

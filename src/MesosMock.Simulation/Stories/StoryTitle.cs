@@ -12,7 +12,8 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
         var pairs = action.Pairs.Select(pair => $"{pair.Key}={pair.Value}");
         var given = Info.Parameters
             .Where(parameter => action.Arguments.Given.Contains(parameter.Name))
-            .Where(parameter => parameter.Type != ParameterType.State)
+            .Where(parameter =>
+                parameter.Type is not (ParameterType.State or ParameterType.Json))
             .ToLookup(parameter => parameter.IsPositional, Describe);
         string[] words = [DescribeDeed(), .. given[true], .. pairs];
         string[] parts = [string.Join(' ', words), .. given[false]];
@@ -40,6 +41,8 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
             "frameworks no-offers" => $"stop offers to {targets}",
             "frameworks error" => $"send ERROR to {targets}:",
             "messages hold" => $"hold messages of {targets}",
+            "messages send" when action.Arguments.Given.Count > 1 => "edit message",
+            "messages send" or "messages drop" => $"{verb} message",
             _ => $"{verb} {targets}",
         };
     }

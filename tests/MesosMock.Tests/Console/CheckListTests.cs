@@ -34,6 +34,19 @@ public sealed class CheckListTests
     }
 
     [Fact]
+    public void A_playing_check_says_what_is_still_wrong()
+    {
+        var console = new PlayedConsole(width: 120, bug: Grading.Bug.IgnoresFailed);
+        console.Terminal.App.Context.Sources.CheckRunner = _runner;
+        console.Wait(0).Press("X Enter");
+        _runner.Run = _runner.Run! with { State = CheckState.Playing };
+
+        console.Run.Act("tasks force task({task}) FAILED", 10);
+
+        Assert.Matches("playing: .*work-0", console.Wait(0).Screen);
+    }
+
+    [Fact]
     public void The_verdict_ends_the_story_and_the_next_check_follows()
     {
         var console = Finish(Open().Press("X Enter"), CheckState.Pass);
