@@ -26,6 +26,24 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
     public int CountEarlierLeftOut(ClusterView view) =>
         view.Stories.Count(story => IsPreparation(story.Sequence) && !Includes(story.Sequence));
 
+    /// <summary>An agent that the story has hit, and whose tasks came there through actions that
+    /// are left out. It would be empty next time.</summary>
+    /// <returns>Its short id; null for none.</returns>
+    public string? FindAgentWithMovedTasks(PastRun run, ClusterView view)
+    {
+        if (run.HasGaps || CountEarlierLeftOut(view) == 0)
+        {
+            return null;
+        }
+
+        var hitAgents = from action in run.Actions
+                        let sequence = action.Entry.Sequence
+                        where Includes(sequence) && !IsPreparation(sequence)
+                        where action.Facts.TasksHit > 0
+                        select action.Facts.Agent;
+        return hitAgents.OfType<string>().FirstOrDefault(agent => !run.FirstAgents.Contains(agent));
+    }
+
     /// <summary>Keeps the findings of the chosen stories, with the times that they had there.
     /// </summary>
     public IEnumerable<Finding> Narrow(IEnumerable<Finding> findings)

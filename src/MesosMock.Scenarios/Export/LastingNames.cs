@@ -13,8 +13,9 @@ internal sealed partial class LastingNames
     // The times of statuses are seconds in a double.
     private static readonly TimeSpan Rounding = TimeSpan.FromMilliseconds(1);
 
-    // Stands for {framework} until the braces of users' texts are doubled.
+    // These stand for {framework} and {agent} until the braces of users' texts are doubled.
     private readonly string _frameworkMarker = $"{Guid.NewGuid():N}";
+    private readonly string _agentMarker = $"{Guid.NewGuid():N}";
     private readonly ClusterView _view;
     private readonly FrameworkView[] _frameworks;
     private readonly FrameworkView? _tested;
@@ -61,6 +62,9 @@ internal sealed partial class LastingNames
 
     /// <summary>The framework under test; null without one.</summary>
     public FrameworkView? Tested => _tested;
+
+    /// <summary>The short id of the agent that <c>{agent}</c> replaces; null for none.</summary>
+    public string? ReplacedAgent { get; init; }
 
     private string? Framework => _tested?.Info.Name;
 
@@ -188,6 +192,11 @@ internal sealed partial class LastingNames
     /// <summary>Agents of a saved state have ids that a scenario does not give them.</summary>
     private string AgentOf(string name)
     {
+        if (ShortId.Shorten(name) == ReplacedAgent)
+        {
+            return _agentMarker;
+        }
+
         var hasSavedIds = _view.Options.Agents.Any(group => group.Ids.Length > 0);
         if (!hasSavedIds)
         {
@@ -341,11 +350,12 @@ internal sealed partial class LastingNames
 
     private static string TextOf(Selector selector) => selector.ToStringWithParentheses();
 
-    /// <summary>Doubles all braces, then turns the marker into <c>{framework}</c>.</summary>
+    /// <summary>Doubles all braces, then turns the markers into variables.</summary>
     private string Escape(string text)
     {
         var escaped = text.Replace("{", "{{").Replace("}", "}}");
-        return escaped.Replace(_frameworkMarker, "{" + Template.Framework + "}");
+        return escaped.Replace(_frameworkMarker, "{" + Template.Framework + "}")
+            .Replace(_agentMarker, "{" + Template.Agent + "}");
     }
 
     // A part of a UUID, a hash or a timestamp.

@@ -22,6 +22,7 @@ internal sealed class PastRun
     private readonly List<DoneAction> _actions = [];
     private readonly List<PastChange> _changes = [];
     private readonly Dictionary<(string? Framework, string Task), string?> _states = [];
+    private readonly HashSet<string> _firstAgents = [];
     private JournalEntry? _pendingAction;
     private int _unreplacedTasks;
 
@@ -60,6 +61,9 @@ internal sealed class PastRun
 
     /// <summary>What frameworks were told, the oldest first.</summary>
     public IReadOnlyList<PastChange> Changes => _changes;
+
+    /// <summary>The short ids of the agents that had tasks before the first action.</summary>
+    public IReadOnlySet<string> FirstAgents => _firstAgents;
 
     /// <summary>Whether the journal has forgotten entries.</summary>
     public bool HasGaps { get; }
@@ -121,6 +125,7 @@ internal sealed class PastRun
         var isBeforeFirstAction = _actions.Count == 0 && _pendingAction is null;
         if (isBeforeFirstAction)
         {
+            _firstAgents.Add(ShortId.Shorten(entry.Agent ?? ""));
             return;
         }
 

@@ -221,6 +221,13 @@ internal static class ScenarioWriter
         {
             if (step is { Line: not null, Story.Lapse: { } lapse })
             {
+                // An earlier step may justify the same behaviour, so the never follows the pause.
+                if (PauseOf(step.After - waited) is { } pause)
+                {
+                    yield return Table(("after", pause), ("wait", Connected));
+                    waited = step.After;
+                }
+
                 var mistakeAt = step.Action.Entry.Time + lapse.After;
                 var nextId = AssignIdToNextStep(mistakeAt, steps, ids);
                 yield return Table(("never", lapse.Never), ("until", nextId));

@@ -57,7 +57,10 @@ internal sealed class StepList
         _lowestSpeed = view.Options.Speed;
         _lastRule = view.Options.Faults.Count;
         var first = run.Actions.FirstOrDefault(IsExported);
-        _names = new LastingNames(run, view, first?.Entry ?? default);
+        _names = new LastingNames(run, view, first?.Entry ?? default)
+        {
+            ReplacedAgent = scope.FindAgentWithMovedTasks(run, view),
+        };
         foreach (var number in Enumerable.Range(1, _lastRule))
         {
             _newRuleNumbers[number] = number;

@@ -51,7 +51,7 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
 
         if (stories is [.., var own] && own.Head.Sequence == result.Sequence)
         {
-            _lasting.ForEach(past => own.Relate(past.Result.Sequence));
+            RelateLastingTo(own);
         }
 
         RelateToEarlierStories(done);
@@ -79,7 +79,7 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
             if (isItsRepair)
             {
                 // The story goes on under all that has come into force since its start.
-                _lasting.ForEach(past => story.Relate(past.Result.Sequence));
+                RelateLastingTo(story);
             }
 
             var changesItsCourse = story.IsFollowed
@@ -93,6 +93,32 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
 
     private List<long> FindEnded() =>
         [.. _lasting.Where(past => !IsInForce(past)).Select(past => past.Result.Sequence)];
+
+    private void RelateLastingTo(StoryDraft story)
+    {
+        foreach (var past in _lasting.Where(past => !IsSpentFault(past)))
+        {
+            story.Relate(past.Result.Sequence);
+        }
+    }
+
+    /// <summary>A test would arm such a fault anew, and it would hit what it had spared.</summary>
+    private bool IsSpentFault(PastAction past)
+    {
+        if (past.Result.Facts.RuleAdded is not { } number)
+        {
+            return false;
+        }
+
+        var rule = simulator.Faults.Rules.LastOrDefault(known => known.Number == number);
+        if (rule is null || rule.HasRunOut)
+        {
+            return true;
+        }
+
+        var waitsForOpportunities = rule.Fault is not IActiveFault;
+        return waitsForOpportunities && !rule.GoesOn;
+    }
 
     private bool IsInForce(PastAction past)
     {

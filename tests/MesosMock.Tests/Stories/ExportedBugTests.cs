@@ -102,7 +102,9 @@ public sealed class ExportedBugTests
     /// <summary>Some bugs need earlier stories. The file of one story then warns of that.</summary>
     private static async Task<bool> FailsAloneAsync(string text, Bug bug)
     {
-        Assert.Equal(Verdict.Pass, (await HandRun.PlayAsync(text, Bug.None)).Verdict);
+        var mended = await HandRun.PlayAsync(text, Bug.None);
+        var details = string.Join("; ", mended.Steps.SelectMany(step => step.Details));
+        Assert.True(mended.Verdict == Verdict.Pass, $"without {bug}: {details}\n{text}");
         var hasFailed = (await HandRun.PlayAsync(text, bug)).Verdict == Verdict.Fail;
         Assert.True(hasFailed || text.Contains("if it passes with the bug"), text);
         return hasFailed;

@@ -16,6 +16,8 @@ public sealed class StoryExportTests
     [InlineData($"agents kill agent(S1)@30;undo@30;{Drop}@20", "DROPPED")]
     [InlineData($"fault add update.duplicate@30;panic@30;{Drop}@20", "DROPPED")]
     [InlineData($"agents kill agent(S1)@30;{Fail}@20;{Drop}@20", "agents kill;DROPPED")]
+    [InlineData($"fault add launch.lost --max 1@0;{Fail}@90;{Drop}@20", "DROPPED")]
+    [InlineData($"frameworks silence all@120;{Drop}@20", "DROPPED")]
     [InlineData($"agents add 1@30;{Drop}@20", "agents add;DROPPED")]
     [InlineData($"fault add update.duplicate@30;{Drop}@20", "update.duplicate;DROPPED")]
     [InlineData($"offers withhold all@30;{Drop}@20;panic@20", "withhold;DROPPED;panic")]
@@ -86,6 +88,14 @@ public sealed class StoryExportTests
         var (verdict, _) = LiveReplay.Weigh(result, [new(default, parsed, ActionFacts.None)]);
 
         Assert.Equal(expected, $"{verdict}");
+    }
+
+    [Fact]
+    public async Task The_last_line_of_a_failed_run_says_what_has_failed()
+    {
+        var result = await HandRun.PlayAsync(Play($"{Drop}@20").ExportFailed(), Bug.IgnoresDropped);
+
+        Assert.Contains("did not run again", TextReport.Summarize(result));
     }
 
     private static HandRun Play(string lines)

@@ -33,7 +33,8 @@ internal sealed class ConnSilent : Fault, IActiveFault, ICallFault
         Parameters = [For, Direction, Heartbeats, Events],
     };
 
-    public override bool MayLinger => _silent.Count > 0;
+    public override bool MayLinger => Simulator.FrameworkTable.Known.Any(
+        framework => framework.StreamId is { } stream && _silent.Contains(stream));
 
     public override Blocks BlocksNow(Framework framework) =>
         framework.StreamId is { } stream && _silent.Contains(stream)
