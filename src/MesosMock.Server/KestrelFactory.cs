@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Text;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.Logging;
@@ -53,6 +54,10 @@ internal static class KestrelFactory
             ApplicationServices = new NoServices(),
             AddServerHeader = false,
             AllowSynchronousIO = false,
+
+            // Mesos sends the bytes of a file's name (src/files/files.cpp, download).
+            ResponseHeaderEncodingSelector =
+                header => header == "Content-Disposition" ? Encoding.UTF8 : null,
         };
         var limits = kestrel.Limits;
         limits.MaxConcurrentConnections = MasterServer.ConnectionsMax;

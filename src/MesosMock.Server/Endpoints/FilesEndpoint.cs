@@ -186,7 +186,8 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> findFil
         response.ContentType = Path.GetExtension(found.Name) == ".txt"
             ? "text/plain"
             : "application/octet-stream";
-        response.Headers.ContentDisposition = $"attachment; filename={found.Name}";
+        var name = string.Concat(found.Name.Where(letter => !char.IsControl(letter)));
+        response.Headers.ContentDisposition = $"attachment; filename={name}";
 
         // A log may grow while it is sent. Only its length at the start is sent.
         var length = file.Length;

@@ -35,6 +35,22 @@ public sealed class SandboxTests
     }
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Native)]
+    public async Task A_file_of_any_name_can_be_downloaded()
+    {
+        const string Name = "résumé\n.txt";
+        await using var scheduler = await StartAsync();
+        await scheduler.LaunchAsync(Shell($"echo text >'{Name}'"));
+        await scheduler.UpdateAsync("TASK_FINISHED");
+        var path = $"/frameworks/{scheduler.Framework.FrameworkId}/executors/t/runs/latest/{Name}";
+
+        var response = await RawConnection.AskAsync(
+            scheduler.AgentPort, "GET", $"/files/download?path={Uri.EscapeDataString(path)}");
+
+        Assert.Equal(200, response.Status);
+    }
+
+    [LinuxFact(Linux.Processes)]
     public async Task Output_beyond_the_limit_is_dropped_and_the_task_runs_on()
     {
         await using var scheduler = await StartAsync(options => options with
