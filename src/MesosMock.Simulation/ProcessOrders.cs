@@ -18,6 +18,11 @@ internal sealed record ProgramLaunch(
 /// <param name="IsExtracted">Whether it is unpacked if it is an archive.</param>
 internal sealed record FileFetch(string Uri, string? Name, bool IsExecutable, bool IsExtracted);
 
+/// <summary>What the link of a volume leads to.</summary>
+/// <param name="Path">The file or folder.</param>
+/// <param name="IsOfHost">Whether it is the user's, and not one that the agent makes.</param>
+internal sealed record VolumeTarget(string Path, bool IsOfHost);
+
 /// <summary>What a check looks at. Without a program and a URL it connects to the port.</summary>
 /// <param name="Timeout">Real time until it fails; zero for no limit.</param>
 internal sealed record CheckTarget(TimeSpan Timeout)
@@ -35,7 +40,7 @@ internal sealed record CheckTarget(TimeSpan Timeout)
 
 internal enum ProcessSignal
 {
-    /// <summary>SIGTERM for the process and all that it has started.</summary>
+    /// <summary>SIGTERM, then SIGCONT, for the process and all that it has started.</summary>
     Terminate,
 
     /// <summary>SIGTERM for the process alone.</summary>
@@ -55,6 +60,9 @@ internal enum ProcessSignal
 internal static class WaitStatus
 {
     public const int Killed = 9;
+
+    /// <summary>Something else has reaped the process.</summary>
+    public const int Unknown = -1;
 
     private const int SignalMask = 0x7F;
     private const int CoreFlag = 0x80;
@@ -76,6 +84,9 @@ internal static class WaitStatus
 
     public static int OfExitCode(int code) => code << ExitCodeShift;
 
+    public static int OfSignal(int signal, bool hasDumpedCore) =>
+        hasDumpedCore ? signal | CoreFlag : signal;
+
     /// <summary>The exit code; null if a signal ended the process.</summary>
     public static int? ExitCodeOf(int status) =>
         SignalOf(status) == 0 ? (status >> ExitCodeShift) & ExitCodeMask : null;
@@ -83,6 +94,11 @@ internal static class WaitStatus
     /// <summary>Mesos src/common/status_utils.hpp, WSTRINGIFY.</summary>
     public static string Describe(int status)
     {
+        if (status == Unknown)
+        {
+            return "ended with an unknown status";
+        }
+
         if (ExitCodeOf(status) is { } code)
         {
             return $"exited with status {code}";
