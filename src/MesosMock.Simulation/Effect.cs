@@ -90,7 +90,14 @@ public abstract record Effect
     /// <param name="OutputBytesMax">Bytes that are kept of stdout, and of stderr.</param>
     internal sealed record StartProcess(
         long Process, ProgramLaunch Program, IReadOnlyList<FileFetch> Fetches, int OutputBytesMax)
-        : OfProcesses;
+        : OfProcesses
+    {
+        // Not public, since the digests of records cover the public properties.
+        internal IReadOnlyList<VolumeTarget> Volumes { get; init; } = [];
+
+        /// <summary>Real time for which the processes that it has started may outlive it.</summary>
+        internal TimeSpan Linger { get; init; }
+    }
 
     /// <summary>Sends a signal; a process that has ended meanwhile gets none.</summary>
     internal sealed record SignalProcess(long Process, ProcessSignal Signal) : OfProcesses;

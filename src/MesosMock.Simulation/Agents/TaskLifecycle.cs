@@ -170,7 +170,9 @@ internal sealed class TaskLifecycle(Simulator simulator)
     public void OnExit(ClusterTask task, int waitStatus)
     {
         var state = waitStatus == 0 ? TaskState.Finished : TaskState.Failed;
-        var message = $"Command {WaitStatus.Describe(waitStatus)}";
+        var message = waitStatus == WaitStatus.Unknown
+            ? "Failed to get exit status for Command"
+            : $"Command {WaitStatus.Describe(waitStatus)}";
         var status = simulator.Statuses.FromExecutor(task, state, message);
         if (task.Kill is { } kill)
         {
