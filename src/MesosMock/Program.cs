@@ -1,7 +1,21 @@
+using MesosMock.Server.Processes;
+
 if (AddressSpace.FindProblem() is { } problem)
 {
     Console.Error.WriteLine($"{CommandLineProgram.Name}: {problem}");
     return ExitCodes.Usage;
+}
+
+if (OperatingSystem.IsLinux())
+{
+    // The runtime keeps the setting that it finds when it first handles a signal.
+    Posix.ResetChildSignal();
+    var needsInit = Environment.ProcessId == 1
+        && Array.Exists(args, word => word.StartsWith("--run-tasks", StringComparison.Ordinal));
+    if (needsInit)
+    {
+        return InitProcess.Run();
+    }
 }
 
 using var signals = new ShutdownSignals(TimeProvider.System);

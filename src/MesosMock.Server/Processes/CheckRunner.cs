@@ -35,7 +35,8 @@ internal sealed class CheckRunner(ProcessTrees trees) : IDisposable
             return await check.ConfigureAwait(false);
         }
         catch (Exception error) when (error is OperationCanceledException or HttpRequestException
-            or FormatException or ArgumentException or NotSupportedException or Win32Exception)
+            or FormatException or ArgumentException or NotSupportedException or Win32Exception
+            or IOException)
         {
             // The simulator decides what a check without a result means for its task.
             return null;
@@ -65,15 +66,18 @@ internal sealed class CheckRunner(ProcessTrees trees) : IDisposable
         ProgramLaunch program, CancellationToken cancellationToken)
     {
         var tree = trees.Start(program, output: null, errors: null);
-        var status = await trees.WaitAsync(tree, cancellationToken).ConfigureAwait(false);
+        var status =
+            await trees.WaitAsync(tree, linger: null, cancellationToken).ConfigureAwait(false);
         return WaitStatus.ExitCodeOf(status);
     }
 
     private async Task<int?> GetAsync(string url, CancellationToken cancellationToken)
     {
-        using var response = await _http
-            .GetAsync(new Uri(url), HttpCompletionOption.ResponseHeadersRead, cancellationToken)
-            .ConfigureAwait(false);
+        using var response =
+            await LocalHttp.GetAsync(_http, new Uri(url), cancellationToken).ConfigureAwait(false);
+
+        // curl fails if the body hangs or is cut (src/checks/checker_process.cpp, httpCheck).
+        await response.Content.CopyToAsync(Stream.Null, cancellationToken).ConfigureAwait(false);
         return (int)response.StatusCode;
     }
 }

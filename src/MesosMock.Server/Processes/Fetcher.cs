@@ -1,4 +1,4 @@
-using System.IO.Compression;
+using System.Net;
 
 namespace MesosMock.Server.Processes;
 
@@ -8,39 +8,39 @@ internal sealed class Fetcher(ProcessTrees trees) : IDisposable
     private const UnixFileMode ExecutableMode = (UnixFileMode)0b111_101_101; // rwxr-xr-x
     private const UnixFileMode PermissionBits = (UnixFileMode)0b111_111_111; // rwxrwxrwx
 
-    private static readonly string[] TarEndings =
-        [".tar", ".tgz", ".tar.gz", ".tbz2", ".tar.bz2", ".txz", ".tar.xz"];
-
     private readonly HttpClient _http = LocalHttp.Create(isTrusting: false);
 
     /// <returns>Why it failed; null if it worked.</returns>
     public async Task<string?> FetchAsync(
-        FileFetch fetch, string sandbox, OutputFile errors, CancellationToken cancellationToken)
+        FileFetch fetch,
+        SandboxWriter sandbox,
+        OutputFile errors,
+        CancellationToken cancellationToken)
     {
         try
         {
-            var path = Path.GetFullPath(fetch.Name ?? Path.GetFileName(fetch.Uri), sandbox);
-            if (!WorkDirectory.IsBelow(sandbox, path))
-            {
-                throw new IOException("its file would not be in the sandbox");
-            }
-
-            Directory.CreateDirectory(Path.GetDirectoryName(path)!); // it is below the sandbox
-            await CopyAsync(fetch.Uri, path, cancellationToken).ConfigureAwait(false);
+            var uri = fetch.Uri.TrimStart();
+            Validate(uri);
+            var path = sandbox.PrepareFile(fetch.Name ?? Path.GetFileName(uri));
+            var copying = ToLocalPath(uri) is { } local
+                ? CopyAsync(local, path, cancellationToken)
+                : DownloadAsync(new Uri(uri), path, cancellationToken);
+            await copying.ConfigureAwait(false);
             if (fetch.IsExecutable)
             {
-                SetMode(path, ExecutableMode);
+                Posix.SetMode(path, ExecutableMode);
             }
             else if (fetch.IsExtracted)
             {
-                await ExtractAsync(path, sandbox, errors, cancellationToken).ConfigureAwait(false);
+                var extractor = new Extractor(trees, sandbox, errors);
+                await extractor.ExtractAsync(path, cancellationToken).ConfigureAwait(false);
             }
 
             return null;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException
             or HttpRequestException or InvalidDataException or ArgumentException or FormatException
-            or Win32Exception)
+            or Win32Exception or NotSupportedException)
         {
             // The task fails with this cause.
             return $"Failed to fetch '{fetch.Uri}': {error.Message}";
@@ -49,21 +49,17 @@ internal sealed class Fetcher(ProcessTrees trees) : IDisposable
 
     public void Dispose() => _http.Dispose();
 
-    /// <summary>
-    /// A volume or an archive may have put a link to a user's file at the path. That file must
-    /// keep its bytes and its mode.
-    /// </summary>
-    private static FileStream RecreateFile(string path)
+    /// <summary>src/slave/containerizer/fetcher.cpp, Fetcher::basename.</summary>
+    private static void Validate(string uri)
     {
-        File.Delete(path);
-        return File.Create(path);
-    }
-
-    private static void SetMode(string path, UnixFileMode mode)
-    {
-        if (OperatingSystem.IsLinux())
+        if (uri.AsSpan().ContainsAny('\\', '\'', '\0'))
         {
-            File.SetUnixFileMode(path, mode);
+            throw new IOException("Illegal characters in URI");
+        }
+
+        if (uri.Split("://", 2) is [_, var rest] && rest.Split('/', 2) is [_] or [_, ""])
+        {
+            throw new IOException("Malformed URI (missing path)");
         }
     }
 
@@ -89,49 +85,34 @@ internal sealed class Fetcher(ProcessTrees trees) : IDisposable
         return rest.StartsWith($"{Host}/", StringComparison.Ordinal) ? rest[Host.Length..] : rest;
     }
 
-    private async Task CopyAsync(string uri, string path, CancellationToken cancellationToken)
+    private static async Task CopyAsync(
+        string local, string path, CancellationToken cancellationToken)
     {
-        var local = ToLocalPath(uri);
-        if (local is not null && !local.StartsWith('/'))
+        if (!local.StartsWith('/'))
         {
             throw new IOException("the path is not absolute");
         }
 
-        using var source = local is null
-            ? await _http.GetStreamAsync(new Uri(uri), cancellationToken).ConfigureAwait(false)
-            : WorkDirectory.OpenRegular(local);
-        using var copy = RecreateFile(path);
+        using var source = WorkDirectory.OpenRegular(local);
+        using var copy = File.Open(path, FileMode.CreateNew);
         await source.CopyToAsync(copy, cancellationToken).ConfigureAwait(false);
-        if (local is not null && OperatingSystem.IsLinux())
+        if (OperatingSystem.IsLinux())
         {
-            SetMode(path, File.GetUnixFileMode(local) & PermissionBits);
+            Posix.SetMode(path, File.GetUnixFileMode(local) & PermissionBits);
         }
     }
 
-    private async Task ExtractAsync(
-        string path, string sandbox, OutputFile errors, CancellationToken cancellationToken)
+    private async Task DownloadAsync(Uri url, string path, CancellationToken cancellationToken)
     {
-        if (TarEndings.Any(ending => path.EndsWith(ending, StringComparison.Ordinal)))
+        using var response =
+            await LocalHttp.GetAsync(_http, url, cancellationToken).ConfigureAwait(false);
+        if (response.StatusCode != HttpStatusCode.OK)
         {
-            var program = new ProgramLaunch("tar", ["tar", "-xf", path], sandbox, []);
-            var tar = trees.Start(program, output: null, errors.Handle);
-            var status = await trees.WaitAsync(tar, cancellationToken).ConfigureAwait(false);
-            if (status != 0)
-            {
-                throw new IOException($"tar {WaitStatus.Describe(status)}");
-            }
+            var code = (int)response.StatusCode;
+            throw new IOException($"Error downloading resource, received HTTP return code {code}");
         }
-        else if (path.EndsWith(".zip", StringComparison.Ordinal))
-        {
-            await ZipFile
-                .ExtractToDirectoryAsync(path, sandbox, overwriteFiles: true, cancellationToken)
-                .ConfigureAwait(false);
-        }
-        else if (path.EndsWith(".gz", StringComparison.Ordinal))
-        {
-            using var packed = new GZipStream(File.OpenRead(path), CompressionMode.Decompress);
-            using var file = RecreateFile(Path.ChangeExtension(path, extension: null));
-            await packed.CopyToAsync(file, cancellationToken).ConfigureAwait(false);
-        }
+
+        using var copy = File.Open(path, FileMode.CreateNew);
+        await response.Content.CopyToAsync(copy, cancellationToken).ConfigureAwait(false);
     }
 }

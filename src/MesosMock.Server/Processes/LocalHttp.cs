@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
+using System.Text;
 
 namespace MesosMock.Server.Processes;
 
@@ -8,6 +9,9 @@ namespace MesosMock.Server.Processes;
 /// redirect.</summary>
 internal static class LocalHttp
 {
+    // The default of curl.
+    private const int RedirectsMax = 50;
+
     /// <param name="isTrusting">Whether it takes any certificate, as an agent's checks do.</param>
     public static HttpClient Create(bool isTrusting)
     {
@@ -15,6 +19,7 @@ internal static class LocalHttp
         {
             UseProxy = false,
             UseCookies = false,
+            AllowAutoRedirect = false,
 
             // A task that has died must not seem to answer on an old connection.
             PooledConnectionLifetime = TimeSpan.Zero,
@@ -23,6 +28,35 @@ internal static class LocalHttp
         handler.SslOptions.RemoteCertificateValidationCallback = (_, _, _, errors) =>
             isTrusting || errors == System.Net.Security.SslPolicyErrors.None;
         return new(handler) { Timeout = Timeout.InfiniteTimeSpan };
+    }
+
+    /// <summary>
+    /// Gets the head of a response as <c>curl -L</c> does. A URL's credential goes to its own
+    /// server only, and endless redirects are an error.
+    /// </summary>
+    public static async Task<HttpResponseMessage> GetAsync(
+        HttpClient client, Uri first, CancellationToken cancellationToken)
+    {
+        var url = first;
+        for (var i = 0; i <= RedirectsMax; i++)
+        {
+            var isFirstServer = url.Scheme == first.Scheme && url.Authority == first.Authority;
+            var keepsCredential = isFirstServer && url.UserInfo.Length == 0;
+            using var request = RequestOf(url, keepsCredential ? first.UserInfo : url.UserInfo);
+            var response = await client
+                .SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken)
+                .ConfigureAwait(false);
+            var isRedirect = (int)response.StatusCode is >= 300 and < 400;
+            if (!isRedirect || response.Headers.Location is not { } location)
+            {
+                return response;
+            }
+
+            response.Dispose();
+            url = new Uri(url, location);
+        }
+
+        throw new HttpRequestException($"it redirects more than {RedirectsMax} times");
     }
 
     public static bool IsLocal(IPAddress address)
@@ -60,6 +94,20 @@ internal static class LocalHttp
         }
 
         return await ConnectAsync(addresses[1..], port, cancellationToken).ConfigureAwait(false);
+    }
+
+    private static HttpRequestMessage RequestOf(Uri url, string userInfo)
+    {
+        var request = new HttpRequestMessage(HttpMethod.Get, url);
+        request.Headers.Accept.ParseAdd("*/*");
+        if (userInfo.Length > 0)
+        {
+            var credential = userInfo.Contains(':') ? userInfo : $"{userInfo}:";
+            var bytes = Encoding.UTF8.GetBytes(Uri.UnescapeDataString(credential));
+            request.Headers.Authorization = new("Basic", Convert.ToBase64String(bytes));
+        }
+
+        return request;
     }
 
     private static async ValueTask<Stream> OpenLocalStreamAsync(

@@ -16,15 +16,19 @@ internal sealed class OutputFile : IAsyncDisposable
 
     private readonly FileStream _file;
     private readonly AnonymousPipeServerStream _pipe;
-    private readonly CancellationTokenSource _drainTimeout = new();
-    private readonly Task _copying;
+    private CancellationTokenSource _stop = new();
+    private Task _copying;
+
+    // Negative once the limit is exceeded.
+    private int _bytesLeft;
 
     /// <exception cref="IOException">The file cannot be made.</exception>
     public OutputFile(string path, int bytesMax)
     {
         _file = new(path, FileMode.Append, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
         _pipe = new(PipeDirection.In);
-        _copying = CopyAsync(bytesMax);
+        _bytesLeft = bytesMax;
+        _copying = CopyAsync();
     }
 
     /// <summary>The end of the pipe that programs get.</summary>
@@ -33,27 +37,41 @@ internal sealed class OutputFile : IAsyncDisposable
     /// <summary>Adds a line of the agent.</summary>
     public void WriteLine(string line) => WriteOrDrop(Encoding.UTF8.GetBytes($"{line}\n"));
 
+    /// <summary>Writes what is in the pipe now, while programs may still have it open.</summary>
+    public async Task FlushAsync()
+    {
+        await _stop.CancelAsync().ConfigureAwait(false);
+        await _copying.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _stop.Dispose();
+        _stop = new();
+
+        var unread = new byte[Posix.CountUnread(_pipe.SafePipeHandle)];
+        await _pipe.ReadExactlyAsync(unread).ConfigureAwait(false);
+        await SwitchToThreadPool();
+        WriteWithinLimit(unread);
+        _copying = CopyAsync();
+    }
+
     /// <summary>Writes what is left in the pipe, and closes the file.</summary>
     public async ValueTask DisposeAsync()
     {
         _pipe.DisposeLocalCopyOfClientHandle();
-        _drainTimeout.CancelAfter(DrainTime);
+        _stop.CancelAfter(DrainTime);
         await _copying.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await _pipe.DisposeAsync().ConfigureAwait(false);
         await _file.DisposeAsync().ConfigureAwait(false);
-        _drainTimeout.Dispose();
+        _stop.Dispose();
     }
 
     private static ConfiguredTaskAwaitable SwitchToThreadPool() =>
         Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
 
-    private async Task CopyAsync(long bytesLeft)
+    private async Task CopyAsync()
     {
         var buffer = new byte[16 * 1024];
-        var isOverLimit = false;
         while (true)
         {
-            var count = await _pipe.ReadAsync(buffer, _drainTimeout.Token).ConfigureAwait(false);
+            var count = await _pipe.ReadAsync(buffer, _stop.Token).ConfigureAwait(false);
             if (count == 0)
             {
                 return;
@@ -61,22 +79,22 @@ internal sealed class OutputFile : IAsyncDisposable
 
             // The read may complete on the thread of the sockets, which a disk must not block.
             await SwitchToThreadPool();
-            if (isOverLimit)
-            {
-                continue;
-            }
+            WriteWithinLimit(buffer.AsSpan(0, count));
+        }
+    }
 
-            if (count <= bytesLeft)
-            {
-                WriteOrDrop(buffer.AsSpan(0, count));
-                bytesLeft -= count;
-            }
-            else
-            {
-                WriteOrDrop(buffer.AsSpan(0, (int)bytesLeft));
-                WriteLine("\nMesosMock drops the rest; see [run_tasks] max_output_bytes");
-                isOverLimit = true;
-            }
+    private void WriteWithinLimit(ReadOnlySpan<byte> bytes)
+    {
+        if (_bytesLeft < 0)
+        {
+            return;
+        }
+
+        WriteOrDrop(bytes[..Math.Min(bytes.Length, _bytesLeft)]);
+        _bytesLeft -= bytes.Length;
+        if (_bytesLeft < 0)
+        {
+            WriteLine("\nMesosMock drops the rest; see [run_tasks] max_output_bytes");
         }
     }
 

@@ -9,6 +9,10 @@ namespace MesosMock.Server.Processes;
 /// </summary>
 internal static partial class Posix
 {
+    public const int SignalNone = 0;
+    public const int SignalHangUp = 1;
+    public const int SignalInterrupt = 2;
+    public const int SignalQuit = 3;
     public const int SignalKill = 9;
     public const int SignalTerminate = 15;
     public const int SignalContinue = 18;
@@ -26,6 +30,12 @@ internal static partial class Posix
     private const int ReadAndWrite = 2; // O_RDWR
     private const int Interrupted = 4; // EINTR
     private const int ById = 1; // P_PID
+    private const int SignalChild = 17;
+    private const int DefaultHandler = 0; // SIG_DFL
+    private const int MayExecute = 1; // X_OK
+    private const int UnreadBytes = 0x541B; // FIONREAD
+    private const int ChildExited = 1; // CLD_EXITED
+    private const int ChildDumped = 3; // CLD_DUMPED
 
     // WEXITED and WNOWAIT.
     private const int ExitedAndKept = 4 | 0x0100_0000;
@@ -64,6 +74,8 @@ internal static partial class Posix
                 }
             }
 
+            CloseOtherDescriptors(actions);
+
             // In C, the lists of arguments and of variables end with a null pointer.
             Check(PosixSpawn(
                 out var id,
@@ -85,7 +97,8 @@ internal static partial class Posix
     /// Waits on a thread of its own until a child has exited. The child stays a zombie until
     /// <see cref="Reap"/>, so that its id is not given to another process.
     /// </summary>
-    public static Task WaitAsync(int id) => Task.Factory.StartNew(
+    /// <returns>Its wait status; null if something else has reaped it.</returns>
+    public static Task<int?> WaitAsync(int id) => Task.Factory.StartNew(
         () => WaitForExit(id),
         CancellationToken.None,
         TaskCreationOptions.LongRunning | TaskCreationOptions.RunContinuationsAsynchronously,
@@ -101,6 +114,34 @@ internal static partial class Posix
 
     /// <summary>Sends a signal. A process that is gone, or of another user, gets none.</summary>
     public static void Signal(int id, int signal) => _ = Kill(id, signal);
+
+    /// <summary>Stops ignoring SIGCHLD, which makes Linux discard exit statuses.</summary>
+    public static void ResetChildSignal() => _ = SetHandler(SignalChild, DefaultHandler);
+
+    public static void SetMode(string path, UnixFileMode mode)
+    {
+        if (OperatingSystem.IsLinux())
+        {
+            File.SetUnixFileMode(path, mode);
+        }
+    }
+
+    public static bool IsExecutable(string path) =>
+        File.Exists(path) && Access(path, MayExecute) == 0;
+
+    /// <summary>The number of bytes that wait in a pipe.</summary>
+    public static int CountUnread(SafePipeHandle pipe) =>
+        ControlDevice((int)pipe.DangerousGetHandle(), UnreadBytes, out var count) == 0 ? count : 0;
+
+    /// <summary>Moves a file of any type. A link is moved or replaced, never followed.</summary>
+    /// <exception cref="IOException">It cannot be moved.</exception>
+    public static void Move(string from, string to)
+    {
+        if (Rename(from, to) != 0)
+        {
+            throw new IOException($"{to}: {Marshal.GetLastPInvokeErrorMessage()}");
+        }
+    }
 
     /// <summary>A path without symbolic links; null if it leads nowhere. Other systems
     /// than Linux have no sandboxes, and get the path back.</summary>
@@ -122,16 +163,43 @@ internal static partial class Posix
         return text;
     }
 
-    private static void WaitForExit(int id)
+    private static void CloseOtherDescriptors(nint actions)
+    {
+        try
+        {
+            Check(AddCloseFrom(actions, StandardStreams));
+        }
+        catch (EntryPointNotFoundException)
+        {
+            // musl, and glibc before 2.34, close descriptors only one by one.
+            var descriptors = Directory.GetFileSystemEntries("/proc/self/fd")
+                .Select(path => int.Parse(Path.GetFileName(path)));
+            foreach (var descriptor in descriptors.Where(number => number >= StandardStreams))
+            {
+                Check(AddClose(actions, descriptor));
+            }
+        }
+    }
+
+    private static int? WaitForExit(int id)
     {
         var info = new byte[StructureSize];
-        bool isInterruptedBySignal;
-        do
+        while (WaitWithoutReaping(ById, id, info, ExitedAndKept) < 0)
         {
-            var hasFailed = WaitWithoutReaping(ById, id, info, ExitedAndKept) < 0;
-            isInterruptedBySignal = hasFailed && Marshal.GetLastPInvokeError() == Interrupted;
+            if (Marshal.GetLastPInvokeError() != Interrupted)
+            {
+                return null;
+            }
         }
-        while (isInterruptedBySignal);
+
+        // si_code and si_status of siginfo_t.
+        const int CodeOffset = 8;
+        var statusOffset = Environment.Is64BitProcess ? 24 : 20;
+        var code = BitConverter.ToInt32(info, CodeOffset);
+        var status = BitConverter.ToInt32(info, statusOffset);
+        return code == ChildExited
+            ? WaitStatus.OfExitCode(status)
+            : WaitStatus.OfSignal(status, hasDumpedCore: code == ChildDumped);
     }
 
     private static void Check(int error)
@@ -167,6 +235,12 @@ internal static partial class Posix
         StringMarshalling = StringMarshalling.Utf8)]
     private static partial int AddChangeDirectory(nint actions, string path);
 
+    [LibraryImport(Library, EntryPoint = "posix_spawn_file_actions_addclosefrom_np")]
+    private static partial int AddCloseFrom(nint actions, int first);
+
+    [LibraryImport(Library, EntryPoint = "posix_spawn_file_actions_addclose")]
+    private static partial int AddClose(nint actions, int descriptor);
+
     [LibraryImport(Library, EntryPoint = "posix_spawnattr_init")]
     private static partial int InitializeAttributes(nint attributes);
 
@@ -190,6 +264,22 @@ internal static partial class Posix
 
     [LibraryImport(Library, EntryPoint = "waitpid")]
     private static partial int Wait(int id, out int status, int options);
+
+    [LibraryImport(Library, EntryPoint = "signal")]
+    private static partial nint SetHandler(int signal, nint handler);
+
+    [LibraryImport(Library, EntryPoint = "access", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int Access(string path, int mode);
+
+    [LibraryImport(Library, EntryPoint = "ioctl")]
+    private static partial int ControlDevice(int descriptor, nuint request, out int result);
+
+    [LibraryImport(
+        Library,
+        EntryPoint = "rename",
+        SetLastError = true,
+        StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int Rename(string from, string to);
 
     [LibraryImport(Library, EntryPoint = "kill")]
     private static partial int Kill(int id, int signal);

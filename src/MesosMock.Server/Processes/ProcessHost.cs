@@ -113,17 +113,20 @@ internal sealed class ProcessHost : IAsyncDisposable
             {
                 var job = new Job();
                 _jobs[number] = job;
-                job.Done = Task.Run(() => PostResultAsync(number, loop, startWork(job)));
+                job.Done = Task.Run(() => PostResultAsync(number, job, loop, startWork(job)));
             }
         }
     }
 
-    private async Task PostResultAsync(long number, ClusterLoop loop, Task<Command> work)
+    private async Task PostResultAsync(long number, Job job, ClusterLoop loop, Task<Command> work)
     {
         try
         {
             var result = await work.ConfigureAwait(false);
-            await PostAsync(loop, result).ConfigureAwait(false);
+            if (!job.IsEndPosted)
+            {
+                await PostAsync(loop, result).ConfigureAwait(false);
+            }
         }
         catch (Exception error)
         {
@@ -140,19 +143,24 @@ internal sealed class ProcessHost : IAsyncDisposable
 
     private void Signal(Job job, ProcessSignal signal)
     {
-        if (signal == ProcessSignal.Kill)
+        if (signal == ProcessSignal.Kill || job.Tree is not { } tree)
         {
+            // SIGTERM ends a fetch, too. Only a process that has started can be paused.
             job.Kill.Cancel();
+            return;
         }
-        else if (job.Tree is { } tree)
+
+        var number = signal switch
         {
-            var number = signal switch
-            {
-                ProcessSignal.Pause => Posix.SignalStop,
-                ProcessSignal.Resume => Posix.SignalContinue,
-                _ => Posix.SignalTerminate,
-            };
-            _trees.Signal(tree, number, isForAll: signal != ProcessSignal.TerminateFirst);
+            ProcessSignal.Pause => Posix.SignalStop,
+            ProcessSignal.Resume => Posix.SignalContinue,
+            _ => Posix.SignalTerminate,
+        };
+        _trees.Signal(tree, number, isForAll: signal != ProcessSignal.TerminateFirst);
+        if (signal == ProcessSignal.Terminate)
+        {
+            // stout/os/posix/killtree.hpp: a stopped process has to run to take its signal.
+            _trees.Signal(tree, Posix.SignalContinue);
         }
     }
 
@@ -169,10 +177,7 @@ internal sealed class ProcessHost : IAsyncDisposable
         {
             Directory.CreateSandbox(sandbox);
             var end = await RunInSandboxAsync(start, job, loop).ConfigureAwait(false);
-            var hasFailed = WaitStatus.ExitCodeOf(end.Status) is > 0;
-            return hasFailed
-                ? end with { LastError = TaskOutputs.ReadLastError(Directory, sandbox) }
-                : end;
+            return WithLastError(end, sandbox);
         }
         catch (OperationCanceledException)
         {
@@ -205,10 +210,19 @@ internal sealed class ProcessHost : IAsyncDisposable
         await using var closingOutput = output.ConfigureAwait(false);
         var errors = new OutputFile($"{sandbox}/stderr", start.OutputBytesMax);
         await using var closingErrors = errors.ConfigureAwait(false);
+        if (FindVolumeProblem(start.Volumes) is { } problem)
+        {
+            return new(start.Process, Status: 0, problem);
+        }
+
+        var ownVolumes = start.Volumes.Where(volume => !volume.IsOfHost)
+            .Select(volume => Directory.Resolve(volume.Path))
+            .OfType<string>();
+        var writer = new SandboxWriter(sandbox, [.. ownVolumes]);
         foreach (var fetch in start.Fetches)
         {
             var failure =
-                await _fetcher.FetchAsync(fetch, sandbox, errors, kill).ConfigureAwait(false);
+                await _fetcher.FetchAsync(fetch, writer, errors, kill).ConfigureAwait(false);
             if (failure is not null)
             {
                 kill.ThrowIfCancellationRequested();
@@ -227,8 +241,46 @@ internal sealed class ProcessHost : IAsyncDisposable
             return new Command.ProcessEnded(start.Process, WaitStatus.OfExitCode(1));
         }
 
-        var status = await _trees.WaitAsync(job.Tree, kill).ConfigureAwait(false);
+        Func<int, Task>? linger = start.Linger > TimeSpan.Zero ? PostEndAndLingerAsync : null;
+        var status = await _trees.WaitAsync(job.Tree, linger, kill).ConfigureAwait(false);
         return new Command.ProcessEnded(start.Process, status);
+
+        async Task PostEndAndLingerAsync(int waitStatus)
+        {
+            await Task.WhenAll(output.FlushAsync(), errors.FlushAsync()).ConfigureAwait(false);
+            var end = new Command.ProcessEnded(start.Process, waitStatus);
+            await PostAsync(loop, WithLastError(end, sandbox)).ConfigureAwait(false);
+            job.IsEndPosted = true;
+            await Task.Delay(start.Linger, TimeProvider.System, kill)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    /// <summary>src/slave/containerizer/mesos/isolators/volume/host_path.cpp, prepare.</summary>
+    private static string? FindVolumeProblem(IEnumerable<VolumeTarget> volumes)
+    {
+        foreach (var (path, _) in volumes.Where(volume => volume.IsOfHost))
+        {
+            if (!path.StartsWith('/'))
+            {
+                return $"Path '{path}' in HOST_PATH volume is not absolute";
+            }
+
+            if (Posix.RealPath(path) is null)
+            {
+                return $"Path '{path}' in HOST_PATH volume does not exist";
+            }
+        }
+
+        return null;
+    }
+
+    private Command.ProcessEnded WithLastError(Command.ProcessEnded end, string sandbox)
+    {
+        var hasFailed = WaitStatus.ExitCodeOf(end.Status) is > 0;
+        return hasFailed
+            ? end with { LastError = TaskOutputs.ReadLastError(Directory, sandbox) }
+            : end;
     }
 
     /// <summary>
@@ -258,5 +310,9 @@ internal sealed class ProcessHost : IAsyncDisposable
 
         /// <summary>The process; null until it is started, and for a check.</summary>
         public ProcessTrees.Tree? Tree { get; set; }
+
+        /// <summary>Whether its end was posted while processes that it has started ran on.
+        /// </summary>
+        public bool IsEndPosted { get; set; }
     }
 }

@@ -15,6 +15,7 @@ internal sealed class ProcessTrees : IAsyncDisposable
     private const string MarkName = "MESOSMOCK_PROCESS";
 
     private const int NoSuchFile = 2; // ENOENT
+    private const int UnknownFormat = 8; // ENOEXEC
 
     // A program that forks faster than it is killed is left to the guard.
     private const int KillRoundsMax = 100;
@@ -65,8 +66,7 @@ internal sealed class ProcessTrees : IAsyncDisposable
         variables[MarkName] = mark[valueStart..];
         var file = Find(program.File, variables["PATH"], program.Directory);
         var complete = program with { File = file, Environment = [.. variables] };
-        SafePipeHandle? noInput = null;
-        var processId = Posix.Spawn(complete, noInput, output, errors);
+        var processId = Spawn(complete, output, errors);
         var tree = new Tree(processId, mark);
         _bySession[tree.Id] = tree;
         if (!_guard.TryAdd(tree.Id))
@@ -97,40 +97,48 @@ internal sealed class ProcessTrees : IAsyncDisposable
 
     /// <summary>Waits until a program has exited, and kills what it has left behind.</summary>
     /// <param name="tree">The program.</param>
+    /// <param name="linger">Gets the wait status if processes are left, and delays their kill; null
+    /// to kill them at once.</param>
     /// <param name="kill">Kills it.</param>
     /// <returns>Its wait status.</returns>
-    public async Task<int> WaitAsync(Tree tree, CancellationToken kill)
+    public async Task<int> WaitAsync(Tree tree, Func<int, Task>? linger, CancellationToken kill)
     {
+        int? status = null;
         try
         {
             using var killer = kill.Register(() => Signal(tree, Posix.SignalKill));
-            await Posix.WaitAsync(tree.Id).ConfigureAwait(false);
+            status = await Posix.WaitAsync(tree.Id).ConfigureAwait(false);
         }
         catch (TaskSchedulerException)
         {
             // Tasks have used up the threads of this user. The program is killed below.
         }
 
-        Task killing;
-        lock (_requestsLock)
+        if (linger is null || status is null || kill.IsCancellationRequested)
         {
-            Signal(tree, Posix.SignalKill);
-            killing = _lastBatch;
+            await SignalAsync(tree, Posix.SignalKill).ConfigureAwait(false);
+        }
+        else if (await HasLivingMembersAsync(tree).ConfigureAwait(false))
+        {
+            await linger(status.Value).ConfigureAwait(false);
+            await SignalAsync(tree, Posix.SignalKill).ConfigureAwait(false);
         }
 
-        await killing.ConfigureAwait(false);
         _guard.Remove(tree.Id);
         lock (tree.Reaping)
         {
             _bySession.TryRemove(tree.Id, out _);
-            return Posix.Reap(tree.Id) ?? WaitStatus.Killed;
+            return Posix.Reap(tree.Id) ?? status ?? WaitStatus.Unknown;
         }
     }
 
     /// <summary>Call it when all programs were waited for.</summary>
     public ValueTask DisposeAsync() => _guard.DisposeAsync();
 
-    /// <summary>Looks for a file as <c>execvp</c> does.</summary>
+    /// <summary>
+    /// Looks for a file in the sandbox, and then as <c>execvp</c> does
+    /// (src/slave/containerizer/mesos/launch.cpp, MesosContainerizerLaunch::execute).
+    /// </summary>
     private static string Find(string file, string searchPath, string directory)
     {
         if (file.Contains('/'))
@@ -138,8 +146,47 @@ internal sealed class ProcessTrees : IAsyncDisposable
             return file;
         }
 
-        var paths = searchPath.Split(':').Select(folder => Path.Combine(directory, folder, file));
-        return paths.FirstOrDefault(File.Exists) ?? throw new Win32Exception(NoSuchFile);
+        string[] folders = [directory, .. searchPath.Split(':')];
+        var paths = Array.ConvertAll(folders, folder => Path.Combine(directory, folder, file));
+
+        // A file that is not executable comes last, and its start fails with "Permission denied".
+        return Array.Find(paths, Posix.IsExecutable)
+            ?? Array.Find(paths, File.Exists)
+            ?? throw new Win32Exception(NoSuchFile);
+    }
+
+    private static int Spawn(ProgramLaunch program, SafePipeHandle? output, SafePipeHandle? errors)
+    {
+        SafePipeHandle? noInput = null;
+        try
+        {
+            return Posix.Spawn(program, noInput, output, errors);
+        }
+        catch (Win32Exception error) when (error.NativeErrorCode == UnknownFormat)
+        {
+            // execvp takes such a file for a script without "#!".
+            var shell = program with
+            {
+                File = "/bin/sh",
+                Arguments = ["/bin/sh", program.File, .. program.Arguments.Skip(1)],
+            };
+            return Posix.Spawn(shell, noInput, output, errors);
+        }
+    }
+
+    private async Task<bool> HasLivingMembersAsync(Tree tree)
+    {
+        await SignalAsync(tree, Posix.SignalNone).ConfigureAwait(false);
+        return tree.HasLivingMembers;
+    }
+
+    private Task SignalAsync(Tree tree, int signal)
+    {
+        lock (_requestsLock)
+        {
+            Signal(tree, signal);
+            return _lastBatch;
+        }
     }
 
     private async Task SendBatchAfterAsync(Task previousBatch)
@@ -182,6 +229,8 @@ internal sealed class ProcessTrees : IAsyncDisposable
             {
                 return false;
             }
+
+            tree.HasLivingMembers = members.Any();
 
             // The session's leader is first. Otherwise a shell might see its child end, and exit.
             var targets = isForAll ? members.Prepend(tree.Id) : [tree.Id];
@@ -246,6 +295,9 @@ internal sealed class ProcessTrees : IAsyncDisposable
         public int Id => id;
 
         public string Mark => mark;
+
+        /// <summary>Whether its last signal has found a process that was alive.</summary>
+        public bool HasLivingMembers { get; set; }
 
         /// <summary>Held to signal and to reap, since a reaped id may be used again.</summary>
         public Lock Reaping { get; } = new();

@@ -260,6 +260,42 @@ public sealed class RealTaskTests
     }
 
     [Fact]
+    public void A_restart_drops_the_task_of_an_executor_that_is_still_starting()
+    {
+        StartExecutor();
+        _cluster.Act("agents restart all --down 5s");
+        _cluster.Advance(seconds: 6);
+
+        Subscribe();
+
+        Assert.Equal(("Dropped", TaskStatusReason.AgentRestarted), (States, Last.Reason));
+        Assert.DoesNotContain(Events, sent => sent.Launch is not null);
+    }
+
+    [Fact]
+    public void A_pod_runs_only_when_all_its_tasks_are_launched()
+    {
+        LaunchGroup(ExecutorInfoType.Default);
+        Apply(new Command.ProcessEnded(1, 0));
+        var before = States;
+
+        Apply(new Command.ProcessStarted(2, 4712));
+
+        Assert.Equal("Starting Starting", before);
+        Assert.Equal("Starting Starting Running Running Finished", States);
+    }
+
+    [Fact]
+    public void A_lost_exit_status_is_not_called_a_signal()
+    {
+        RunCommand();
+
+        Apply(new Command.ProcessEnded(1, WaitStatus.Unknown));
+
+        Assert.Equal("Failed to get exit status for Command", Last.Message);
+    }
+
+    [Fact]
     public void A_launch_that_a_broken_stream_has_lost_is_dropped()
     {
         RunExecutor();
@@ -445,7 +481,7 @@ public sealed class RealTaskTests
         Assert.Single(_cluster.Cluster.View.Stories).Steps,
         step => step.IsCaused && step.Text.Contains(words, StringComparison.Ordinal));
 
-    private void LaunchGroup()
+    private void LaunchGroup(ExecutorInfoType type = ExecutorInfoType.Custom)
     {
         Start();
         var offer = _framework.Offers.Last();
@@ -456,7 +492,8 @@ public sealed class RealTaskTests
             {
                 Executor = Custom with
                 {
-                    Type = ExecutorInfoType.Custom,
+                    Type = type,
+                    Command = type == ExecutorInfoType.Custom ? Custom.Command : null,
                     FrameworkId = _framework.Id,
                     Resources = TestFramework.ResourcesOf("cpus:0.1;mem:32;disk:32"),
                 },
@@ -466,6 +503,7 @@ public sealed class RealTaskTests
                 },
             },
         });
+        _cluster.Advance(seconds: 0);
         Apply(new Command.ProcessStarted(1, 4711));
     }
 

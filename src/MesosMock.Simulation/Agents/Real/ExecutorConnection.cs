@@ -91,6 +91,11 @@ internal sealed class ExecutorConnection(
             IsRegistered = false;
             _isRecovering = true;
             simulator.Timers.Cancel(_timeout);
+            foreach (var given in _tasks)
+            {
+                given.IsForgotten = !given.IsSent;
+            }
+
             return;
         }
 
@@ -266,17 +271,18 @@ internal sealed class ExecutorConnection(
             var task = given.Task;
             var isUnanswered = given is { IsSent: true, HasReported: false };
             var wasLaunchLost = isUnanswered && !received.Contains(task.Id);
-            if (given.IsQueued && task.Stage == TaskStage.Staging)
-            {
-                given.IsQueued = false;
-                simulator.Timers.Set(task.StageTimer, simulator.Now);
-            }
-            else if (wasLaunchLost && task.Stage == TaskStage.Starting)
+            var isForgotten = given.IsForgotten && task.Stage <= TaskStage.Starting;
+            if (isForgotten || (wasLaunchLost && task.Stage == TaskStage.Starting))
             {
                 _tasks.Remove(task.Id);
                 var state = task.Framework.StateFor(TaskState.Dropped);
                 var drop = simulator.Reasons.StatusOf(task, state, TaskStatusReason.AgentRestarted);
                 simulator.TaskLifecycle.Finish(task, drop);
+            }
+            else if (given.IsQueued && task.Stage == TaskStage.Staging)
+            {
+                given.IsQueued = false;
+                simulator.Timers.Set(task.StageTimer, simulator.Now);
             }
         }
     }
@@ -497,6 +503,9 @@ internal sealed class ExecutorConnection(
 
         /// <summary>Whether its LAUNCH was sent; the executor may have missed it.</summary>
         public bool IsSent { get; set; }
+
+        /// <summary>Whether the agent restarted before the LAUNCH. It keeps no TaskInfo.</summary>
+        public bool IsForgotten { get; set; }
 
         public bool HasReported { get; set; }
 

@@ -16,7 +16,7 @@ internal sealed class HostProcesses(Simulator simulator)
     }
 
     /// <summary>Starts a process, or notes in it why that fails.</summary>
-    public void Start(RealProcess process)
+    public void Start(RealProcess process, IReadOnlyList<VolumeTarget> volumes)
     {
         var options = simulator.Options.RealTasks;
         var launch = new ProcessLaunch(process, simulator);
@@ -32,8 +32,9 @@ internal sealed class HostProcesses(Simulator simulator)
         else
         {
             _running.Add(process.Number, process);
-            simulator.Emit(new Effect.StartProcess(
-                process.Number, launch.Program, launch.Fetches, options.OutputBytesMax));
+            var start = new Effect.StartProcess(
+                process.Number, launch.Program, launch.Fetches, options.OutputBytesMax);
+            simulator.Emit(start with { Volumes = volumes, Linger = launch.Linger });
         }
 
         process.Changed();
@@ -56,6 +57,12 @@ internal sealed class HostProcesses(Simulator simulator)
         simulator.Journal.NoteProcess(process, $"{process.Name} gets {signalName}");
         process.Cause = signal == ProcessSignal.Resume ? NoCause : simulator.Timers.Cause;
         simulator.Emit(new Effect.SignalProcess(process.Number, signal));
+        if (signal == ProcessSignal.Terminate && process.IsPaused)
+        {
+            simulator.Timers.Cancel(process.PauseEnd);
+            process.IsPaused = false;
+            process.Changed();
+        }
     }
 
     /// <summary>Sends SIGKILL after a grace period.</summary>

@@ -30,6 +30,14 @@ internal sealed class ProcessLaunch
             uri => new FileFetch(uri.Value, uri.OutputFile, uri.Executable ?? false, uri.Extract)),
     ];
 
+    /// <summary>
+    /// The command executor, and so its container, outlives the command by a second. Over HTTP it
+    /// only waits for the agent's acknowledgement (src/launcher/executor.cpp, reaped).
+    /// </summary>
+    public TimeSpan Linger => _task.Executor is null && !_task.Agent.HasHttpCommandExecutor
+        ? TimeSpan.FromSeconds(1)
+        : TimeSpan.Zero;
+
     /// <summary>Why an agent would not start it (src/secret/resolver.cpp); null if it would.
     /// </summary>
     public string? Problem

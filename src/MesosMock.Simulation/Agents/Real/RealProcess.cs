@@ -36,6 +36,9 @@ internal sealed class RealProcess(long number, ClusterTask first)
     /// <summary>Fails a command whose URIs take too long; null for an executor.</summary>
     public Timer? StartTimeout { get; set; }
 
+    /// <summary>Whether its task stays TASK_STARTING until its whole group is launched.</summary>
+    public bool AwaitsGroup { get; set; }
+
     public bool IsPaused { get; set; }
 
     /// <summary>Ends a pause; null unless the pause has an end.</summary>

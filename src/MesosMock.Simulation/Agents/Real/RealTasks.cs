@@ -87,12 +87,22 @@ internal sealed class RealTasks(Simulator simulator)
             return;
         }
 
-        Volumes.Link(process.First);
-        Host.Start(process);
+        var task = process.First;
+        var volumes = Volumes.Link(task);
+        Host.Start(process, volumes);
         if (process.IsCommand)
         {
-            process.StartTimeout = new StartTimeout(process.First);
+            process.StartTimeout = new StartTimeout(task);
             Host.SetRealTimer(process.StartTimeout, process.Agent.ExecutorRegistrationTimeout);
+        }
+
+        if (task is { Executor.IsDefault: true, Stage: TaskStage.Staging })
+        {
+            // The default executor reports TASK_STARTING before any fetch, and TASK_RUNNING after
+            // the last (src/launcher/default_executor.cpp, _launchGroup and __launchGroup).
+            simulator.TaskLifecycle.ReportStarting(task);
+            simulator.Timers.Cancel(task.StageTimer);
+            process.AwaitsGroup = true;
         }
     }
 
@@ -155,6 +165,10 @@ internal sealed class RealTasks(Simulator simulator)
         if (started.Connection is { Executor: var executor })
         {
             executor.Container = started.WithId(executor.Container);
+        }
+        else if (started.AwaitsGroup)
+        {
+            task.Container = started.WithId(task.Container);
         }
         else if (task.Stage == TaskStage.Staging && task.Kill is null && !isExecutorClosed)
         {
@@ -346,6 +360,20 @@ internal sealed class RealTasks(Simulator simulator)
             return ProcessUse.Over;
         }
 
+        var hasEndedUnstarted = process is { Id: null, IsRunning: false };
+        var isStarting = task is { Stage: TaskStage.Starting, Kill: null };
+        if (process.AwaitsGroup && isStarting && !hasEndedUnstarted)
+        {
+            var group = task.Group ?? [task];
+            if (group.Any(IsLaunching))
+            {
+                return ProcessUse.InUse;
+            }
+
+            process.AwaitsGroup = false;
+            simulator.TaskLifecycle.Advance(task);
+        }
+
         if (process.Status is { } end)
         {
             simulator.TaskLifecycle.OnExit(task, end);
@@ -354,6 +382,9 @@ internal sealed class RealTasks(Simulator simulator)
 
         return ProcessUse.InUse;
     }
+
+    private static bool IsLaunching(ClusterTask task) =>
+        task.Stage != TaskStage.Ended && task.Process is { Id: null };
 
     /// <summary>A command's executor registers only when the URIs are fetched.</summary>
     private sealed class StartTimeout(ClusterTask task) : Timer

@@ -22,20 +22,22 @@ internal sealed class SandboxVolumes(Simulator simulator)
     }
 
     /// <summary>Links what a task and its executor ask for, before the task is started.</summary>
-    public void Link(ClusterTask task)
+    /// <returns>What the links of the volumes lead to.</returns>
+    public List<VolumeTarget> Link(ClusterTask task)
     {
+        var targets = new List<VolumeTarget>();
         var parent = ProcessLaunch.ExecutorSandboxOf(task, simulator);
         var sandbox = ProcessLaunch.SandboxOf(task, simulator);
         if (task.Executor is { } executor)
         {
-            LinkPersistentVolumes(task.Agent, executor.Info.Resources, parent);
-            LinkContainerVolumes(executor.Info.Container, sandbox: parent, parent);
+            targets.AddRange(LinkPersistentVolumes(task.Agent, executor.Info.Resources, parent));
+            targets.AddRange(LinkContainerVolumes(executor.Info.Container, parent, parent));
         }
 
-        LinkPersistentVolumes(task.Agent, task.Info.Resources, sandbox);
+        targets.AddRange(LinkPersistentVolumes(task.Agent, task.Info.Resources, sandbox));
         if (task.Executor is null or { IsDefault: true })
         {
-            LinkContainerVolumes(task.Info.Container, sandbox, parent);
+            targets.AddRange(LinkContainerVolumes(task.Info.Container, sandbox, parent));
         }
 
         var isNested = sandbox != parent;
@@ -44,6 +46,8 @@ internal sealed class SandboxVolumes(Simulator simulator)
             // src/launcher/default_executor.cpp, __launchGroup.
             simulator.Emit(new Effect.LinkDirectory($"{parent}/tasks/{task.Id.Value}", sandbox));
         }
+
+        return targets;
     }
 
     /// <summary>Deletes the data of persistent volumes that were destroyed.</summary>
@@ -75,8 +79,10 @@ internal sealed class SandboxVolumes(Simulator simulator)
         return true;
     }
 
-    private void LinkPersistentVolumes(Agent agent, Repeated<Resource> resources, string sandbox)
+    private List<VolumeTarget> LinkPersistentVolumes(
+        Agent agent, Repeated<Resource> resources, string sandbox)
     {
+        var targets = new List<VolumeTarget>();
         foreach (var resource in WireResources.Upgrade(resources, RoleNames.Star))
         {
             if (resource.Disk?.Volume is { } volume && DirectoryOf(agent, resource) is { } data)
@@ -87,12 +93,17 @@ internal sealed class SandboxVolumes(Simulator simulator)
                 }
 
                 simulator.Emit(new Effect.LinkDirectory($"{sandbox}/{volume.ContainerPath}", data));
+                targets.Add(new VolumeTarget(data, IsOfHost: false));
             }
         }
+
+        return targets;
     }
 
-    private void LinkContainerVolumes(ContainerInfo? container, string sandbox, string parent)
+    private List<VolumeTarget> LinkContainerVolumes(
+        ContainerInfo? container, string sandbox, string parent)
     {
+        var targets = new List<VolumeTarget>();
         foreach (var volume in container?.Volumes ?? [])
         {
             var source = volume.Source;
@@ -102,7 +113,11 @@ internal sealed class SandboxVolumes(Simulator simulator)
                 : sandbox;
             var target = path.StartsWith('/') ? path : $"{root}/{path}";
             simulator.Emit(new Effect.LinkDirectory($"{sandbox}/{volume.ContainerPath}", target));
+            var isOfHost = source?.HostPath is not null || path.StartsWith('/');
+            targets.Add(new VolumeTarget(isOfHost ? path : target, isOfHost));
         }
+
+        return targets;
     }
 
     /// <summary>Where the data of a persistent volume is; null for another resource.</summary>

@@ -1,0 +1,87 @@
+namespace MesosMock.Server.Processes;
+
+/// <summary>
+/// Places fetched files. Volumes and archives put links into a sandbox, and nothing is written
+/// through one that leads to the user's files.
+/// </summary>
+/// <param name="sandbox">Its path without symbolic links.</param>
+/// <param name="volumes">The real paths of its volumes that the agent has made.</param>
+internal sealed class SandboxWriter(string sandbox, IReadOnlyList<string> volumes)
+{
+    private const UnixFileMode OwnerAll =
+        UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
+
+    /// <summary>Makes the folder of a new file, and removes a file or link of its name.</summary>
+    /// <returns>The full path.</returns>
+    /// <exception cref="IOException">It would be outside the sandbox.</exception>
+    public string PrepareFile(string name)
+    {
+        var path = Path.GetFullPath(name, sandbox);
+        if (!WorkDirectory.IsBelow(sandbox, path))
+        {
+            throw new IOException("its file would not be in the sandbox");
+        }
+
+        var folder = Path.GetDirectoryName(path)!; // it is below the sandbox
+        Confine(folder);
+        Directory.CreateDirectory(folder);
+        File.Delete(path);
+        return path;
+    }
+
+    /// <summary>Makes an empty folder to unpack in, which has no link to follow.</summary>
+    public string CreateStagingFolder() =>
+        Directory.CreateDirectory($"{sandbox}/.fetch-{Guid.NewGuid():N}").FullName;
+
+    /// <summary>Moves the content of a staging folder to the top of the sandbox.</summary>
+    /// <exception cref="IOException">A part of it would be outside the sandbox.</exception>
+    public void MoveIn(string staging) => MoveFolder(new DirectoryInfo(staging), sandbox);
+
+    private void MoveFolder(DirectoryInfo source, string target)
+    {
+        // Only root can move or empty a folder that is read-only.
+        var mode = source.UnixFileMode;
+        Posix.SetMode(source.FullName, mode | OwnerAll);
+        if (!Directory.Exists(target))
+        {
+            File.Delete(target);
+            Posix.Move(source.FullName, target);
+            Posix.SetMode(target, mode);
+            return;
+        }
+
+        Confine(target);
+        foreach (var entry in source.GetFileSystemInfos())
+        {
+            var path = $"{target}/{entry.Name}";
+            if (entry is DirectoryInfo { LinkTarget: null } folder)
+            {
+                MoveFolder(folder, path);
+            }
+            else
+            {
+                Posix.Move(entry.FullName, path);
+            }
+        }
+
+        source.Delete();
+    }
+
+    private void Confine(string folder)
+    {
+        var existing = folder;
+        string? real;
+        while ((real = Posix.RealPath(existing)) is null)
+        {
+            existing = Path.GetDirectoryName(existing)!; // "/" exists
+        }
+
+        var isInside = volumes.Prepend(sandbox)
+            .Any(root => real == root || WorkDirectory.IsBelow(root, real));
+        if (!isInside)
+        {
+            var name = Path.GetRelativePath(sandbox, existing);
+            throw new IOException($"'{name}' leads out of the sandbox, to {real}");
+        }
+    }
+}

@@ -1,0 +1,86 @@
+using System.IO.Compression;
+
+namespace MesosMock.Server.Processes;
+
+/// <summary>
+/// Adds links and checksums to the zip reader of .NET. Many images have no <c>unzip</c>.
+/// </summary>
+internal static class ZipFiles
+{
+    // The upper half of an entry's attributes is st_mode, which begins with the file's type.
+    private const int TypeShift = 28;
+    private const int LinkType = 0xA;
+    private const int LinkBytesMax = 4096; // PATH_MAX
+    private const uint CrcPolynomial = 0xEDB8_8320;
+
+    private static readonly uint[] CrcTable = [.. Enumerable.Range(0, 256).Select(CrcOfByte)];
+
+    /// <summary>Unpacks an archive into an empty folder.</summary>
+    public static async Task ExtractAsync(
+        string archive, string folder, CancellationToken cancellationToken)
+    {
+        using var zip = ZipFile.OpenRead(archive);
+        var links = new Dictionary<string, string>();
+        foreach (var entry in zip.Entries)
+        {
+            if (entry.FullName.Split('/').Contains(".."))
+            {
+                throw new IOException($"the path of its entry '{entry.FullName}' contains '..'");
+            }
+
+            var path = Path.GetFullPath($"{folder}/{entry.FullName}");
+            Directory.CreateDirectory(Path.GetDirectoryName(path)!); // it is below the folder
+            if (Path.EndsInDirectorySeparator(path))
+            {
+                continue;
+            }
+
+            Verify(entry, cancellationToken);
+            await entry.ExtractToFileAsync(path, overwrite: true, cancellationToken)
+                .ConfigureAwait(false);
+            if (entry.ExternalAttributes >>> TypeShift == LinkType && entry.Length < LinkBytesMax)
+            {
+                links[path] = File.ReadAllText(path);
+            }
+        }
+
+        // Links come last, so that no entry is written through one.
+        foreach (var (path, target) in links)
+        {
+            File.Delete(path);
+            File.CreateSymbolicLink(path, target);
+        }
+    }
+
+    private static void Verify(ZipArchiveEntry entry, CancellationToken cancellationToken)
+    {
+        using var content = entry.Open();
+        Span<byte> buffer = stackalloc byte[8 * 1024];
+        var crc = uint.MaxValue;
+        int count;
+        while ((count = content.Read(buffer)) > 0)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            foreach (var value in buffer[..count])
+            {
+                crc = CrcTable[(crc ^ value) & 0xFF] ^ (crc >> 8);
+            }
+        }
+
+        if (~crc != entry.Crc32)
+        {
+            throw new IOException($"its entry '{entry.FullName}' has a wrong checksum");
+        }
+    }
+
+    private static uint CrcOfByte(int value)
+    {
+        var crc = (uint)value;
+        for (var i = 0; i < 8; i++)
+        {
+            crc = (crc >> 1) ^ ((crc & 1) * CrcPolynomial);
+        }
+
+        return crc;
+    }
+}

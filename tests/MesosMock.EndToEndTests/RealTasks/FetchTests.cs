@@ -1,0 +1,225 @@
+using System.IO.Compression;
+using System.Text;
+using static MesosMock.EndToEndTests.RealTasks.RealScheduler;
+
+namespace MesosMock.EndToEndTests.RealTasks;
+
+/// <summary>URIs, volumes and checks succeed and fail where those of an agent do.</summary>
+[Trait(Tier.Name, Tier.Native)]
+public sealed class FetchTests : IDisposable
+{
+    private const int Link = 0xA1FF; // lrwxrwxrwx
+    private const int Executable = 0x81ED; // -rwxr-xr-x
+
+    private readonly TemporaryFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [LinuxTheory(Linux.Processes)]
+    [InlineData("seq 9999 | gzip | head -c 999 >a.gz", "a.gz", "gzip exited with status 1")]
+    [InlineData("touch x y; tar c x y | head -c 600 >a.tar", "a.tar", "truncated")]
+    [InlineData("echo later >a.tar", "a.tar", "tar exited with status 2")]
+    [InlineData("touch \"it's\"", "it's", "Illegal characters")]
+    public async Task A_bad_file_fails_the_launch(string setup, string name, string cause)
+    {
+        await PrepareAsync(setup);
+
+        Assert.Contains(cause, await FailAsync(Uris(Local(name))));
+    }
+
+    [LinuxTheory(Linux.Processes)]
+    [InlineData("touch x; chmod 4755 x; tar czf a --owner 4711 x", "a.tgz", "[ -O x -a ! -u x ]")]
+    [InlineData("touch .x; tar czf a .x", "a.zip", "[ -f .x -a ! -e .fetch-* ]")]
+    [InlineData("echo 1 | gzip >a", "dl/x.gz", "[ -s x -a -s dl/x.gz ]")]
+    [InlineData("mkdir d; touch d/x; ln -s d l; tar cf a d l", "d/a.tar", "[ -f l/x -a -L l ]")]
+    public async Task An_archive_is_unpacked_as_by_an_agent(string setup, string name, string test)
+    {
+        await PrepareAsync(setup);
+
+        await FinishAsync(Shell(test, Uris(UriOf($" {_folder.Path}/a", name))));
+    }
+
+    [LinuxTheory(Linux.Processes)]
+    [InlineData("a.zip")]
+    [InlineData("a.tgz")]
+    public async Task A_zip_keeps_its_links_and_modes(string name)
+    {
+        Zip(name, ("lib/x", Link, "x.1"), ("lib/x.1", Executable, "code"));
+
+        await FinishAsync(Shell("[ -L lib/x -a -x lib/x ]", Uris(Local(name))));
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_zip_with_a_changed_byte_fails_the_launch()
+    {
+        Zip("a.zip", ("x", Executable, "right"));
+        await PrepareAsync("sed -i s/right/might/ a.zip");
+
+        Assert.Contains("wrong checksum", await FailAsync(Uris(Local("a.zip"))));
+    }
+
+    [LinuxTheory(Linux.Processes)]
+    [InlineData("link.tar", "file.tar", "out/x")]
+    [InlineData("link.tar", "file.tar", "out/new/x")]
+    [InlineData("link.tar", "file.tar", "b.tar")]
+    [InlineData("link.tar", "file.zip", "b.zip")]
+    [InlineData("empty", "both.tar", "b.tar")]
+    [InlineData("empty", "both.zip", "b.zip")]
+    [InlineData("empty", "up.zip", "b.zip")]
+    public async Task Nothing_is_written_outside_a_sandbox(string first, string second, string name)
+    {
+        await PrepareAsync("mkdir mine; ln -s $PWD/mine out; touch empty out/x; "
+            + "tar cf link.tar out; tar cf file.tar out/x; tar cf both.tar out out/x; rm out/x");
+        Zip("file.zip", ("out/x", Executable, "1"));
+        Zip("both.zip", ("out", Link, _folder.PathOf("mine")), ("out/x", Executable, "1"));
+        Zip("up.zip", ("../../x", Executable, "1"));
+
+        var cause = await FailAsync(Uris(Local(first), UriOf(_folder.PathOf(second), name)));
+
+        Assert.Contains($"Failed to fetch '{_folder.PathOf(second)}'", cause);
+        Assert.Empty(Directory.GetFileSystemEntries(_folder.PathOf("mine")));
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_fetch_writes_into_a_volume_of_the_agent_but_not_into_one_of_the_host()
+    {
+        const string Shared = """
+            ,"container":{"type":"MESOS","volumes":[{"mode":"RW","container_path":"data",
+            "source":{"type":"SANDBOX_PATH","sandbox_path":{"type":"PARENT","path":"shared"}}}]}
+            """;
+        await PrepareAsync("touch a");
+        var uris = Uris(UriOf(_folder.PathOf("a"), "data/x"));
+        await using var scheduler = await StartAsync();
+
+        await scheduler.LaunchGroupAsync(Shell("[ -f ../../shared/x ]", uris) + Shared);
+        var cause = await FailAsync(uris, HostVolume(_folder.Path));
+
+        await scheduler.UpdateAsync("TASK_FINISHED", "t0");
+        Assert.Contains("'data' leads out of the sandbox", cause);
+        Assert.False(File.Exists(_folder.PathOf("x")));
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_missing_host_path_fails_the_launch()
+    {
+        var cause = await FailAsync(Uris(), HostVolume(_folder.PathOf("typo")));
+
+        Assert.Contains("typo' in HOST_PATH volume does not exist", cause);
+    }
+
+    [LinuxTheory(Linux.Processes)]
+    [InlineData("202 Accepted\r\n\r\nlater", "/a", "HTTP return code 202")]
+    [InlineData("200 OK\r\nContent-Length: 9\r\n\r\ncut", "/a", "Failed to fetch 'http")]
+    [InlineData("200 OK\r\n\r\n", "", "missing path")]
+    public async Task A_bad_download_fails_the_launch(string response, string path, string cause)
+    {
+        await using var server = new CannedServer(_ => response);
+
+        var uris = Uris(UriOf($"http://127.0.0.1:{server.Port}{path}", "a"));
+
+        Assert.Contains(cause, await FailAsync(uris));
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task The_credential_of_a_URL_goes_to_its_server_only()
+    {
+        await using var echo = new CannedServer(head => $"200 OK\r\n\r\n{head}");
+        await using var server = new CannedServer(head =>
+        {
+            var next = head.Contains("GET /a ") ? "/b" : $"http://127.0.0.1:{echo.Port}/c";
+            return head.Contains($"Basic {Convert.ToBase64String("ci:a@b"u8)}")
+                ? $"302 Found\r\nLocation: {next}\r\n\r\n"
+                : "401 Unauthorized\r\n\r\n";
+        });
+
+        var uris = Uris(UriOf($"http://ci:a%40b@127.0.0.1:{server.Port}/a", "a"));
+
+        await FinishAsync(Shell("grep 'GET /c' a && ! grep Basic a", uris));
+    }
+
+    [LinuxTheory(Linux.Processes)]
+    [InlineData("200 OK\r\nContent-Length: 9\r\n\r\ncut")]
+    [InlineData("302 Found\r\nLocation: /\r\n\r\n")]
+    public async Task An_HTTP_check_fails_where_curl_does(string response)
+    {
+        await using var server = new CannedServer(_ => response);
+        await using var scheduler = await StartAsync();
+
+        await scheduler.LaunchAsync(Shell("sleep 999") + $$"""
+            ,"health_check":{"type":"HTTP","http":{"port":{{server.Port}} },
+            "delay_seconds":0,"grace_period_seconds":0,"consecutive_failures":1}
+            """);
+
+        var end = await scheduler.UpdateAsync("TASK_KILLED");
+        Assert.False(end.GetProperty("healthy").GetBoolean());
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_program_is_found_in_the_sandbox_first_and_needs_no_interpreter_line()
+    {
+        await PrepareAsync("echo '[ \"$1\" = one ]' >false; chmod +x false");
+
+        await FinishAsync(Shell(
+            "false", Uris(Local("false")) + ""","shell":false,"arguments":["false","one"]"""));
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task The_search_for_a_program_skips_files_that_are_not_executable()
+    {
+        await PrepareAsync("touch true");
+
+        await FinishAsync(Shell("true", Uris(Local("true")) + $$"""
+            ,"shell":false,
+            "environment":{"variables":[{"name":"PATH","value":"{{_folder.Path}}:/bin"}]}
+            """));
+    }
+
+    private static string Uris(params string[] uris) => $""","uris":[{string.Join(',', uris)}]""";
+
+    private static string UriOf(string value, string name) =>
+        $$"""{"value":{{Quote(value)}},"output_file":{{Quote(name)}} }""";
+
+    private static string HostVolume(string path) => $$"""
+        ,"container":{"type":"MESOS","volumes":[
+        {"mode":"RW","container_path":"data","host_path":"{{path}}"}]}
+        """;
+
+    private static async Task FinishAsync(string members)
+    {
+        await using var scheduler = await StartAsync();
+        await scheduler.LaunchAsync(members);
+        await scheduler.UpdateAsync("TASK_FINISHED");
+    }
+
+    /// <returns>The message of the update, and the task's stderr.</returns>
+    private static async Task<string> FailAsync(string uris, string container = "")
+    {
+        await using var scheduler = await StartAsync();
+        await scheduler.LaunchAsync(Shell("true", uris) + container);
+        var end = await scheduler.UpdateAsync("TASK_FAILED");
+        Assert.Equal("REASON_CONTAINER_LAUNCH_FAILED", end.Text("reason"));
+        var (_, output) = await scheduler.Control.GetAsync("output?task=t");
+        return $"{end.Text("message")}\n{output.Text("stderr")}";
+    }
+
+    private string Local(string name) => UriOf(_folder.PathOf(name), name);
+
+    private async Task PrepareAsync(string script)
+    {
+        var (exitCode, _, errors) =
+            await Programs.RunAsync(new("sh", ["-ec", script]) { WorkingDirectory = _folder.Path });
+        Assert.True(exitCode == 0, errors);
+    }
+
+    private void Zip(string name, params (string Path, int Mode, string Text)[] entries)
+    {
+        using var zip = ZipFile.Open(_folder.PathOf(name), ZipArchiveMode.Create);
+        foreach (var (path, mode, text) in entries)
+        {
+            var entry = zip.CreateEntry(path, CompressionLevel.NoCompression);
+            entry.ExternalAttributes = mode << 16;
+            using var content = entry.Open();
+            content.Write(Encoding.UTF8.GetBytes(text));
+        }
+    }
+}

@@ -1,0 +1,91 @@
+using System.Net;
+using System.Net.Sockets;
+using static MesosMock.EndToEndTests.RealTasks.RealScheduler;
+
+namespace MesosMock.EndToEndTests.RealTasks;
+
+/// <summary>No signal and no exit status is lost.</summary>
+[Trait(Tier.Name, Tier.Native)]
+public sealed class SignalTests
+{
+    private const string Idle = "echo $$; while :; do sleep 1 & wait; done";
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_task_inherits_neither_an_ignored_SIGCHLD_nor_a_descriptor()
+    {
+        string[] parent = ["sh", "-c", "exec env --ignore-signal=CHLD \"$@\" 7>/dev/null", "sh"];
+        await using var mock = await MockProcess.StartUnderAsync(parent, "--run-tasks");
+        await using var scheduler = await SubscribeAsync(mock.Port, mock.Control);
+
+        await scheduler.LaunchAsync(Shell("[ -e /proc/$$/fd/7 ] && exit 7; exit 3"));
+
+        var end = await scheduler.UpdateAsync("TASK_FAILED");
+        Assert.Equal("Command exited with status 3", end.Text("message"));
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task The_child_of_a_killed_shell_has_time_to_shut_down()
+    {
+        await using var scheduler = await StartAsync();
+        await scheduler.LaunchAsync(
+            Shell($"(trap 'sleep 0.1; echo saved; exit' TERM; {Idle}); true"));
+        await scheduler.UpdateAsync("TASK_RUNNING");
+        await scheduler.WaitForOutputAsync();
+
+        await scheduler.KillAsync();
+
+        var end = await scheduler.UpdateAsync("TASK_KILLED");
+        Assert.Equal("Command terminated with signal Terminated", end.Text("message"));
+        await Patience.UntilAsync(async () =>
+        {
+            var output = (await scheduler.WaitForOutputAsync()).Text("stdout");
+            return output.Contains("saved") ? null : output;
+        });
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task The_output_of_a_command_is_complete_at_its_end_while_a_child_runs_on()
+    {
+        await using var scheduler = await StartAsync();
+
+        await scheduler.LaunchAsync(Shell("sleep 999 & seq 99999 >&2; echo last >&2; exit 3"));
+
+        await scheduler.UpdateAsync("TASK_FAILED");
+        var (_, journal) = await scheduler.Control.ReadAsync("journal");
+        Assert.Contains("task t exited with status 3: last", journal);
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_paused_command_takes_its_SIGTERM()
+    {
+        await using var scheduler = await StartAsync();
+        await scheduler.LaunchAsync(Shell($"trap 'exit 5' TERM; {Idle}"));
+        await scheduler.UpdateAsync("TASK_RUNNING");
+        var ids = await scheduler.WaitForIdsAsync();
+        await scheduler.Control.DoAsync("tasks pause all");
+        await WaitForStateAsync('T', ids);
+
+        await scheduler.KillAsync();
+
+        var end = await scheduler.UpdateAsync("TASK_KILLED");
+        Assert.Equal("Command exited with status 5", end.Text("message"));
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task SIGTERM_ends_a_task_of_a_pod_that_still_fetches()
+    {
+        using var silent = new TcpListener(IPAddress.Loopback, 0);
+        silent.Start();
+        var uris = $$""","uris":[{"value":"http://{{silent.LocalEndpoint}}/a"}]""";
+        await using var scheduler = await StartAsync();
+        await scheduler.LaunchGroupAsync(Shell("exec sleep 999"), Shell("true", uris));
+        await scheduler.UpdateAsync("TASK_STARTING", "t1");
+
+        await scheduler.CallAsync(""" "type":"KILL","kill":{"task_id":{"value":"t0"}} """);
+
+        await scheduler.UpdateAsync("TASK_KILLED", "t1");
+        var (_, journal) = await scheduler.Control.ReadAsync("journal");
+        Assert.Contains("task t1 gets SIGTERM", journal);
+        Assert.DoesNotContain("task t1 gets SIGKILL", journal);
+    }
+}
