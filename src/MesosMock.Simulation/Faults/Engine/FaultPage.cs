@@ -33,12 +33,12 @@ public static partial class FaultPage
         | `skip` | number of opportunities to skip first |
         | `max` | maximum number of firings |
         | `cooldown` | pause after each firing |
-        | `for` | time after which the rule heals |
+        | `for` | time after which the rule heals; a fault's own `for` is `parameters.for` |
         | `dry_run` | only write to the journal, and break nothing |
         | `armed` | `false` waits until you arm or fire the rule |
 
         - A selector of agents or frameworks also selects their tasks, offers and calls.
-        - With the modes `one` and `all`, a passive fault takes every opportunity. With `3` or
+        - With the modes `one` and `all`, a passive fault takes every opportunity. With `1`, `3` or
           `30%` it affects only that many targets.
         - The [seed](CONCEPTS.md#seeds) decides when a rule fires; call order and other rules don't.
         - A changed rule also applies to open streams.
