@@ -11,7 +11,7 @@ internal sealed class CrashWatch(Step step, Func<string, Watch?> startWatch, Act
 {
     // After an event the framework may store something and then call. That call is not applied.
     private const string DropNextCall =
-        "fault add call.hang --target framework({framework}) --max 1 --for 1s";
+        "fault add call.hang --target framework({framework}) --max 1 --for 1s parameters.for=2m";
 
     private static readonly TimeSpan ReactionTime = TimeSpan.FromSeconds(1);
 

@@ -207,13 +207,7 @@ internal sealed class FaultShortcut(
         }
 
         var id = FaultIdOf(context);
-        var line = $"fault add {id} mode={context.Line.Mode}";
-
-        // The selector "all" has no kind. A rule without a target means the same.
-        foreach (var selector in context.Line.Selectors.Where(subject => subject.Kind is not null))
-        {
-            line += $" target={ActionLexer.Quote(selector.ToString())}";
-        }
+        var line = $"fault add {id} {WriteTargets(context)}";
 
         // The fault's own duration and that of its rule end together.
         if (context.Arguments.Text(For) is { } time && HasOwnDuration(id))
@@ -304,6 +298,40 @@ internal sealed class FaultShortcut(
             new("type", ParameterType.Text, "types to hold, such as UPDATE,KILL; default: all"),
             new("task", ParameterType.Text, "only messages about these tasks, such as web-*")),
     ];
+
+    /// <summary>Writes the mode and the target of the rule.</summary>
+    private string WriteTargets(ActionContext context)
+    {
+        if (PickTasks(context) is { Count: > 0 } tasks)
+        {
+            var picked = SelectorWriter.Write(TargetKind.Task, tasks.Select(task => task.Id.Value));
+            return $"mode=all target={ActionLexer.Quote(picked)}";
+        }
+
+        // The selector "all" has no kind. A rule without a target means the same.
+        var targets = context.Line.Selectors
+            .Where(selector => selector.Kind is not null)
+            .Select(selector => $" target={ActionLexer.Quote(selector.ToString())}");
+        return $"mode={context.Line.Mode}{string.Concat(targets)}";
+    }
+
+    /// <summary>
+    /// A rule follows only the replacements of its targets, so a number of tasks is picked now.
+    /// </summary>
+    /// <returns>None if the rule is to take tasks as they come.</returns>
+    private IReadOnlyList<ClusterTask> PickTasks(ActionContext context)
+    {
+        var definition = FaultCatalogue.Find(FaultIdOf(context))!; // every action here has a fault
+        if (!definition.AffectsReplacements || context.Line.Mode.Count is not { } count)
+        {
+            return [];
+        }
+
+        var tasks = context.FindTargets<ClusterTask>(TargetKind.Task).Found
+            .Where(task => task.Stage != TaskStage.Ended && definition.CanStillAffect(task))
+            .ToArray();
+        return tasks.Length < count ? [] : context.Pick(tasks, task => task.Id.Value);
+    }
 
     /// <summary>
     /// Agents and frameworks must exist before the action. A rule for tasks is mostly meant for

@@ -1,0 +1,36 @@
+namespace MesosMock.Tests.Actions;
+
+/// <summary>Both a rule and some faults have a parameter <c>for</c>.</summary>
+public sealed class FaultDurationTests
+{
+    private readonly TestCluster _cluster = new();
+
+    [Theory]
+    [InlineData("agent.black-hole for=1h", "1h")]
+    [InlineData("call.hang for=3s", "3s")]
+    [InlineData("conn.one-way for=1h", "1h")]
+    [InlineData("conn.silent for=10m", "10m")]
+    [InlineData("offer.drought for=never", "never")]
+    [InlineData("task.stuck-staging for=1h then=running", "1h")]
+    [InlineData("task.stuck-staging for=1h parameters.for=3s then=failed", "3s")]
+    [InlineData("conn.silent for=1h every=5m", null)]
+    public void A_fault_lasts_as_long_as_it_was_told(string fault, string? expected)
+    {
+        _cluster.Act($"fault add {fault}");
+
+        var parameters = Assert.Single(_cluster.Simulator.Faults.Rules).Options.Parameters;
+        Assert.Equal(expected, parameters.SingleOrDefault(given => given.Key == "for").Value);
+    }
+
+    [Theory]
+    [InlineData("fault add task.stuck-staging for=3s then=failed", "write parameters.for=3s")]
+    [InlineData("tasks stick task(web-*) --for 3s then=failed", "write parameters.for=3s")]
+    [InlineData("fault add conn.silent at=1m for=30s", "before it fires")]
+    public void A_rule_that_would_heal_too_early_is_refused(string line, string expected)
+    {
+        var reply = _cluster.Apply(new Command.Act(line));
+
+        Assert.Equal(400, reply.Status);
+        Assert.Contains(expected, reply.Body);
+    }
+}
