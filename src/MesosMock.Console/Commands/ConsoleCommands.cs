@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace MesosMock.Console.Commands;
 
 /// <summary>Runs typed lines: commands of the console, and actions for the cluster.</summary>
@@ -7,14 +5,6 @@ internal sealed class ConsoleCommands(
     ConsoleContext context, PaneDeck deck, Action<Pane> show)
 {
     private const int TargetsMax = 8;
-
-    // Matches the whole words selected and marked, as in: tasks kill marked. It also matches a
-    // quoted text as a whole, so that such words inside quotes are not replaced.
-    private const string QuotedTextOrSelectorWord = $"{TextInQuotes}|{SelectorWord}";
-    private const string TextInQuotes = "\"[^\"]*\"";
-    private const string SelectorWord = $"{WordStart}(selected|marked){WordEnd}";
-    private const string WordStart = @"(?<!\S)";
-    private const string WordEnd = @"(?!\S)";
 
     // Common words for actions, so that users find them without knowing the names.
     private static readonly Dictionary<string, string> Synonyms = new(StringComparer.Ordinal)
@@ -114,15 +104,37 @@ internal sealed class ConsoleCommands(
     }
 
     /// <summary>Replaces the words <c>selected</c> and <c>marked</c> by selectors.</summary>
-    public string Prepare(string line) => Regex.Replace(
-        line,
-        QuotedTextOrSelectorWord,
-        word => word.Value switch
+    public string Prepare(string line) => FillSelectors(line, word => word switch
+    {
+        "selected" => deck.Focused.SelectedSelector,
+        "marked" => deck.Focused.MarkedSelector,
+        _ => null,
+    });
+
+    /// <summary>Replaces the words that stand for selectors, except in a text.</summary>
+    /// <param name="line">The typed line.</param>
+    /// <param name="selectorOf">The selector that a word stands for; null for none.</param>
+    public static string FillSelectors(string line, Func<string, string?> selectorOf)
+    {
+        var filled = "";
+        Index restStart = 0;
+        foreach (var word in ActionLexer.Read(line) ?? [])
         {
-            "selected" => deck.Focused.SelectedSelector ?? word.Value,
-            "marked" => deck.Focused.MarkedSelector ?? word.Value,
-            _ => word.Value,
-        });
+            if (selectorOf(word.Text) is not { } selector)
+            {
+                continue;
+            }
+
+            filled += line[restStart..word.Place.Start];
+            restStart = word.Place.End;
+
+            // If the line is valid with the word itself, it has its targets already.
+            var isText = ActionCatalogue.Read(filled + word.Text, out _) is { Targets: not null };
+            filled += isText ? word.Text : selector;
+        }
+
+        return filled + line[restStart..];
+    }
 
     private void ShowPaneOrAct(string first, string rest, string line)
     {

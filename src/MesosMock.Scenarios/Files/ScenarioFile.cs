@@ -87,7 +87,8 @@ internal sealed class ScenarioTable(ScenarioFile file, TomlTable table, string p
                 isValid = false;
                 var suggestion = NearestName.Suggest(
                     name, [.. _file.Variables.Keys, .. _file.Names, .. Template.BuiltIn]);
-                Report(text.Span, $"{{{name}}} is no variable{suggestion}");
+                var advice = Template.IsName(name) ? "" : "; write {{ and }} for braces in a text";
+                Report(text.Span, $"{{{name}}} is no variable{advice}{suggestion}");
             }
             else if (!isOfRun)
             {

@@ -38,7 +38,7 @@ internal static class ActionFormatter
         {
             if (parsed.Arguments.Given.Contains(parameter.Name))
             {
-                line.Append(' ').Append(Write(parameter, parsed.Arguments));
+                line.Append(' ').Append(Write(parameter, parsed));
             }
         }
     }
@@ -46,14 +46,18 @@ internal static class ActionFormatter
     private static string JoinLines(string text) =>
         string.Concat(text.Split('\n').Select(line => line.Trim()));
 
-    private static string Write(ActionParameter parameter, ActionArguments arguments)
+    private static string Write(ActionParameter parameter, ParsedAction parsed)
     {
+        var info = parsed.Action.Info;
+        var arguments = parsed.Arguments;
         var given = arguments.Required(parameter.Name);
         var isJsonObject = parameter.Type == ParameterType.Json && given.StartsWith('{');
         var value = isJsonObject ? JoinLines(given) : ActionLexer.Quote(given);
         if (parameter.IsPositional)
         {
-            return value;
+            var looksLikeSelector = info.Targets is not null && SelectorParser.IsMeant(given);
+            var isAmbiguous = looksLikeSelector || ActionNames.IsPair(info, given);
+            return isAmbiguous ? QuotedText.Of(given) : value;
         }
 
         var option = $"--{parameter.Name}";

@@ -30,7 +30,7 @@ public sealed record ActionParameter(string Name, ParameterType Type, string Hel
     /// <summary>Whether the parameter takes all remaining words.</summary>
     public bool IsRest { get; init; }
 
-    /// <summary>Whether quotes inside the value belong to it.</summary>
+    /// <summary>Whether the value is an expression, with its own rules for quotes.</summary>
     internal bool HasOwnQuotes { get; init; }
 
     /// <summary>What a text must be; null if any will do.</summary>

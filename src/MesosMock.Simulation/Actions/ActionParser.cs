@@ -1,10 +1,10 @@
 using System.Buffers;
-using System.Text;
 
 namespace MesosMock.Simulation.Actions;
 
 /// <summary>Parses one line of the action language.</summary>
-internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<string> words, int start)
+internal sealed class ActionLineParser(
+    ClusterAction action, string line, IReadOnlyList<LineWord> words, int start)
 {
     private const string Option = "--";
 
@@ -18,6 +18,8 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
 
     private ActionInfo Info => action.Info;
 
+    private LineWord Current => words[_position - 1];
+
     /// <summary>Parses a line.</summary>
     /// <param name="line">For example <c>agents kill agent(S2)</c>.</param>
     /// <param name="parsed">The parsed line; null if it is refused.</param>
@@ -25,18 +27,20 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
     public static ActionRefusal? Parse(string line, out ParsedAction? parsed)
     {
         parsed = null;
-        if (ActionLexer.Split(line) is not { } words)
+        if (ActionLexer.Read(line) is not { } words)
         {
-            return ActionRefusal.Bad("a quote or a parenthesis is not closed");
+            return ActionRefusal.Bad("a quote or a parenthesis is not closed; put a text with one "
+                + "in double quotes, and double each quote in it");
         }
 
-        var refusal = ActionNames.Parse(words, out var action, out var wordsInName);
+        string[] texts = [.. words.Select(word => word.Text)];
+        var refusal = ActionNames.Parse(texts, out var action, out var wordsInName);
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var parser = new ActionLineParser(action!, words, wordsInName); // found, or refused above
+        var parser = new ActionLineParser(action!, line, words, wordsInName); // not refused
         return parser.ReadWords() ?? parser.Complete(out parsed);
     }
 
@@ -54,7 +58,7 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
         return null;
     }
 
-    private string NextWord() => words[_position++];
+    private string NextWord() => line[words[_position++].Place];
 
     private ActionRefusal? ReadWord(string word)
     {
@@ -69,9 +73,9 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
             return Set(word, NextWord());
         }
 
-        if (Info.Targets is not null && SelectorParser.IsMeant(word))
+        if (Info.Targets is not null && SelectorParser.IsMeant(word) && !BeginsText(word))
         {
-            return ReadSelector(word);
+            return ReadSelector(Current.Text);
         }
 
         var equals = IndexOfEquals(word);
@@ -86,6 +90,11 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
 
         return ReadPositional(word, equals);
     }
+
+    /// <summary>After a selector, "all is lost" is a text.</summary>
+    private bool BeginsText(string word) => word == "all"
+        && _selectors.Count > 0
+        && Info.Parameters.Any(parameter => parameter.IsRest);
 
     /// <summary><c>--name=value</c>, <c>--name value</c>, or a flag alone.</summary>
     private ActionRefusal? ReadOption(string word)
@@ -132,14 +141,29 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
             return looksLikeParameter ? UnknownParameter(word[..equals]) : Unexpected(word);
         }
 
-        if (!next.IsRest)
+        return next.IsRest ? ReadRest(next) : Set(next.Name, word);
+    }
+
+    /// <summary>Reads from the current word to the end of the line, with its spaces.</summary>
+    private ActionRefusal? ReadRest(ActionParameter parameter)
+    {
+        var typed = line[Current.Place.Start..words[^1].Place.End];
+        string[] rest = [.. words.Skip(_position - 1).Select(word => word.Text)];
+        _position = words.Count;
+        if (Array.Find(rest, word => ActionNames.IsOption(Info, word)) is { } option)
         {
-            return Set(next.Name, word);
+            var name = parameter.Name.ToUpperInvariant();
+            return ActionRefusal.Bad(
+                $"{option} follows {name}; put it before, or put all of {name} in quotes");
         }
 
-        var rest = string.Join(' ', words.Skip(_position).Prepend(word));
-        _position = words.Count;
-        return Set(next.Name, rest);
+        if (parameter.HasOwnQuotes && rest[0].StartsWith('"'))
+        {
+            // An expression may be quoted in parts, as in a shell.
+            typed = QuotedText.Of(ActionLexer.Unquote(string.Join(' ', rest)));
+        }
+
+        return Set(parameter.Name, typed);
     }
 
     private ActionRefusal Unexpected(string word)
@@ -161,12 +185,10 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
             $"\"{word}\" is not expected here; usage: {ActionNames.UsageOf(Info)}");
     }
 
-    private ActionRefusal? Set(string written, string raw)
+    private ActionRefusal? Set(string written, string typed)
     {
         var parameter = FindParameter(written);
-        var isJsonObject = parameter?.Type == ParameterType.Json && raw.StartsWith('{');
-        var keepsQuotes = parameter is { HasOwnQuotes: true } && !raw.StartsWith('"');
-        var value = isJsonObject || keepsQuotes ? raw : ActionLexer.Unquote(raw);
+        var value = ActionLexer.ValueOf(typed);
         if (parameter is null)
         {
             var isPair = Info.TakesPairs && !written.AsSpan().ContainsAnyExcept(KeyCharacters);
@@ -222,13 +244,8 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
         return null;
     }
 
-    private ActionParameter? FindParameter(string written)
-    {
-        var name = written.Replace('_', '-');
-        return Info.Targets is not null && name == ActionNames.Mode.Name
-            ? ActionNames.Mode
-            : Info.Parameters.FirstOrDefault(parameter => parameter.Name == name);
-    }
+    private ActionParameter? FindParameter(string written) =>
+        ActionNames.FindParameter(Info, written);
 
     /// <summary>Whether a name selects targets and is not a parameter.</summary>
     private bool IsField(string name) => Info.Targets is { } kind
@@ -256,143 +273,8 @@ internal sealed class ActionLineParser(ClusterAction action, IReadOnlyList<strin
     /// <summary>The first equals sign before any quote or parenthesis; negative for none.</summary>
     private static int IndexOfEquals(string word)
     {
-        var at = word.AsSpan().IndexOfAny("=\"(");
+        var at = word.AsSpan().IndexOfAny("=\"'(");
         return at >= 0 && word[at] == '=' ? at : -1;
-    }
-}
-
-/// <summary>
-/// Splits a line into words. Quotes and parentheses hold a word together; the quotes stay in it.
-/// JSON is one word up to the end of the line.
-/// </summary>
-internal static class ActionLexer
-{
-    private static readonly SearchValues<char> Special = SearchValues.Create("\"()");
-
-    /// <summary>Splits a line; null if a quote or a parenthesis is not closed.</summary>
-    public static IReadOnlyList<string>? Split(string line)
-    {
-        var words = new List<string>();
-        var word = new StringBuilder();
-        var isQuoted = false;
-        var depth = 0;
-        for (var i = 0; i < line.Length; i++)
-        {
-            var character = line[i];
-            if (character == '{' && word.Length == 0 && TakesJson(words))
-            {
-                // JSON has quotes and spaces of its own.
-                words.Add(line[i..].TrimEnd());
-                return words;
-            }
-
-            var isTopLevel = !isQuoted && depth == 0;
-            if (isTopLevel && char.IsWhiteSpace(character))
-            {
-                Finish(word, words);
-                continue;
-            }
-
-            if (isTopLevel && character == '\'' && FindClosingSingleQuote(line, i) is { } end)
-            {
-                // If the whole line is in double quotes, single ones are easier to type.
-                word.Append(QuotedText.Of(line[(i + 1)..end]));
-                i = end;
-                continue;
-            }
-
-            word.Append(character);
-            if (character == '"')
-            {
-                isQuoted = !isQuoted;
-            }
-            else if (!isQuoted && character == '(')
-            {
-                depth++;
-            }
-            else if (!isQuoted && character == ')' && depth > 0)
-            {
-                depth--;
-            }
-        }
-
-        Finish(word, words);
-        return isQuoted || depth > 0 ? null : words;
-    }
-
-    /// <summary>Removes the quotes around or in a word; two quotes in quotes are one.</summary>
-    public static string Unquote(string word)
-    {
-        if (!word.Contains('"', StringComparison.Ordinal))
-        {
-            return word;
-        }
-
-        var text = new StringBuilder();
-        var isQuoted = false;
-        for (var i = 0; i < word.Length; i++)
-        {
-            if (word[i] != '"')
-            {
-                text.Append(word[i]);
-            }
-            else if (isQuoted && i + 1 < word.Length && word[i + 1] == '"')
-            {
-                text.Append('"');
-                i++;
-            }
-            else
-            {
-                isQuoted = !isQuoted;
-            }
-        }
-
-        return text.ToString();
-    }
-
-    /// <summary>Writes a text as one word of a line.</summary>
-    public static string Quote(string text) =>
-        QuotedText.IsWord(text, Special) && text[0] != '-' ? text : QuotedText.Of(text);
-
-    /// <summary>The end of a value in single quotes; null if this is an apostrophe.</summary>
-    private static int? FindClosingSingleQuote(string line, int start)
-    {
-        var isStart = start == 0 || line[start - 1] is '=' || char.IsWhiteSpace(line[start - 1]);
-        if (!isStart)
-        {
-            return null;
-        }
-
-        var end = line.IndexOf('\'', start + 1);
-        if (end < 0)
-        {
-            return null;
-        }
-
-        var endsWord = end + 1 == line.Length || char.IsWhiteSpace(line[end + 1]);
-        return endsWord ? end : null;
-    }
-
-    /// <summary>Whether the line may end in a JSON object.</summary>
-    private static bool TakesJson(List<string> words)
-    {
-        if (words is not [var noun, var verb, ..])
-        {
-            return false;
-        }
-
-        var action = ActionCatalogue.Find($"{noun} {verb}");
-        return action is not null
-            && action.Info.Parameters.Any(parameter => parameter.Type == ParameterType.Json);
-    }
-
-    private static void Finish(StringBuilder word, List<string> words)
-    {
-        if (word.Length > 0)
-        {
-            words.Add(word.ToString());
-            word.Clear();
-        }
     }
 }
 
@@ -430,6 +312,24 @@ internal static class ActionNames
 
         return Unknown(words);
     }
+
+    /// <summary>The parameter of a name with dashes or underscores; null for none.</summary>
+    public static ActionParameter? FindParameter(ActionInfo info, string written)
+    {
+        var name = written.Replace('_', '-');
+        return info.Targets is not null && name == Mode.Name
+            ? Mode
+            : info.Parameters.FirstOrDefault(parameter => parameter.Name == name);
+    }
+
+    /// <summary>Whether a word is <c>--name</c> or <c>--name=value</c> of a parameter.</summary>
+    public static bool IsOption(ActionInfo info, string word) =>
+        word.StartsWith("--", StringComparison.Ordinal)
+        && FindParameter(info, word[2..].Split('=')[0]) is not null;
+
+    /// <summary>Whether a word is <c>name=value</c> of a parameter.</summary>
+    public static bool IsPair(ActionInfo info, string word) =>
+        word.Split('=', 2) is [var name, _] && FindParameter(info, name) is not null;
 
     public static string UsageOf(ActionInfo info)
     {

@@ -43,49 +43,14 @@ public static class ActionRequest
             return string.Join(' ', words);
         }
 
-        return words.Count == 1 ? words[0] : string.Join(' ', words.Select(Requote));
-    }
-
-    /// <summary>
-    /// A word with a space gets its quotes back, unless parentheses hold it together. In
-    /// <c>--name=value</c> only the value gets them.
-    /// </summary>
-    private static string Requote(string word)
-    {
-        if (word.Length == 0)
+        if (words is [var line])
         {
-            return "\"\"";
+            return line;
         }
 
-        // Parentheses and quotes may hold it together already.
-        if (ActionLexer.Split(word) is [var whole] && whole == word)
-        {
-            return word;
-        }
-
-        var colon = word.IndexOf(':');
-        if (colon > 0 && SelectorParser.IsMeant(word[..(colon + 1)]))
-        {
-            var names = word[(colon + 1)..].Split(',').Select(RequoteName);
-            return $"{word[..colon]}:{string.Join(',', names)}";
-        }
-
-        return RequoteName(word);
-    }
-
-    /// <summary>Of <c>name=value</c> only the value gets quotes.</summary>
-    private static string RequoteName(string word)
-    {
-        var space = word.AsSpan().IndexOfAny(" \t");
-        var beforeSpace = space < 0 ? word : word[..space];
-        var equals = beforeSpace.IndexOf('=');
-        if (equals < 0)
-        {
-            return ActionLexer.Quote(word);
-        }
-
-        var name = word[..equals];
-        var value = word[(equals + 1)..];
-        return $"{name}={ActionLexer.Quote(value)}";
+        ActionNames.Parse(words, out var action, out var wordsInName);
+        return action is null
+            ? string.Join(' ', words.Select(ActionLexer.Quote))
+            : new ShellWords(action.Info, words.Skip(wordsInName)).ToLine();
     }
 }

@@ -1,0 +1,99 @@
+namespace MesosMock.Tests.Actions;
+
+/// <summary>A text arrives as the user gave it, by every way into the mock.</summary>
+public sealed class UserTextTests
+{
+    private const int Seed = 51;
+
+    private static readonly string[] Pieces =
+    [
+        "\"", "'", " ", "  ", "\t", "\n", "(", ")", "{", "}", "=", ":", ",", "--", "#", "\\", "a",
+        "é😀", "all", "task:x", "marked", "for", "{\"exit-code\":3}", "'b'", "\"c\"", "error(5)",
+    ];
+
+    [Fact]
+    public void Every_text_parameter_arrives_unchanged()
+    {
+        var random = new Random(Seed);
+        var cases = (
+            from info in ActionCatalogue.Infos
+            from parameter in info.Parameters
+            where parameter is { Type: ParameterType.Text, HasOwnQuotes: false }
+            from round in Enumerable.Range(0, 100)
+            let text = string.Concat(random.GetItems(Pieces, random.Next(1, 5)))
+            where ParameterValues.Check(parameter, text) is null
+            from line in LinesOf(info, parameter, text)
+            select (parameter.Name, text, line)).ToList();
+
+        Assert.True(cases.Count > 1000);
+        foreach (var (name, text, line) in cases)
+        {
+            var parsed = Parse(line);
+            var echoed = Parse(ActionFormatter.Of(parsed));
+            Assert.Equal((line, text), (line, parsed.Arguments.Text(name)));
+            Assert.Equal((line, text), (line, echoed.Arguments.Text(name)));
+        }
+    }
+
+    [Theory]
+    [InlineData("{\"exit-code\":3}")]
+    [InlineData("{\"a\": \"b  c\",  \"d\": {}}")]
+    [InlineData("\"web\" is not 'db'")]
+    [InlineData("all is lost")]
+    [InlineData("you are marked")]
+    public void A_typed_text_needs_no_quotes(string text)
+    {
+        var line = InConsole($"frameworks error marked {text}");
+
+        Assert.Equal(text, Parse(line).Arguments.Text("text"));
+    }
+
+    [Fact]
+    public void An_option_does_not_become_a_part_of_the_text()
+    {
+        const string Line = "frameworks error all boom --mode one";
+
+        Assert.Contains("--mode follows TEXT", ActionLineParser.Parse(Line, out _)?.Message);
+        Assert.Equal(TargetMode.One, Parse(ActionRequest.ToLine(Line.Split(' '))).Mode);
+    }
+
+    private static IEnumerable<string> LinesOf(
+        ActionInfo info, ActionParameter parameter, string text)
+    {
+        List<string> head = [.. info.Name.Split(' ')];
+        if (info.Targets is not null)
+        {
+            head.Add("all");
+        }
+
+        var others = info.Parameters.Where(other => other.IsRequired && other != parameter);
+        head.AddRange(others.Select(other => other.Type == ParameterType.State ? "FAILED" : "1"));
+        var start = string.Join(' ', head);
+        var typed = $"{start} --{parameter.Name} {QuotedText.Of(text)}";
+
+        yield return ActionRequest.ToLine(start, targets: null, [new(parameter.Name, text)]);
+        yield return ActionRequest.ToLine([.. head, $"--{parameter.Name}", text]);
+        yield return ActionRequest.ToLine([.. head, $"{parameter.Name}={text}"]);
+        yield return InConsole(typed);
+        yield return Template.Fill(typed.Replace("{", "{{").Replace("}", "}}"), _ => "?");
+        if (parameter.IsRest)
+        {
+            yield return ActionRequest.ToLine([.. head, text]);
+        }
+
+        if (!text.Contains('\''))
+        {
+            yield return InConsole($"{start} {parameter.Name}='{text}'");
+        }
+    }
+
+    private static string InConsole(string line) =>
+        ConsoleCommands.FillSelectors(line, word => word == "marked" ? "framework(a)" : null);
+
+    private static ParsedAction Parse(string line)
+    {
+        var refusal = ActionLineParser.Parse(line, out var parsed);
+        Assert.True(refusal is null, $"seed {Seed}: {line}: {refusal?.Message}");
+        return parsed!;
+    }
+}
