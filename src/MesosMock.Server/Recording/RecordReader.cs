@@ -14,6 +14,8 @@ internal sealed class RecordReader(Stream file) : IDisposable
     /// <summary>The longest line, in bytes. JSON makes a large call a few times larger.</summary>
     public const int LineMax = 256 * 1024 * 1024;
 
+    private const int EndOfFile = -1;
+
     private const BindingFlags AnyAccess = BindingFlags.Public | BindingFlags.NonPublic;
 
     private readonly StreamReader _lines = new(
@@ -94,6 +96,12 @@ internal sealed class RecordReader(Stream file) : IDisposable
         _lineNumber++;
         try
         {
+            // A file of another type may have no line break, and would be read up to the limit.
+            if (_lineNumber == 1 && _lines.Peek() is not (EndOfFile or '{' or '[' or ' '))
+            {
+                throw new RecordException(_lineNumber, "it is not JSON");
+            }
+
             return _lines.ReadLine();
         }
         catch (DecoderFallbackException error) when (FileEndsWith(error.BytesUnknown))

@@ -10,6 +10,9 @@ internal static class CommandLineProgram
 {
     public const string Name = "mesosmock";
 
+    private const string OutOfMemory =
+        $"{Name}: out of memory or threads; raise the limit (ulimit, or that of the container)";
+
     // Bundling would read -confg=x as -c with the value onfg=x. A file name may start with @.
     private static readonly ParserConfiguration Parsing = new()
     {
@@ -66,6 +69,11 @@ internal static class CommandLineProgram
         {
             return ExitCodes.Interrupted;
         }
+        catch (Exception error) when (error.GetBaseException() is OutOfMemoryException)
+        {
+            await context.Error.WriteLineAsync(OutOfMemory);
+            return ExitCodes.Usage;
+        }
         catch (Exception error) when (error is not OperationCanceledException)
         {
             // Turns an internal error into its own exit code.
@@ -73,6 +81,19 @@ internal static class CommandLineProgram
             return ExitCodes.Internal;
         }
     }
+
+    /// <summary>Ends the process with one line, not an abort, if any thread runs out of memory.
+    /// </summary>
+    public static void ExitWhenOutOfMemory(TextWriter errors) =>
+        AppDomain.CurrentDomain.UnhandledException += (_, unhandled) =>
+        {
+            var cause = (unhandled.ExceptionObject as Exception)?.GetBaseException();
+            if (cause is OutOfMemoryException)
+            {
+                errors.WriteLine(OutOfMemory);
+                Environment.Exit(ExitCodes.Usage);
+            }
+        };
 
     private static string HelpOf(Command command) =>
         command is RootCommand

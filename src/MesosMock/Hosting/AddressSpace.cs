@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.InteropServices;
 
 namespace MesosMock.Hosting;
 
@@ -6,11 +7,19 @@ namespace MesosMock.Hosting;
 /// Checks the limit of <c>ulimit -v</c>. If it is too low, a new thread sooner or later cannot
 /// start, and the runtime then waits forever instead of failing.
 /// </summary>
-internal static class AddressSpace
+internal static partial class AddressSpace
 {
     /// <summary>With this limit the program started in all trials. Threads reserve much more than
     /// they use.</summary>
     private const long MegabytesMin = 1500;
+
+    // Each mock has a thread with a stack of 8 MB, and the runtime takes half of the limit.
+    private const long MegabytesPerJob = 24;
+    private const long MegabytesWithoutJobs = 1000;
+
+    // M_ARENA_MAX of mallopt(3).
+    private const int ArenasOption = -8;
+    private const int ArenasMax = 2;
 
     private const long BytesPerMegabyte = 1024 * 1024;
 
@@ -20,11 +29,10 @@ internal static class AddressSpace
     private const string Row = "Max address space";
 
     /// <summary>Why no run can start; null if one can, or if there is no such limit.</summary>
-    public static string? FindProblem() =>
-        File.Exists(Limits) ? FindProblem(File.ReadAllLines(Limits)) : null;
+    public static string? FindProblem(int jobs = 1) => FindProblem(ReadLimits(), jobs);
 
     /// <summary>The same for the lines of <c>/proc/self/limits</c>.</summary>
-    public static string? FindProblem(IEnumerable<string> limits)
+    public static string? FindProblem(IEnumerable<string> limits, int jobs = 1)
     {
         if (!long.TryParse(SoftLimit(limits, Row), CultureInfo.InvariantCulture, out var bytes))
         {
@@ -32,13 +40,32 @@ internal static class AddressSpace
         }
 
         var megabytes = bytes / BytesPerMegabyte;
-        if (megabytes >= MegabytesMin)
+        var needed = Math.Max(MegabytesMin, MegabytesWithoutJobs + (jobs * MegabytesPerJob));
+        if (megabytes >= needed)
         {
             return null;
         }
 
         return $"the address space is limited to {megabytes} MB (ulimit -v), and the program "
-            + $"needs {MegabytesMin} MB; raise that limit, or limit memory by a container";
+            + $"needs {needed} MB; raise that limit, or limit memory by a container";
+    }
+
+    /// <summary>Under a limit, keeps glibc from reserving 64 MB for each new thread.</summary>
+    public static void Conserve()
+    {
+        if (SoftLimit(ReadLimits(), Row) is null or "unlimited")
+        {
+            return;
+        }
+
+        try
+        {
+            SetAllocatorOption(ArenasOption, ArenasMax);
+        }
+        catch (EntryPointNotFoundException)
+        {
+            // musl has no such function, and reserves nothing.
+        }
     }
 
     /// <summary>The first number of a row such as <c>Max open files  1024  524288</c>.</summary>
@@ -53,4 +80,9 @@ internal static class AddressSpace
         var values = line[row.Length..].Split(' ', StringSplitOptions.RemoveEmptyEntries);
         return values.FirstOrDefault();
     }
+
+    private static string[] ReadLimits() => File.Exists(Limits) ? File.ReadAllLines(Limits) : [];
+
+    [LibraryImport("libc", EntryPoint = "mallopt")]
+    private static partial void SetAllocatorOption(int option, int value);
 }

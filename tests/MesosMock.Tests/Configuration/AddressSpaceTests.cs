@@ -2,6 +2,15 @@ namespace MesosMock.Tests.Configuration;
 
 public sealed class AddressSpaceTests
 {
+    [Fact]
+    public void Each_job_needs_address_space()
+    {
+        string[] limits = ["Max address space  2147483648  unlimited  bytes"];
+
+        Assert.Null(AddressSpace.FindProblem(limits, jobs: 11));
+        Assert.Contains("needs 3400 MB", AddressSpace.FindProblem(limits, jobs: 100));
+    }
+
     [Theory]
     [InlineData("Max address space         unlimited            unlimited            bytes", null)]
     [InlineData("Max address space         4294967296           unlimited            bytes", null)]

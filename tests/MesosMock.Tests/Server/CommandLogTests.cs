@@ -34,6 +34,17 @@ public sealed class CommandLogTests
     };
 
     [Fact]
+    public void A_file_of_zeros_is_refused_at_its_first_bytes()
+    {
+        using var zeros = new MemoryStream(new byte[1_000_000]);
+        using var reader = new MesosMock.Server.Recording.RecordReader(zeros);
+
+        Assert.Throws<RecordException>(() => reader.ReadHeader());
+
+        Assert.InRange(zeros.Position, 1, 10_000);
+    }
+
+    [Fact]
     public void The_header_holds_all_that_a_run_was_made_of()
     {
         var header = HeaderOf(Full).GetProperty("cluster");
