@@ -18,11 +18,13 @@ if (OperatingSystem.IsLinux())
     }
 }
 
+AddressSpace.Conserve();
 using var signals = new ShutdownSignals(TimeProvider.System);
 
 using var codePage = StandardStream.UseUtf8();
 using var output = StandardStream.Output();
 using var errors = StandardStream.Error();
+CommandLineProgram.ExitWhenOutOfMemory(errors);
 var context = new CommandContext(Console.OpenStandardInput, output, errors, RunCommand.RunAsync)
 {
     IsInputTerminal = () => !Console.IsInputRedirected,
