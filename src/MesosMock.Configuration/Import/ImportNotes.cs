@@ -46,5 +46,5 @@ internal sealed class ImportNotes
     public void LeaveOut(string noun, int count) => Add(noun, "left out", count);
 
     private static string Format(string text, string? noun, int count) =>
-        noun is null ? text : $"{Counts.Of(count, noun)}: {text}";
+        SafeText.Of(noun is null ? text : $"{Counts.Of(count, noun)}: {text}");
 }

@@ -77,6 +77,12 @@ internal static class TaskRuleReader
                         + NearestName.Suggest(state, states));
             }
 
+            var earlier = named.FindIndex(entry => entry.Key == state);
+            if (earlier >= 0)
+            {
+                section.Warning(key, $"is the same state as {entries[earlier].Key}; remove one");
+            }
+
             named.Add(new(state, value));
         }
 

@@ -29,9 +29,9 @@ internal static class ConfigCommands
     {
         foreach (var line in lines)
         {
-            // Values from the file may be long or contain line breaks.
+            // Values from the file may be long or contain line breaks and escape sequences.
             var text = line.Length <= LineMax ? line : $"{line[..LineMax]}…";
-            writer.WriteLine(text.ReplaceLineEndings("\\n"));
+            writer.WriteLine(SafeText.Of(text.ReplaceLineEndings("\\n")));
         }
     }
 

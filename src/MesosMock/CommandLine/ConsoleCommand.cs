@@ -152,6 +152,9 @@ internal sealed class ConsoleFlags
         Description = "Do not start the process that restores the terminal after kill -9.",
     };
 
+    /// <summary>The options that only say how the terminal is used.</summary>
+    public Option[] TerminalOptions => [_ascii, _color, _noGuard];
+
     public void AddTo(Command command)
     {
         command.Add(_ascii);

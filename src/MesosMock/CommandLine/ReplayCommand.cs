@@ -31,7 +31,8 @@ internal static class ReplayCommand
         }
         catch (RecordException error)
         {
-            context.Error.WriteLine($"{path}:{error.Line}: not a valid recording: {error.Message}");
+            var reason = SafeText.Of(error.Message);
+            context.Error.WriteLine($"{path}:{error.Line}: not a valid recording: {reason}");
             return ExitCodes.Usage;
         }
         catch (Exception error) when (error

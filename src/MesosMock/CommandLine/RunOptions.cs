@@ -7,6 +7,7 @@ namespace MesosMock.CommandLine;
 internal sealed class RunOptions
 {
     private const string IpKey = "ip";
+    private const string ThemeKey = "console.theme";
     private const string IpVariable = "MESOSMOCK_IP";
 
     // The original tool uses the spellings with one dash.
@@ -123,7 +124,7 @@ internal sealed class RunOptions
             IsNumber: true),
         new KeyOption(
             TextOptions.Create("--theme", "THEME", "Name or path of the console's theme."),
-            Key: "console.theme",
+            Key: ThemeKey,
             IsNumber: false),
     ];
 
@@ -190,7 +191,15 @@ internal sealed class RunOptions
         }
 
         var settings = Complete(loaded.Settings, result) with { ExitWith = (int?)ownerId };
-        return loaded with { Settings = settings };
+        var ignored = settings.IsHeadless ? WarnOfConsoleOptions(result) : [];
+        return loaded with { Settings = settings, Warnings = [.. loaded.Warnings, .. ignored] };
+    }
+
+    private IEnumerable<string> WarnOfConsoleOptions(ParseResult result)
+    {
+        var theme = _overrides.Single(flag => flag.Key == ThemeKey).Option;
+        return TextOptions.WarnOfIgnored(
+            result, [theme, .. _console.TerminalOptions], "without a console");
     }
 
     /// <summary>Reads the options and the variable that stand for keys of the file.</summary>

@@ -34,4 +34,10 @@ internal static class TextOptions
 
         return value;
     }
+
+    /// <summary>A warning for each of the options that was given.</summary>
+    public static IEnumerable<string> WarnOfIgnored(
+        ParseResult line, IEnumerable<Option> options, string when) => options
+        .Where(option => line.GetResult(option) is { Implicit: false })
+        .Select(option => $"{option.Name}: has no effect {when}");
 }

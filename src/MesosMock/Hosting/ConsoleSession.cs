@@ -5,6 +5,22 @@ namespace MesosMock.Hosting;
 /// <summary>Opens the console if there is a terminal.</summary>
 internal static class ConsoleSession
 {
+    /// <summary>Refuses <c>--read-only</c> where it would protect nothing; else null.</summary>
+    public static string? FindReadOnlyProblem(Settings settings)
+    {
+        if (!settings.Console.IsReadOnly || settings.Server.IsControlReadOnly)
+        {
+            return null;
+        }
+
+        var term = Environment.GetEnvironmentVariable("TERM");
+        var hasConsole = !settings.IsHeadless && TerminalCapabilities.FindProblem(term) is null;
+        return hasConsole
+            ? null
+            : "--read-only: is for the console, and this run has none; to refuse actions over "
+                + "HTTP, set [control] read_only = true";
+    }
+
     /// <summary>Opens the console and draws its first frame.</summary>
     /// <param name="settings">The configuration of the run.</param>
     /// <param name="notes">Gets one line if no console can be opened.</param>

@@ -9,23 +9,45 @@ internal static class KeyLines
 
     private static readonly IReadOnlyList<Pane> Panes = PaneTable.Create(new ConsoleSources());
 
+    // A terminal sends the same byte for both keys.
+    private static readonly Dictionary<string, string> SentAs = new(StringComparer.Ordinal)
+    {
+        ["Ctrl-H"] = "Backspace",
+        ["Ctrl-I"] = "Tab",
+        ["Ctrl-J"] = "Enter",
+        ["Ctrl-M"] = "Enter",
+        ["Ctrl-["] = "Esc",
+    };
+
     /// <summary>Adds warnings about the table, which only the console can judge.</summary>
     public static LoadedConfiguration Check(LoadedConfiguration loaded)
     {
         var lines = loaded.Settings?.Console.Keys.ToDictionary() ?? [];
+        var spellings = lines.Keys.ToLookup(KeyNames.Find);
         var warnings =
             from row in loaded.Rows
             where row.Section == "keys" && lines.ContainsKey(row.Key)
-            from warning in WarningsOf(row.Key, lines[row.Key])
+            from warning in WarningsOf(row.Key, lines[row.Key], spellings)
             select $"{row.Place}: {row.Path}: {warning}";
         return loaded with { Warnings = [.. loaded.Warnings, .. warnings] };
     }
 
-    private static IEnumerable<string> WarningsOf(string key, string line)
+    private static IEnumerable<string> WarningsOf(
+        string key, string line, ILookup<string?, string> spellings)
     {
-        if (KeyNames.Find(key) is null)
+        var name = KeyNames.Find(key);
+        var first = spellings[name].First();
+        if (name is null)
         {
             yield return "unknown key name; use F1 to F12, Ctrl-T or similar";
+        }
+        else if (first != key)
+        {
+            yield return $"is the same key as {first}; remove one";
+        }
+        else if (SentAs.TryGetValue(name, out var other))
+        {
+            yield return $"many terminals send it as {other}; choose another key";
         }
 
         if (FindProblem(line) is { } problem)

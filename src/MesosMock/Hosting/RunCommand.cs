@@ -29,6 +29,12 @@ internal static class RunCommand
             return ExitCodes.Usage;
         }
 
+        if (ConsoleSession.FindReadOnlyProblem(settings) is { } misuse)
+        {
+            output.WriteLine(misuse);
+            return ExitCodes.Usage;
+        }
+
         using var owner = FindProcess(settings.ExitWith);
         if (owner is null && settings.ExitWith is { } id)
         {
