@@ -33,8 +33,9 @@ internal sealed record ExploreResult(
         }
     }
 
-    /// <param name="commandFor">The words of the command that runs the file of a finding.</param>
-    public IEnumerable<string> Summarize(Func<ExploreFinding, IEnumerable<string>> commandFor)
+    /// <param name="commandFor">The words of the command that runs the file of a finding; null
+    /// if the file could not be written, which is then printed.</param>
+    public IEnumerable<string> Summarize(Func<ExploreFinding, IEnumerable<string>?> commandFor)
     {
         List<string> lines =
             ["", $"{Counts.Of(Findings.Count, "finding")} in {Counts.Of(Sequences, "burst")}"];
@@ -42,7 +43,7 @@ internal sealed record ExploreResult(
         {
             lines.AddRange(finding.Explain());
             var command = commandFor(finding);
-            lines.AddRange(Again(Indent, command));
+            lines.AddRange(command is null ? finding.Text.Split('\n') : Again(Indent, command));
         }
 
         foreach (var note in Notes())
@@ -100,8 +101,6 @@ internal sealed record ExploreFinding(
     public int Runs { get; init; }
 
     public int Failures { get; init; }
-
-    public string FileName => $"burst-{Number}.toml";
 
     /// <summary>The file with a comment that says what it shows.</summary>
     public string Text

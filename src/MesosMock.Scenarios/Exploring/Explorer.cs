@@ -26,6 +26,12 @@ internal sealed class Explorer(
 
     public int Causes => _failures.Count;
 
+    /// <summary>Gets a finding before it is announced, and whenever it changes.</summary>
+    public Action<ExploreFinding>? OnFound { get; init; }
+
+    /// <summary>Gets a finding that has turned out to be none.</summary>
+    public Action<ExploreFinding>? OnDropped { get; init; }
+
     /// <param name="isOver">Whether no more sequences are to begin.</param>
     public async Task<ExploreResult> RunAsync(Func<bool> isOver)
     {
@@ -56,10 +62,14 @@ internal sealed class Explorer(
             .OrderBy(finding => finding.Number)
             .Select(finding => finding with { Sequences = _failures[finding.Result.Symptom] });
         var applicable = ExploreFault.All.Where(fault => fault.Step.Fits(_facts));
+
+        // The step of a fault does not pass if the framework fails during it.
+        var failing = findings.SelectMany(finding => finding.Sequence.Faults);
+        var reached = _reached.Keys.Concat(failing.Select(fault => fault.Name));
         return new(_facts, _judged, [.. findings])
         {
             Unconfirmed = _unconfirmed,
-            Unreached = [.. applicable.Select(fault => fault.Name).Except(_reached.Keys)],
+            Unreached = [.. applicable.Select(fault => fault.Name).Except(reached)],
         };
     }
 
@@ -85,7 +95,11 @@ internal sealed class Explorer(
         catch (OperationCanceledException) when (player.Conflict is { } why)
         {
             listener.OnConflict(why);
-            _findings.Clear();
+            foreach (var finding in _findings.Values)
+            {
+                Drop(finding);
+            }
+
             _failures.Clear();
             await SearchAsync(current with { Jobs = 1 }, isOver);
         }
@@ -150,22 +164,22 @@ internal sealed class Explorer(
         var isNewSymptom = failures == 1;
         if (isNewSymptom)
         {
+            // The end of the process must not lose a failure that is still being shrunk.
+            var finding = FindingOf(number, sequence, result);
+            Keep(finding);
             listener.OnNote($"{id} ({sequence}) failed, and is being shrunk: {result.Sentence}");
-            await ShrinkAndConfirmAsync(number, sequence, result, player);
+            await ShrinkAndConfirmAsync(finding, player);
         }
     }
 
-    private async Task ShrinkAndConfirmAsync(
-        int number, FaultSequence sequence, CheckResult first, FreshPlayer player)
+    private async Task ShrinkAndConfirmAsync(ExploreFinding finding, FreshPlayer player)
     {
-        // Ctrl-C must not lose a failure that is still being shrunk.
-        var finding = FindingOf(number, sequence, first);
-        _findings[first.Symptom] = finding;
+        var first = finding.Result;
         var tries = 0;
         while (await FindSmallerAsync(finding, NextId, player) is { } smaller)
         {
             finding = smaller;
-            _findings[first.Symptom] = finding;
+            Keep(finding);
         }
 
         // The file is run as the user will run it.
@@ -178,11 +192,11 @@ internal sealed class Explorer(
 
         var runs = await Task.WhenAll(repeats);
         finding = finding with { Runs = runs.Length, Failures = runs.Count(run => run.HasFailure) };
-        _findings[first.Symptom] = finding;
+        Keep(finding);
         if (finding.Failures == 0)
         {
             // A later sequence with this cause may repeat better.
-            _findings.TryRemove(first.Symptom, out _);
+            Drop(finding);
             _failures.TryRemove(first.Symptom, out _);
             Interlocked.Increment(ref _unconfirmed);
             listener.OnNote($"{first.Check.Id} did not fail again in {runs.Length} runs");
@@ -200,6 +214,18 @@ internal sealed class Explorer(
             await bed.StartAsync(_facts.Kind);
             return await bed.PlayFileAsync(finding.File);
         }
+    }
+
+    private void Keep(ExploreFinding finding)
+    {
+        _findings[finding.Result.Symptom] = finding;
+        OnFound?.Invoke(finding);
+    }
+
+    private void Drop(ExploreFinding finding)
+    {
+        _findings.TryRemove(finding.Result.Symptom, out _);
+        OnDropped?.Invoke(finding);
     }
 
     /// <returns>A finding with one fault less and the same symptom; null for none.</returns>

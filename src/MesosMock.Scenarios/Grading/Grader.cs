@@ -8,11 +8,18 @@ namespace MesosMock.Scenarios.Grading;
 internal sealed class Grader(
     GradePlan plan, MockStarter start, IGradeListener listener, CancellationToken cancellationToken)
 {
+    private const string Interrupted = "the run was interrupted";
+
     private static readonly TimeSpan ControlMargin = TimeSpan.FromSeconds(10);
 
     private readonly Dictionary<Check, Task<CheckResult>> _results = [];
+    private readonly Dictionary<Check, CheckResult> _reported = [];
     private FrameworkFacts _facts = FrameworkFacts.Unknown;
     private CheckResult? _baseline;
+
+    /// <summary>Gets the results so far after each failed or weak check, one call at a time.
+    /// </summary>
+    public Action<GradeResult>? OnFinding { get; init; }
 
     private IEnumerable<CheckResult> Results =>
         _results.Values.Where(task => task.IsCompletedSuccessfully).Select(task => task.Result);
@@ -61,7 +68,7 @@ internal sealed class Grader(
             return Conclude(findings, Verdict.Unclear, error.Message);
         }
 
-        return Conclude(findings, Verdict.Skipped, "the run was interrupted");
+        return Conclude(findings, Verdict.Skipped, Interrupted);
     }
 
     private async Task JudgeFreshAsync(GradePlan current)
@@ -82,6 +89,7 @@ internal sealed class Grader(
     private async Task JudgeAllAsync(ICheckPlayer player, bool isParallel)
     {
         _results.Clear();
+        _reported.Clear();
         var baseline = Report(_baseline!); // set by the probe
         _results[CheckCatalogue.Baseline] = Task.FromResult(baseline);
         foreach (var check in plan.Checks)
@@ -287,10 +295,27 @@ internal sealed class Grader(
     {
         if (_facts.AbortReason is null && plan.Checks.Contains(result.Check))
         {
+            Keep(result);
             listener.OnResult(result);
         }
 
         return result;
+    }
+
+    private void Keep(CheckResult result)
+    {
+        lock (_reported)
+        {
+            _reported[result.Check] = result;
+            if (result.Verdict is not (Verdict.Fail or Verdict.Weak))
+            {
+                return;
+            }
+
+            var checks = plan.Checks.Select(check => _reported.GetValueOrDefault(check)
+                ?? new CheckResult(check, Verdict.Skipped, Interrupted));
+            OnFinding?.Invoke(new GradeResult(plan, _facts, [.. checks]) { IsInterrupted = true });
+        }
     }
 }
 

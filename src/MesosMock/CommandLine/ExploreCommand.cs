@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Text;
 using MesosMock.Scenarios.Exploring;
 using static MesosMock.Scenarios.Reports.TerminalLines;
 
@@ -59,20 +58,22 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
         }
 
         using var commands = WorkflowCommands.Stop(context.Output, WorkflowCommands.IsGitHub);
-        var result = await ExploreAsync(line, plan, limit ?? SearchTimeDefault, cancellationToken);
-        Print(context.Output, result.Summarize(finding => RerunCommandOf(line, finding)));
-        foreach (var finding in result.Findings)
-        {
-            Directory.CreateDirectory(_options.OutputOf(line));
-            var bytes = Encoding.UTF8.GetBytes(finding.Text);
-            ReportOptions.TryWrite(PathOf(line, finding), file => file.Write(bytes), context.Error);
-        }
-
+        var files = new FindingFolder(_options.OutputOf(line), context.Error);
+        Print(context.Output, files.DescribeOlderFiles());
+        var result =
+            await ExploreAsync(line, plan, limit ?? SearchTimeDefault, files, cancellationToken);
+        var summary = result.Summarize(
+            finding => RerunCommandOf(line, files.Write(finding.Number, finding.Text)));
+        Print(context.Output, summary);
         return cancellationToken.IsCancellationRequested ? ExitCodes.Interrupted : result.ExitCode;
     }
 
     private async Task<ExploreResult> ExploreAsync(
-        ParseResult line, GradePlan plan, TimeSpan limit, CancellationToken cancellationToken)
+        ParseResult line,
+        GradePlan plan,
+        TimeSpan limit,
+        FindingFolder files,
+        CancellationToken cancellationToken)
     {
         var time = TimeProvider.System;
         using var folder = new PrivateFolder();
@@ -81,7 +82,11 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
         var run = _options.Framework.Read(line, framework, folder);
         var launcher = _options.CreateLauncher(line, plan, run, context.Error);
         plan = plan with { HasStatePerMock = launcher.HasStatePerMock };
-        var explorer = new Explorer(plan, launcher.StartAsync, progress, cancellationToken);
+        var explorer = new Explorer(plan, launcher.StartAsync, progress, cancellationToken)
+        {
+            OnFound = finding => files.Write(finding.Number, finding.Text),
+            OnDropped = finding => files.Delete(finding.Number),
+        };
 
         var searchStart = new Lazy<long>(time.GetTimestamp);
         progress.Status = DescribeStatus;
@@ -109,12 +114,14 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
         }
     }
 
-    private string[] RerunCommandOf(ParseResult line, ExploreFinding finding) =>
-    [
-        CommandLineProgram.Name, ScenarioCommand.Name, "run", PathOf(line, finding),
-        .. _options.Framework.RerunArguments(line, framework),
-    ];
+    private string[]? RerunCommandOf(ParseResult line, string? path)
+    {
+        if (path is null)
+        {
+            return null;
+        }
 
-    private string PathOf(ParseResult line, ExploreFinding finding) =>
-        Path.Combine(_options.OutputOf(line), finding.FileName);
+        var arguments = _options.Framework.RerunArguments(line, framework);
+        return [CommandLineProgram.Name, ScenarioCommand.Name, "run", path, .. arguments];
+    }
 }

@@ -80,6 +80,11 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
             problems.AddRange(_options.FindRunProblems(line, plan, framework));
             problems.AddRange(_reports.FindProblems(line));
         }
+        else
+        {
+            Option[] ofRun = [.. _reports.Options, _github, _failOn, _baseline, _writeBaseline];
+            warnings.AddRange(TextOptions.WarnOfIgnored(line, ofRun, "with --list or --show"));
+        }
 
         Print(context.Error, problems.Concat(warnings).Select(SafeText.Of));
         if (problems.Count > 0)
@@ -120,12 +125,10 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         GradeResult grade;
         using (WorkflowCommands.Stop(context.Output, isGitHub))
         {
-            grade = await GradeAsync(line, plan, cancellationToken);
+            grade = await GradeAsync(line, plan, failOn, cancellationToken);
             var hasSkippedChecks = grade.Count(Verdict.Skipped) > 0;
             grade = grade with
             {
-                Baseline = plan.Known,
-                FailOn = failOn,
                 IsInterrupted = cancellationToken.IsCancellationRequested && hasSkippedChecks,
             };
             Print(context.Output, GradeText.Summary(grade));
@@ -153,7 +156,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
     }
 
     private async Task<GradeResult> GradeAsync(
-        ParseResult line, GradePlan plan, CancellationToken cancellationToken)
+        ParseResult line, GradePlan plan, Verdict failOn, CancellationToken cancellationToken)
     {
         var time = TimeProvider.System;
         var start = time.GetTimestamp();
@@ -174,10 +177,16 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         progress.OnNote(GradeText.Observing);
         var launcher = _options.CreateLauncher(line, plan, run, context.Error);
         plan = plan with { HasStatePerMock = launcher.HasStatePerMock };
-        var grade =
-            await new Grader(plan, launcher.StartAsync, progress, cancellationToken).RunAsync();
-        return grade with
+        var grader = new Grader(plan, launcher.StartAsync, progress, cancellationToken)
         {
+            OnFinding = soFar => _reports.WriteInterim(line, new GradeReports(Complete(soFar))),
+        };
+        return Complete(await grader.RunAsync());
+
+        GradeResult Complete(GradeResult grade) => grade with
+        {
+            Baseline = plan.Known,
+            FailOn = failOn,
             Duration = time.GetElapsedTime(start),
             Again = check => [.. _options.RerunCommandOf(line, plan, check, framework)],
         };
@@ -214,13 +223,23 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
             return true;
         }
 
-        var bytes = Encoding.UTF8.GetBytes(grade.Baseline.Write());
+        // The user may have edited the file during the run.
+        List<string> problems = [];
+        var isFile = File.Exists(path) && !UserFile.IsDevice(path);
+        var baseline = isFile ? Baseline.Load(path, problems).After(grade) : grade.Baseline;
+        if (problems.Count > 0)
+        {
+            ConfigCommands.WriteLines(context.Error, [.. problems, $"{path}: is not replaced"]);
+            return false;
+        }
+
+        var bytes = Encoding.UTF8.GetBytes(baseline.Write());
         if (!ReportOptions.TryWrite(path, file => file.Write(bytes), context.Error))
         {
             return false;
         }
 
-        var known = Counts.Of(grade.Baseline.Entries.Count, "known failure");
+        var known = Counts.Of(baseline.Entries.Count, "known failure");
         Print(context.Output, ["", .. Wrap("", $"{path} now has {known}")]);
         return true;
     }

@@ -117,10 +117,19 @@ internal sealed class GradeOptions(string name)
                 + "copy a store of its own, and name it by {port} in both commands");
         }
 
+        if (AddressSpace.FindProblem(plan.Jobs) is { } lack)
+        {
+            problems.Add($"{_jobs.Name} {plan.Jobs} is too many: {lack}");
+        }
+
         var folder = line.GetValue(_output);
         if (folder is "" || File.Exists(folder))
         {
             problems.Add($"{_output.Name}: \"{folder}\" is no directory");
+        }
+        else if (NeedsOutput(line) && StartChecks.FindFolderProblem(OutputOf(line)) is { } problem)
+        {
+            problems.Add($"{_output.Name}: {OutputOf(line)}: {problem}; name another directory");
         }
 
         problems.AddRange(Framework.FindProblems(line, framework));
@@ -199,6 +208,11 @@ internal sealed class GradeOptions(string name)
         Description = $"{description} Separate ids by commas; * is a wildcard.",
         HelpName = "ID,…",
     };
+
+    /// <summary>A grade writes only logs there, and can do without those nobody asked for.
+    /// </summary>
+    private bool NeedsOutput(ParseResult line) =>
+        name != GradeCommand.Name || line.GetValue(_output) is not null;
 
     private TimeSpan ReadTimeout(ParseResult line, List<string> problems)
     {

@@ -15,6 +15,8 @@ internal sealed class ReportOptions
             (reports, stream) => reports.WriteHtml(stream)),
     ];
 
+    public IEnumerable<Option> Options => _kinds.Select(kind => kind.Option);
+
     /// <summary>Why a file cannot be written; null if nothing speaks against it.</summary>
     public static string? FindProblem(string path)
     {
@@ -29,7 +31,18 @@ internal sealed class ReportOptions
         }
 
         var folder = Path.GetDirectoryName(Path.GetFullPath(path));
-        return Directory.Exists(folder) ? null : $"{path}: there is no such directory";
+        if (!Directory.Exists(folder))
+        {
+            return $"{path}: there is no such directory";
+        }
+
+        var isStream = UserFile.IsDevice(path) && Path.Exists(path);
+        if (isStream || StartChecks.FindFolderProblem(folder) is not { } problem)
+        {
+            return null;
+        }
+
+        return CanWriteInPlace(path) ? null : $"{path}: {problem}";
     }
 
     /// <returns>Whether the file was written. If not, a line says why.</returns>
@@ -50,7 +63,7 @@ internal sealed class ReportOptions
         }
     }
 
-    public void AddTo(Command command) => command.AddOptions(_kinds.Select(kind => kind.Option));
+    public void AddTo(Command command) => command.AddOptions(Options);
 
     /// <summary>Checks the paths before the run, which may take long.</summary>
     public IEnumerable<string> FindProblems(ParseResult line)
@@ -94,6 +107,33 @@ internal sealed class ReportOptions
         }
 
         return areWritten;
+    }
+
+    /// <summary>Writes the results so far. A stream gets only the final report, and only that
+    /// reports errors.</summary>
+    public void WriteInterim(ParseResult line, IReports reports)
+    {
+        foreach (var (option, write) in _kinds)
+        {
+            if (line.GetValue(option) is { } path && !UserFile.IsDevice(path))
+            {
+                TryWrite(path, stream => write(reports, stream), TextWriter.Null);
+            }
+        }
+    }
+
+    private static bool CanWriteInPlace(string path)
+    {
+        try
+        {
+            File.Open(path, FileMode.Open, FileAccess.ReadWrite, FileShare.ReadWrite).Dispose();
+            return true;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // The caller tells the user.
+            return false;
+        }
     }
 
     private static Option<string?> FileOption(string name, string description) =>

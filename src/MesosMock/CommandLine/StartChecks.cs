@@ -11,6 +11,13 @@ internal static class StartChecks
         .. FindOtherProblems(settings).OfType<string>(),
     ];
 
+    /// <summary>Why no file can be made in a folder, which may be new; null if one can.</summary>
+    public static string? FindFolderProblem(string folder)
+    {
+        var newFile = Path.Combine(Path.GetFullPath(folder), Path.GetRandomFileName());
+        return FindCreationProblem(OutermostMissingPartOf(newFile));
+    }
+
     private static string[] FindThemeProblems(Settings settings)
     {
         if (settings.IsHeadless)
@@ -99,7 +106,7 @@ internal static class StartChecks
     {
         try
         {
-            var probe = $"{path}.{Environment.ProcessId}";
+            var probe = $"{path}.{Path.GetRandomFileName()}";
             File.Create(probe, bufferSize: 1, FileOptions.DeleteOnClose).Dispose();
             return null;
         }

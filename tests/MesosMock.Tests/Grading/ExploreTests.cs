@@ -24,10 +24,13 @@ public sealed class ExploreTests
     public async Task Failures_with_one_cause_are_one_finding_with_a_short_file_that_repeats()
     {
         var traits = new FrameworkTraits(Bug.CrashesAtEndOfUnknownTask);
+        List<ExploreFinding> saved = [];
 
-        var result = await ExploreAsync(traits, minutes: 1, Plan);
+        var result = await ExploreAsync(traits, minutes: 1, Plan, saved.Add);
 
         var finding = Assert.Single(result.Findings);
+        Assert.Equal((0, finding.Text), (saved[0].Runs, saved[^1].Text));
+        Assert.DoesNotContain($"{finding.Sequence}", result.Unreached);
         Assert.StartsWith("crash-", $"{finding.Sequence}");
         Assert.Equal((1, 3, 1), (finding.Sequence.Parts.Count, finding.Failures, result.ExitCode));
         Assert.True(finding.Sequences > 1);

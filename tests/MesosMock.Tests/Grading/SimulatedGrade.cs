@@ -33,7 +33,8 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
     public static GradePlan Only(params string[] ids) =>
         Full() with { Checks = [.. ids.Select(CheckCatalogue.Find)] };
 
-    public static async Task<GradeResult> RunAsync(FrameworkTraits traits, GradePlan? plan = null)
+    public static async Task<GradeResult> RunAsync(
+        FrameworkTraits traits, GradePlan? plan = null, Action<GradeResult>? onFinding = null)
     {
         plan = (plan ?? Full()) with
         {
@@ -41,7 +42,9 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
             IsByHand = traits.IsByHand,
         };
         var listener = new SimulatedGrade(traits, plan);
-        return await new Grader(plan, listener.StartAsync, listener, default).RunAsync() with
+        var grader =
+            new Grader(plan, listener.StartAsync, listener, default) { OnFinding = onFinding };
+        return await grader.RunAsync() with
         {
             Again = check => ["mesosmock", "grade", "--only", check.Id, "--", "./flawed"],
         };
@@ -67,11 +70,12 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
     /// <summary>Searches for so many minutes, as if the jobs of the plan ran side by side.
     /// </summary>
     public static Task<ExploreResult> ExploreAsync(
-        FrameworkTraits traits, int minutes, GradePlan plan)
+        FrameworkTraits traits, int minutes, GradePlan plan, Action<ExploreFinding>? onFound = null)
     {
         var listener = new SimulatedGrade(traits, plan);
-        return new Explorer(plan, listener.StartAsync, listener, default).RunAsync(
-            () => listener._minutes > minutes * plan.Jobs);
+        var explorer =
+            new Explorer(plan, listener.StartAsync, listener, default) { OnFound = onFound };
+        return explorer.RunAsync(() => listener._minutes > minutes * plan.Jobs);
     }
 
     public void OnNote(string text)

@@ -1,0 +1,96 @@
+using System.Text;
+
+namespace MesosMock.CommandLine;
+
+/// <summary>The scenario files of <c>explore</c>. It replaces or deletes only a file that this run
+/// wrote and nobody has changed.</summary>
+/// <param name="folder">Is made when there is something to write.</param>
+/// <param name="errors">Is told if a file cannot be written.</param>
+internal sealed class FindingFolder(string folder, TextWriter errors)
+{
+    private readonly Lock _lock = new();
+    private readonly Dictionary<int, (string Path, byte[] Content)> _written = [];
+
+    /// <summary>A note about the files of earlier runs; no lines without any.</summary>
+    public IEnumerable<string> DescribeOlderFiles()
+    {
+        var count = Directory.Exists(folder)
+            ? Directory.GetFiles(folder, "burst-*.toml", new EnumerationOptions()).Length
+            : 0;
+        var note = $"{folder} has {Counts.Of(count, "scenario file")} from before this run; "
+            + "new findings get other names";
+        return count == 0 ? [] : TerminalLines.Wrap("", note);
+    }
+
+    /// <returns>The path of the burst's file; null if it cannot be written.</returns>
+    public string? Write(int burst, string text)
+    {
+        lock (_lock)
+        {
+            try
+            {
+                var content = Encoding.UTF8.GetBytes(text);
+                var path = FindUnchanged(burst);
+                if (path is null)
+                {
+                    path = Create(burst, content);
+                }
+                else if (!content.SequenceEqual(_written[burst].Content))
+                {
+                    UserFile.Write(path, content);
+                }
+
+                _written[burst] = (path, content);
+                return path;
+            }
+            catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+            {
+                // The search goes on, and its summary prints the file.
+                errors.WriteLine(SafeText.Of($"burst-{burst} cannot be written: {error.Message}"));
+                return null;
+            }
+        }
+    }
+
+    public void Delete(int burst)
+    {
+        lock (_lock)
+        {
+            try
+            {
+                if (FindUnchanged(burst) is { } path)
+                {
+                    File.Delete(path);
+                }
+            }
+            catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+            {
+                // No result depends on it.
+                errors.WriteLine(SafeText.Of($"burst-{burst} cannot be deleted: {error.Message}"));
+            }
+        }
+    }
+
+    private string? FindUnchanged(int burst)
+    {
+        if (!_written.TryGetValue(burst, out var file) || !File.Exists(file.Path))
+        {
+            return null;
+        }
+
+        return File.ReadAllBytes(file.Path).SequenceEqual(file.Content) ? file.Path : null;
+    }
+
+    private string Create(int burst, byte[] content)
+    {
+        Directory.CreateDirectory(folder);
+        var path = Path.Combine(folder, $"burst-{burst}.toml");
+        for (var copy = 2; Path.Exists(path); copy++)
+        {
+            path = Path.Combine(folder, $"burst-{burst}-{copy}.toml");
+        }
+
+        UserFile.Create(path, content);
+        return path;
+    }
+}

@@ -1,0 +1,51 @@
+namespace MesosMock.Tests.CommandLine;
+
+/// <summary>What has no effect is told, in words that cannot harm the terminal.</summary>
+public sealed class IgnoredInputTests
+{
+    [Theory]
+    [InlineData("--headless --ascii", "--ascii: has no effect without a console")]
+    [InlineData("--json --theme paper", "--theme: has no effect without a console")]
+    [InlineData("grade --list --json a.json", "--json: has no effect with --list")]
+    public async Task A_flag_without_effect_gets_a_warning(string line, string expected)
+    {
+        var answer = await CommandLineHarness.InvokeAsync(line.Split(' '));
+
+        Assert.Equal(0, answer.Code);
+        Assert.Contains(expected, answer.Error);
+    }
+
+    [Fact]
+    public async Task Read_only_needs_a_console()
+    {
+        var answer = await CommandLineHarness.InvokeAsync(["--headless", "--read-only"]);
+
+        Assert.Contains("[control] read_only", ConsoleSession.FindReadOnlyProblem(answer.Started!));
+    }
+
+    [Theory]
+    [InlineData("validate", "[keys]\nF2 = 'panic'\nf2 = 'undo'", "is the same key as F2")]
+    [InlineData("validate", "[keys]\nctrl-i = 'panic'", "send it as Tab")]
+    [InlineData("validate", "[keys]\nF2 = \"a\\u001b[2J\"", "a·[2J")]
+    [InlineData(
+        "validate",
+        "[[executor_rule]]\nmatch = 'all'\nmessage = { FAILED = 'a', failed = 'b' }",
+        "is the same state as FAILED")]
+    [InlineData(
+        "import",
+        """
+        {"slaves": [{"id": "c1-S0", "hostname": "a", "resources": {"cpus": 1, "mem": 64},
+          "attributes": {"rack": "r 1\u001b[2J"}}]}
+        """,
+        "1·[2J")]
+    public async Task An_entry_without_effect_is_told(string verb, string text, string expected)
+    {
+        using var folder = new TemporaryFolder();
+        File.WriteAllText(folder.PathOf("file"), text);
+
+        var answer = await CommandLineHarness.InvokeAsync(["config", verb, folder.PathOf("file")]);
+
+        Assert.Contains(expected, answer.Error);
+        Assert.DoesNotContain('\e', answer.Error + answer.Output);
+    }
+}

@@ -1,0 +1,53 @@
+namespace MesosMock.Tests.Grading;
+
+/// <summary>The result of a long run is not lost, and costs the user no file.</summary>
+public sealed class SafeResultTests : IDisposable
+{
+    private readonly TemporaryFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData("grade")]
+    [InlineData("explore")]
+    public async Task A_folder_that_cannot_be_made_is_refused_at_the_start(string command)
+    {
+        File.WriteAllText(_folder.PathOf("afile"), "");
+
+        var answer = await CommandLineHarness.InvokeAsync(
+            [command, "--output", _folder.PathOf("afile/out"), "--", "x"]);
+
+        Assert.Equal((2, ""), (answer.Code, answer.Output));
+        Assert.StartsWith("--output: ", answer.Error);
+    }
+
+    [Fact]
+    public void Only_unchanged_files_of_the_same_run_are_replaced_or_deleted()
+    {
+        File.WriteAllText(_folder.PathOf("burst-4.toml"), "older");
+        var files = new FindingFolder(_folder.Path, TextWriter.Null);
+
+        File.WriteAllText(files.Write(4, "long")!, "edited");
+        files.Delete(4);
+        files.Write(4, "shorter");
+        files.Write(4, "shortest");
+        files.Write(5, "does not repeat");
+        files.Delete(5);
+
+        Assert.Equal(
+            ["edited", "older", "shortest"],
+            Directory.GetFiles(_folder.Path).Select(File.ReadAllText).Order());
+    }
+
+    [Fact]
+    public async Task A_grade_hands_out_a_failure_before_the_next_check()
+    {
+        List<GradeResult> interim = [];
+        var plan = SimulatedGrade.Only("scheduler-restart", "stream-closed");
+
+        await SimulatedGrade.RunAsync(new(Bug.ForgetsItsId), plan, interim.Add);
+
+        Assert.Equal(
+            [Verdict.Fail, Verdict.Skipped], interim[0].Checks.Select(check => check.Verdict));
+    }
+}
