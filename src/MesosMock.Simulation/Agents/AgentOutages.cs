@@ -52,8 +52,40 @@ internal sealed class AgentOutages(Simulator simulator)
         GoDown(agent, AgentOutageKind.LosingId, new ReplaceTimer(agent), down);
 
     /// <summary>The agent's process, or its whole host, restarts with other settings.</summary>
-    public void Reconfigure(Agent agent, AgentStart start, TimeSpan down) =>
-        GoDown(agent, AgentOutageKind.Restarting, new StartTimer(agent, start), down);
+    public void Reconfigure(Agent agent, AgentStart start, TimeSpan down)
+    {
+        agent.IsRebooting |= start.IsRebooted;
+        var timer = new StartTimer(agent, start);
+        if (agent.Outage is not { } earlier)
+        {
+            GoDown(agent, AgentOutageKind.Restarting, timer, down);
+            return;
+        }
+
+        // The master sees no change, and marks the agent unreachable when it would have anyway.
+        simulator.Timers.Cancel(earlier.Return);
+        agent.Outage =
+            earlier with { Kind = AgentOutageKind.Restarting, Return = Schedule(timer, down) };
+        EndProcess(agent);
+    }
+
+    /// <summary>No task outlives a reboot, however the agent comes back.</summary>
+    public void FinishReboot(Agent agent)
+    {
+        if (!agent.IsRebooting)
+        {
+            return;
+        }
+
+        agent.IsRebooting = false;
+        if (agent.IsConnected)
+        {
+            // A partition has hidden from the master that the old socket broke.
+            simulator.Agents.Losses.Disconnect(agent);
+        }
+
+        EndTasks(agent);
+    }
 
     /// <summary>Cancels what was to follow from the agent's outage.</summary>
     public void Forget(Agent agent)
@@ -81,7 +113,7 @@ internal sealed class AgentOutages(Simulator simulator)
     /// </summary>
     private void Start(Agent agent, AgentStart start)
     {
-        if (!agent.IsPresent)
+        if (!agent.IsPresent || agent.IsReplaced)
         {
             return;
         }
@@ -95,11 +127,7 @@ internal sealed class AgentOutages(Simulator simulator)
         }
         else if (recovery.KeepsId)
         {
-            if (start.IsRebooted)
-            {
-                EndTasks(agent);
-            }
-
+            FinishReboot(agent);
             simulator.Agents.Update(agent, recovery.Info);
             simulator.Agents.Return(agent);
         }
@@ -120,7 +148,8 @@ internal sealed class AgentOutages(Simulator simulator)
         agent.TasksLostByMaster.Clear();
         foreach (var task in agent.Tasks.Where(task => !task.IsUndelivered).ToArray())
         {
-            if (task.Stage == TaskStage.TemporarilyLost)
+            var isUnrecorded = !task.Framework.Info.Checkpoint && task.Place != TaskPlace.Tracked;
+            if (task.Stage == TaskStage.TemporarilyLost || isUnrecorded)
             {
                 simulator.TaskLifecycle.Discard(task);
             }

@@ -227,8 +227,19 @@ internal sealed class TaskLifecycle(Simulator simulator)
         if (TaskStatusFactory.IsFromMaster(status))
         {
             _losses.LoseAtMaster(task, status);
+            return;
         }
-        else if (!simulator.Containers.TryDestroy(task, status))
+
+        if (simulator.Containers.TryDestroy(task, status))
+        {
+            return;
+        }
+
+        if (status.Source == TaskStatusSource.Agent && TaskGroups.IsInEmulatedGroup(task))
+        {
+            TaskGroups.EndByAgent(task, status, simulator);
+        }
+        else
         {
             Finish(task, status);
         }
@@ -331,17 +342,19 @@ internal sealed class TaskLifecycle(Simulator simulator)
 
         if (IsDropped(task, out var draw))
         {
-            simulator.Tasks.Ends.CountDraw(TaskState.Dropped);
-            simulator.Journal.Draw("task_dropped", task, draw, TaskState.Dropped);
-            var state = StateToReport(task, TaskState.Dropped);
-            End(task, simulator.Reasons.StatusOfEnd(task, TaskState.Dropped, state));
+            Drop(task, draw);
             return;
         }
 
         if (FailsToLaunch(task))
         {
-            // No executor runs, so nobody reports TASK_STARTING (src/slave/slave.cpp,
+            // Only an executor that runs reports TASK_STARTING (src/slave/slave.cpp,
             // Slave::executorLaunched).
+            if (task.Executor is { HadTask: true })
+            {
+                ReportStarting(task);
+            }
+
             EndByDraw(task);
             return;
         }
@@ -359,6 +372,23 @@ internal sealed class TaskLifecycle(Simulator simulator)
         else
         {
             ReportStarting(task);
+        }
+    }
+
+    private void Drop(ClusterTask task, double draw)
+    {
+        simulator.Tasks.Ends.CountDraw(TaskState.Dropped);
+        simulator.Journal.Draw("task_dropped", task, draw, TaskState.Dropped);
+        var state = StateToReport(task, TaskState.Dropped);
+        var status = simulator.Reasons.StatusOfEnd(task, TaskState.Dropped, state);
+        if (task.Plan?.ReasonOf(state) is null)
+        {
+            // The rest of its group comes to the same draw.
+            Finish(task, status);
+        }
+        else
+        {
+            End(task, status);
         }
     }
 
@@ -386,11 +416,13 @@ internal sealed class TaskLifecycle(Simulator simulator)
         Wait(task, "delay_end", task.Plan?.RunFor ?? Ratios.DelayTaskNextState);
     }
 
-    /// <summary>Whether a task's plan fails the launch of its executor's container.</summary>
+    /// <summary>Whether a task's plan fails the launch of its container.</summary>
     private bool FailsToLaunch(ClusterTask task)
     {
         var plan = task.Plan;
-        if (plan is null || plan.Reasons.IsEmpty || task.Executor is { HadTask: true })
+        var needsContainer =
+            task.Executor is not { HadTask: true } || TaskGroups.IsInEmulatedGroup(task);
+        if (plan is null || plan.Reasons.IsEmpty || !needsContainer)
         {
             return false;
         }
@@ -423,11 +455,25 @@ internal sealed class TaskLifecycle(Simulator simulator)
             : drawn;
     }
 
-    /// <summary>
-    /// A plan with its own outcomes uses one random draw for all of them. A group is dropped as a
-    /// whole (src/slave/slave.cpp, Slave::__run).
-    /// </summary>
+    /// <summary>A group is dropped as a whole (src/slave/slave.cpp, Slave::__run).</summary>
     private bool IsDropped(ClusterTask task, out double draw)
+    {
+        if (task.Group is { } group)
+        {
+            foreach (var member in group)
+            {
+                if (DrawsDrop(member, out draw))
+                {
+                    return true;
+                }
+            }
+        }
+
+        return DrawsDrop(task, out draw);
+    }
+
+    /// <summary>A plan with its own outcomes uses one random draw for all of them.</summary>
+    private bool DrawsDrop(ClusterTask task, out double draw)
     {
         if (task.Plan is { Ends: not null } plan)
         {

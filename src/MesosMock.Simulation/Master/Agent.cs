@@ -260,6 +260,9 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// </summary>
     public bool IsReplaced { get; set; }
 
+    /// <summary>Whether its host has gone down, and the agent has not started since.</summary>
+    public bool IsRebooting { get; set; }
+
     /// <summary>
     /// Whether the agent's process runs and can be reached by others than the master: not while it
     /// is down, nor after it was told to shut down.

@@ -223,6 +223,7 @@ internal sealed class AgentRegistration(Simulator simulator)
             return;
         }
 
+        simulator.AgentOutages.FinishReboot(agent);
         var wasPartitioned = agent.IsPartitioned;
         agent.IsPartitioned = false;
         simulator.AgentOutages.Forget(agent);

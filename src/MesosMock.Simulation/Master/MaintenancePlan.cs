@@ -40,6 +40,9 @@ internal sealed class MaintenancePlan(Simulator simulator)
         }
     }
 
+    public static MachineId MachineOf(Agent agent) =>
+        new() { Hostname = agent.Hostname, Ip = agent.Ip };
+
     /// <summary>Replaces the schedule; it must be valid.</summary>
     public void Update(Schedule schedule)
     {

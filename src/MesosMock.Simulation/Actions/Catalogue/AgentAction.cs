@@ -29,7 +29,7 @@ internal sealed class AgentAction(ActionInfo info)
         {
             Refuse = (agent, _) => agent.Outage?.Kind == AgentOutageKind.Killed
                 ? $"agent {NameOf(agent)} is dead already"
-                : RefuseAbsent(agent),
+                : RefuseEnded(agent),
             Forecast = ForecastKill,
             Describe = (agents, _) => $"killed; {Affected(agents)}",
             Act = (agent, context) =>
@@ -97,7 +97,7 @@ internal sealed class AgentAction(ActionInfo info)
             WhyNoUndo = "its old id never returns",
         })
         {
-            Refuse = (agent, _) => RefuseAbsent(agent),
+            Refuse = RefuseStart,
             Forecast = ForecastNewId,
             Describe = (agents, context) => "gone, back under a new id in "
                 + $"{context.Arguments.Words(AgentParameters.Down.Name)}; {Affected(agents)}",
@@ -416,7 +416,7 @@ internal sealed class AgentAction(ActionInfo info)
         }
 
         var isWell = agent.IsReachable && !FaultsOf(context).Affects(FaultSubject.Of(agent));
-        return isWell ? $"agent {NameOf(agent)} is well already" : null;
+        return isWell ? $"agent {NameOf(agent)} is well already" : RefuseStart(agent, context);
     }
 
     private static string? CheckRevocable(string text)
@@ -445,8 +445,24 @@ internal sealed class AgentAction(ActionInfo info)
         agent.IsPresent ? null : DescribeState(agent);
 
     /// <summary>For example <c>agent S2 is unreachable</c>.</summary>
-    public static string DescribeState(Agent agent) =>
-        $"agent {NameOf(agent)} is {SelectorMatcher.StatesOf(agent).First()}";
+    public static string DescribeState(Agent agent)
+    {
+        // That an agent is away matters more than that it is drained or deactivated.
+        var states = SelectorMatcher.StatesOf(agent);
+        var state = agent.IsConnected ? states.First() : states.Last();
+        return $"agent {NameOf(agent)} is {state}";
+    }
+
+    /// <summary>Why an agent cannot come back now; null if it can.</summary>
+    public static string? RefuseStart(Agent agent, ActionContext context) =>
+        context.Simulator.Maintenance.IsDown(MaintenancePlan.MachineOf(agent))
+            ? $"the machine of agent {NameOf(agent)} is down for maintenance"
+            : RefuseEnded(agent);
+
+    /// <summary>The master may still list an agent whose host runs another one by now.</summary>
+    private static string? RefuseEnded(Agent agent) => agent.IsPresent && agent.IsReplaced
+        ? $"agent {NameOf(agent)} has come back under a new id"
+        : RefuseAbsent(agent);
 
     /// <summary>For example <c>2 offers</c>.</summary>
     private static string Offers(IEnumerable<Agent> agents) =>

@@ -58,7 +58,7 @@ internal static class ReconfigureAgents
         AsksFirst = true,
     })
     {
-        Refuse = (agent, _) => agent.IsReachable ? null : AgentAction.DescribeState(agent),
+        Refuse = RefuseRestart,
         Forecast = ForecastRestart,
         Describe = (agents, context) =>
             $"restarting, {Outcome(agents, context)}; {AgentAction.Affected(agents)}",
@@ -66,8 +66,23 @@ internal static class ReconfigureAgents
             agent, StartOf(context), AgentParameters.DownOf(context)),
     };
 
+    /// <summary>A lost host can boot again, and a dead agent can be started.</summary>
+    private static string? RefuseRestart(Agent agent, ActionContext context)
+    {
+        var startsAfresh = context.Arguments.Flag(Reboot) || context.Arguments.Flag(NewId);
+        var isDead = agent.Outage?.Kind == AgentOutageKind.Killed;
+        return agent.IsReachable || startsAfresh || isDead
+            ? AgentAction.RefuseStart(agent, context)
+            : AgentAction.DescribeState(agent);
+    }
+
     private static string? ForecastRestart(IReadOnlyList<Agent> agents, ActionContext context)
     {
+        if (!agents.All(agent => agent.IsReachable))
+        {
+            return null;
+        }
+
         var start = StartOf(context);
         var down = AgentParameters.DownOf(context);
         var recoveries = RecoveriesOf(agents, start, context);

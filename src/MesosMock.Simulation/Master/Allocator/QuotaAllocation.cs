@@ -120,7 +120,8 @@ internal sealed class QuotaAllocation
     private ResourceSet AvailableTo(RoleSubscription subscription, Agent agent)
     {
         if (!Eligibility.IsOpen(subscription)
-            || !Eligibility.MaySee(subscription, agent, _simulator.Options))
+            || !Eligibility.MaySee(subscription, agent, _simulator.Options)
+            || FaultInjector.Withholds(_simulator.Faults.Offers, subscription, agent))
         {
             return ResourceSet.Empty;
         }

@@ -111,7 +111,9 @@ internal static class LaunchGroupOperation
         var context = new LaunchContext(grant, isGroup: true);
         var invalid = TaskGroupValidation.FindRefusal(group.TaskGroup, group.Executor, context);
         TaskErrors.NoteInvalid(group.TaskGroup.Tasks.AsSpan(), invalid, simulator);
-        var refusal = invalid?.Message ?? DrawEmulatedError(group, grant, simulator);
+        var refusal = invalid?.Message
+            ?? RefuseByFault(group, grant.Framework, simulator)
+            ?? DrawEmulatedError(group, grant, simulator);
         if (refusal is null)
         {
             Launch(group, grant, simulator);
@@ -122,6 +124,20 @@ internal static class LaunchGroupOperation
                 group.TaskGroup.Tasks, TaskStatusReason.TaskGroupInvalid, refusal, grant,
                 simulator);
         }
+    }
+
+    private static string? RefuseByFault(
+        OfferOperationLaunchGroup launch, Framework framework, Simulator simulator)
+    {
+        foreach (var task in launch.TaskGroup.Tasks)
+        {
+            if (FaultInjector.Refuse(simulator.Faults.Launches, framework, task) is { } reason)
+            {
+                return $"Task '{task.TaskId.Value}' is invalid: {reason}";
+            }
+        }
+
+        return null;
     }
 
     private static string? DrawEmulatedError(
