@@ -83,7 +83,7 @@ public sealed class ExecutorValidationTests
     [Theory]
     [MemberData(nameof(Mistakes))]
     public void Mistakes_of_an_executor_are_named(ExecutorInfo executor, string expected) =>
-        Assert.Equal(expected, ExecutorValidation.Validate(executor, Fixture));
+        Assert.Equal(expected, ExecutorValidation.Validate(executor, Fixture)?.Message);
 
     [Theory]
     [InlineData(true, "The 'share_cgroups' field cannot be set to 'true' on executor containers")]
@@ -120,7 +120,7 @@ public sealed class ExecutorValidationTests
             "ExecutorInfo is not compatible with existing ExecutorInfo with same ExecutorID.\n"
                 + "------------------------------------------------------------\n"
                 + "Existing ExecutorInfo:\n",
-            error);
+            error?.Message);
         Assert.Null(ExecutorValidation.Validate(CustomExecutor, fixture));
     }
 

@@ -56,7 +56,8 @@ internal sealed class LaunchInvalid : FrameworkRule
             }
 
             var id = SubjectOf(task.TaskId);
-            Report(new Claim(id, $"{id} was refused: \"{refusal.Message}\"", seen.Entry)
+            var cause = refusal.Summary ?? $"\"{refusal.Message}\"";
+            Report(new Claim(id, $"{id} was refused: {cause}", seen.Entry)
             {
                 Remedy = FindRemedy(refusal.Kind),
             });
@@ -70,6 +71,8 @@ internal sealed class LaunchInvalid : FrameworkRule
         RefusalKind.WrongAgent => "Copy agent_id from the offer.",
         RefusalKind.NoResources => "Give the task at least cpus and mem.",
         RefusalKind.NeedsEitherCommandOrExecutor => "Set either command or executor.",
+        RefusalKind.ExecutorChanged =>
+            "Give a changed executor a new executor_id, or send the ExecutorInfo unchanged.",
         _ => null,
     };
 }

@@ -13,14 +13,18 @@ internal sealed class LaunchNoPause : FrameworkRule
     private readonly RecentMap<Chain> _byName = new();
     private readonly RecentMap<Chain> _byId = new();
 
+    // Some frameworks give each replacement a new name, such as tracker_7.
+    private readonly RecentMap<Chain> _byNameStem = new();
+
     public override LintRuleInfo Info => field ??= new()
     {
         Id = "LAUNCH-NO-PAUSE",
         Severity = Severity.Warning,
         Fires = "A task and its replacements fail 10 times in 60 s, each within 5 s of its launch, "
-            + "and the pauses between them do not grow.",
+            + "and the pauses between them do not grow. A new name that differs only in a counter "
+            + "counts as a replacement.",
         Spares = "Launches on invalid offers; tasks that fail in parallel; a success in between; "
-            + "different commands under one name.",
+            + "different commands under one name, or under numbered names.",
         Remedy = "Back off longer after each failure.",
         Source = "d2iq-archive/marathon#1504",
     };
@@ -51,6 +55,7 @@ internal sealed class LaunchNoPause : FrameworkRule
         {
             _byName.Set(name, Chain.Empty);
             _byId.Set(work, Chain.Empty);
+            _byNameStem.Set(StemOfName(name), Chain.Empty);
         }
     }
 
@@ -71,6 +76,15 @@ internal sealed class LaunchNoPause : FrameworkRule
         var command = Framework.Tasks.FindCommand(task);
         var failure = new Failure(launched, task.LaunchEntry, entry, command);
         var hasStem = !WorkKey.StemOf(task.Id.Value).IsEmpty;
+        var nameStem = StemOfName(name);
+        var hasFailedBefore = _byName.Find(name).Failures.Count > 0;
+        if (hasFailedBefore)
+        {
+            // Names that return are those of replicas, and each of them has its own pauses.
+            _byNameStem.Set(nameStem, Chain.Empty);
+        }
+
+        var byNameStem = Extend(_byNameStem, nameStem, failure, hasStem: false);
         var byId = Extend(_byId, work, failure, hasStem);
         var byName = Extend(_byName, name, failure, hasStem: false);
         if (byId.IsLoop)
@@ -81,7 +95,14 @@ internal sealed class LaunchNoPause : FrameworkRule
         {
             ReportLoop(byName.Failures, task, name, entry);
         }
+        else if (byNameStem.IsLoop)
+        {
+            ReportLoop(byNameStem.Failures, task, nameStem, entry);
+        }
     }
+
+    private static string StemOfName(string name) =>
+        WorkKey.StemOf(name).TrimEnd("0123456789 #").ToString();
 
     private void ReportLoop(Repeats failures, SeenTask task, string name, long entry)
     {

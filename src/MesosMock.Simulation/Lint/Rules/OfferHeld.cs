@@ -17,8 +17,9 @@ internal sealed class OfferHeld : FrameworkRule
         Severity = Severity.Hint,
         Fires = "An offer is unanswered for 60 s. This is a warning after 5 min, or if capacity is "
             + "finite and another framework still waits for its first offer.",
-        Spares = "The offer was rescinded; the stream is blocked; the offer's role is suppressed.",
-        Remedy = "DECLINE unneeded offers, with a long refuse_seconds.",
+        Spares = "The offer was rescinded; the stream is blocked.",
+        Remedy = "DECLINE unneeded offers, with a long refuse_seconds. SUPPRESS gives no offer "
+            + "back.",
         Source = HttpApi,
     };
 
@@ -51,7 +52,7 @@ internal sealed class OfferHeld : FrameworkRule
         SeenOffer oldest = default;
         foreach (var offer in Framework.Record.Offers)
         {
-            if (offer.Number <= newestReported || offer.Subscription.IsSuppressed)
+            if (offer.Number <= newestReported)
             {
                 continue;
             }

@@ -1,3 +1,4 @@
+using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Master;
@@ -11,15 +12,18 @@ internal static class ExecutorValidation
     private const string Rule = "------------------------------------------------------------";
 
     /// <summary>Checks the executor by itself, then against the framework and the agent.</summary>
-    public static string? Validate(ExecutorInfo executor, ITaskValidationContext context) =>
+    public static MasterRefusal? Validate(ExecutorInfo executor, ITaskValidationContext context) =>
+        MasterRefusal.FromError(ValidateFields(executor, context))
+        ?? ValidateCompatibility(executor, context.FindExecutor(executor.ExecutorId));
+
+    private static string? ValidateFields(ExecutorInfo executor, ITaskValidationContext context) =>
         ValidateType(executor)
         ?? IdValidation.Validate(executor.ExecutorId.Value)
         ?? ValidateGracePeriod(executor)
         ?? CommandValidation.Validate(executor.Command, "Executor's")
         ?? ContainerValidation.Validate(executor.Container, "Executor's")
         ?? ValidateFrameworkId(executor, context.FrameworkId)
-        ?? ResourceRules.ValidateUse(executor.Resources, context.Role, "Executor")
-        ?? ValidateCompatibility(executor, context.FindExecutor(executor.ExecutorId));
+        ?? ResourceRules.ValidateUse(executor.Resources, context.Role, "Executor");
 
     // Newer executor types read as UNKNOWN and pass here.
     private static string? ValidateType(ExecutorInfo executor) => executor switch
@@ -54,17 +58,23 @@ internal static class ExecutorValidation
                 + $" vs Expected: {expected.Value})";
     }
 
-    private static string? ValidateCompatibility(ExecutorInfo executor, ExecutorInfo? existing)
+    private static MasterRefusal? ValidateCompatibility(
+        ExecutorInfo executor, ExecutorInfo? existing)
     {
         if (existing is null || ExecutorEquality.AreSame(executor, existing))
         {
             return null;
         }
 
-        // Differs from Mesos: it dumps protobuf's debug text, this prints the records.
-        return "ExecutorInfo is not compatible with existing ExecutorInfo with same ExecutorID.\n"
-            + $"{Rule}\nExisting ExecutorInfo:\n{existing}\n"
-            + $"{Rule}\nExecutorInfo:\n{executor}\n{Rule}\n";
+        // Differs from Mesos: it dumps protobuf's debug text, this prints JSON.
+        var message =
+            "ExecutorInfo is not compatible with existing ExecutorInfo with same ExecutorID.\n"
+            + $"{Rule}\nExisting ExecutorInfo:\n{WireCodec.ToJson(existing)}\n"
+            + $"{Rule}\nExecutorInfo:\n{WireCodec.ToJson(executor)}\n{Rule}\n";
+        return new MasterRefusal(RefusalKind.ExecutorChanged, message)
+        {
+            Summary = ExecutorDifference.Describe(existing, executor),
+        };
     }
 
     public static string? ValidateShareCgroups(ExecutorInfo executor) =>

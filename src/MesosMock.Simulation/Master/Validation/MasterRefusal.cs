@@ -11,6 +11,9 @@ internal sealed record MasterRefusal(RefusalKind Kind, string Message)
     /// <summary>The id for <see cref="RefusalKind.TaskIdInUse"/>; null for other kinds.</summary>
     public TaskId? IdInUse { get; private init; }
 
+    /// <summary>The cause in one line, if the message is too long to show it; else null.</summary>
+    public string? Summary { get; init; }
+
     /// <summary>Wraps an error that has no kind of its own; null if there is no error.</summary>
     [return: NotNullIfNotNull(nameof(error))]
     public static MasterRefusal? FromError(string? error) =>
@@ -37,6 +40,7 @@ internal enum RefusalKind
     NoResources,
     InsufficientResources,
     NeedsEitherCommandOrExecutor,
+    ExecutorChanged,
 
     // Causes for a subscription.
     NotAuthorized,

@@ -40,8 +40,12 @@ internal static class TaskGroupValidation
             }
         }
 
-        var executorError = ExecutorValidation.Validate(executor, context)
-            ?? ValidateExecutor(group, executor)
+        if (ExecutorValidation.Validate(executor, context) is { } executorRefusal)
+        {
+            return executorRefusal;
+        }
+
+        var executorError = ValidateExecutor(group, executor)
             ?? ValidateExecutorResources(executor)
             ?? ValidateTogether(group, executor, context.Role);
         if (executorError is not null)

@@ -98,8 +98,12 @@ internal static class TaskValidation
             return null;
         }
 
-        var error = ExecutorValidation.Validate(executor, context)
-            ?? ValidateCustomExecutor(executor, context.Role)
+        if (ExecutorValidation.Validate(executor, context) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var error = ValidateCustomExecutor(executor, context.Role)
             ?? ValidateTogether(task, executor, context);
         return MasterRefusal.FromError(error);
     }

@@ -1,0 +1,62 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Tests.Lint;
+
+/// <summary>Findings quote the master, so neither may print a record of C#.</summary>
+public sealed class FindingTextTests
+{
+    private const string PrintedRecord = @"[A-Z]\w+ \{ [A-Z]\w+ = |MesosMock\.\w+\.|System\.\w+";
+
+    [Theory]
+    [InlineData(0, "cpus:0.1;mem:32", "768", "command.value \"512\", but the launch has \"768\"")]
+    [InlineData(900, "mem:32;cpus:0.1", "768", "x512\", but the launch has …x")]
+    [InlineData(0, "cpus:0.1;mem:64", "512", "mem:32, but the launch has cpus:0.1; mem:64")]
+    public void A_changed_executor_is_shown_by_the_field_that_differs(
+        int padding, string resources, string command, string expected)
+    {
+        var cluster = new LintedCluster(TestCluster.Options(), new());
+        var framework = cluster.Test.Subscribe();
+
+        Launch("first", "cpus:0.1;mem:32", "512");
+        Launch("second", resources, command);
+
+        var finding = Assert.Single(cluster.Test.Cluster.View.Lint.Findings);
+        Assert.Contains(expected, finding.Message);
+        Assert.Contains("new executor_id", finding.Remedy);
+        Assert.DoesNotMatch(
+            PrintedRecord, framework.Updates.Single(one => one.State == TaskState.Error).Message);
+
+        void Launch(string id, string size, string value)
+        {
+            var offer = framework.Offers.Last();
+            var executor = TaskStory.CustomExecutor with
+            {
+                Command = new() { Value = new string('x', padding) + value },
+                Resources = TestFramework.ResourcesOf(size),
+            };
+            var task = TestFramework.TaskOf(offer, id) with { Command = null, Executor = executor };
+            framework.Accept([offer.Id], [TestFramework.LaunchOf(task)], refuseSeconds: 0);
+            cluster.Pass(TimeSpan.FromSeconds(2), () => { });
+        }
+    }
+
+    [Fact]
+    [Trait(Tier.Name, Tier.Fuzz)]
+    public void No_finding_about_random_schedulers_prints_a_record()
+    {
+        List<World> worlds = [];
+        for (var seed = 1; seed <= 60; seed++)
+        {
+            var result = SeedRun.Execute(seed, new() { Steps = 500, HasLinter = true }, world =>
+            {
+                worlds.Add(world);
+                return new TimeGoesOn(world);
+            });
+            Assert.False(result.HasFailed, $"seed {seed}");
+        }
+
+        var findings = worlds.SelectMany(world => world.Cluster.View.Lint.Findings).ToList();
+        Assert.NotEmpty(findings);
+        Assert.All(findings, finding => Assert.DoesNotMatch(PrintedRecord, finding.Message));
+    }
+}
