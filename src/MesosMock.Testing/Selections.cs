@@ -154,6 +154,17 @@ public sealed class AgentSelection : Selection<AgentSelection>
             new() { { "grace", grace }, { "mark-gone", markGone } },
             cancellationToken);
 
+    /// <summary>Schedules maintenance, and takes the machine down and up on time.</summary>
+    /// <param name="after">Simulated time until it goes down; null for 1 min.</param>
+    /// <param name="lasting">Simulated time that it stays down; null for 1 min.</param>
+    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    public Task<ActionReport> MaintenanceAsync(
+        TimeSpan? after = null,
+        TimeSpan? lasting = null,
+        CancellationToken cancellationToken = default) =>
+        ActAsync(
+            "agents maintenance", new() { { "in", after }, { "for", lasting } }, cancellationToken);
+
     /// <summary>Same as the operator call DEACTIVATE_AGENT.</summary>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> DeactivateAsync(CancellationToken cancellationToken = default) =>
@@ -298,6 +309,25 @@ public sealed class TaskSelection : Selection<TaskSelection>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> CrashAsync(CancellationToken cancellationToken = default) =>
         ActAsync("tasks crash", [], cancellationToken);
+
+    /// <summary>Makes a simulated task, or its custom executor, exit with a status.</summary>
+    /// <param name="exitStatus">1 to 255.</param>
+    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    public Task<ActionReport> ExitAsync(
+        int exitStatus, CancellationToken cancellationToken = default) =>
+        ActAsync("tasks crash", new() { { "exit-status", exitStatus } }, cancellationToken);
+
+    /// <summary>Fails the <c>check</c> of a simulated task, which keeps running.</summary>
+    /// <param name="lasting">Simulated time until it passes again; null for never.</param>
+    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    public Task<ActionReport> UnreadyAsync(
+        TimeSpan? lasting = null, CancellationToken cancellationToken = default) =>
+        ActAsync("tasks unready", new() { { "for", lasting } }, cancellationToken);
+
+    /// <summary>Lets the failing <c>check</c> of a simulated task pass.</summary>
+    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    public Task<ActionReport> ReadyAsync(CancellationToken cancellationToken = default) =>
+        ActAsync("tasks ready", [], cancellationToken);
 
     /// <summary>Sends SIGSTOP to the processes of a real task, or of its executor.</summary>
     /// <param name="lasting">Simulated time until they are resumed; null for never.</param>

@@ -269,6 +269,22 @@ internal sealed class Executors(Simulator simulator)
         return null;
     }
 
+    /// <summary>An emulated custom executor is about to report a status.</summary>
+    public void SendPlannedMessage(ClusterTask task, TaskStatusInfo status)
+    {
+        if (task.Executor is not { IsDefault: false, Process: null, Plan: { } plan } executor)
+        {
+            return;
+        }
+
+        var reportsNewState =
+            status.Source == TaskStatusSource.Executor && status.State != task.AgentState;
+        if (reportsNewState && plan.Script.MessageBefore(status.State) is { } data)
+        {
+            Deliver(new(task.Framework.Id, task.Agent.Id, executor.Id, data));
+        }
+    }
+
     /// <summary>Best effort: a message to a disconnected framework is lost.</summary>
     public void Deliver(Command.ExecutorMessage message)
     {

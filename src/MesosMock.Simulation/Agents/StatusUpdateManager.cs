@@ -20,6 +20,7 @@ internal sealed class StatusUpdateManager(Simulator simulator)
             return;
         }
 
+        simulator.Executors.SendPlannedMessage(task, report);
         var status = DrainUpdates.Apply(task, report);
         task.LastReport = TaskTable.WithoutData(status);
         task.Agent.Counters?.Count(status, task);

@@ -4,9 +4,8 @@ namespace MesosMock.Simulation.Agents;
 
 /// <summary>
 /// What an executor watches while a task runs: its check, its health check and its time limit
-/// (src/launcher/executor.cpp, src/checks). Every emulated check succeeds and reports that once;
-/// health checks fail while the task is set to be unhealthy. The host runs the checks of real
-/// commands.
+/// (src/launcher/executor.cpp, src/checks). Emulated checks fail while the task is set to be
+/// unready or unhealthy. The host runs the checks of real commands.
 /// </summary>
 internal sealed class TaskChecks(Simulator simulator)
 {
@@ -23,7 +22,9 @@ internal sealed class TaskChecks(Simulator simulator)
 
         if (task.Info.Check is { } check)
         {
-            Timer timer = task.Process is null ? new CheckTimer(task) : new RealCheck(task, check);
+            Timer timer = task.Process is null
+                ? EmulatedCheck.AsPlanned(task, simulator)
+                : new RealCheck(task, check);
             Set(task, timer, check.DelaySeconds);
         }
 
@@ -154,6 +155,17 @@ internal sealed class TaskChecks(Simulator simulator)
         checker?.OnHealthChanged(simulator);
     }
 
+    /// <summary>Runs a simulated task's check now.</summary>
+    /// <param name="task">A running task with a check.</param>
+    /// <param name="readyAt">From when it passes; null for never.</param>
+    public void CheckNow(ClusterTask task, Instant? readyAt)
+    {
+        simulator.Timers.Cancel(task.CheckTimers.OfType<EmulatedCheck>().FirstOrDefault());
+        var check = new EmulatedCheck(task, readyAt);
+        task.CheckTimers = [.. task.CheckTimers.Where(timer => timer is not EmulatedCheck), check];
+        check.Fire(simulator);
+    }
+
     public void ReportCheck(ClusterTask task, CheckStatusInfo? status)
     {
         task.CheckStatus = status;
@@ -201,16 +213,6 @@ internal sealed class TaskChecks(Simulator simulator)
             Healthy = task.Healthy,
             CheckStatus = task.CheckStatus ?? StatusOf(task),
         };
-
-    private sealed class CheckTimer(ClusterTask task) : Timer
-    {
-        public override void Fire(Simulator simulator)
-        {
-            const int HttpOk = 200;
-            var success = task.Info.Check?.Type == CheckInfoType.Http ? HttpOk : 0;
-            simulator.TaskChecks.ReportCheck(task, StatusOf(task, success));
-        }
-    }
 
     private sealed class CompletionTimer(ClusterTask task) : Timer
     {

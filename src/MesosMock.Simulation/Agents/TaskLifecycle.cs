@@ -324,7 +324,29 @@ internal sealed class TaskLifecycle(Simulator simulator)
     private void WaitInStaging(ClusterTask task)
     {
         var usualDelay = task.Process is null ? Ratios.DelayTaskStarting : NoDelay;
-        Wait(task, "delay_starting", task.Plan?.Staging ?? usualDelay);
+        if (PullTimeOf(task) is not { } pull)
+        {
+            Wait(task, "delay_starting", task.Plan?.Staging ?? usualDelay);
+            return;
+        }
+
+        // The timeout includes the pull (src/slave/slave.cpp, Slave::registerExecutorTimeout).
+        var timeout = task.Agent.ExecutorRegistrationTimeout;
+        task.RegistersTooLate = pull > timeout;
+        SetTimer(task, task.StageTimer, task.RegistersTooLate ? timeout : pull);
+    }
+
+    /// <summary>The time that a label or a rule gives a simulated command's executor to register.
+    /// </summary>
+    private TimeSpan? PullTimeOf(ClusterTask task)
+    {
+        if (task is not { Executor: null, Process: null })
+        {
+            return null;
+        }
+
+        var time = task.Plan?.Staging ?? simulator.ExecutorRules.RegisterAfterOf(task, simulator);
+        return time?.Sample(Draw(task, "delay_starting"));
     }
 
     private void WaitInStarting(ClusterTask task)
@@ -337,6 +359,13 @@ internal sealed class TaskLifecycle(Simulator simulator)
     {
         if (task.Executor is { } executor && !simulator.Executors.TryAssign(executor, task))
         {
+            return;
+        }
+
+        if (task.RegistersTooLate)
+        {
+            End(task, simulator.Reasons.StatusOf(
+                task, TaskState.Failed, TaskStatusReason.ExecutorRegistrationTimeout));
             return;
         }
 

@@ -100,7 +100,7 @@ internal sealed class TaskStatusFactory(Simulator simulator)
     public TaskStatusInfo Usual(ClusterTask task, TaskState state) => state switch
     {
         TaskState.Finished => Exited(task, code: 0),
-        TaskState.Failed => Exited(task, code: 1),
+        TaskState.Failed => Exited(task, code: task.Plan?.ExitStatus ?? 1),
         TaskState.Killed => Terminated(task, state, "Terminated"),
         TaskState.Dropped =>
             simulator.Reasons.StatusOf(task, state, TaskStatusReason.AgentRestarted),

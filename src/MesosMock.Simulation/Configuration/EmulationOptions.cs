@@ -178,6 +178,14 @@ public sealed record TaskRuleOptions
     /// <summary>Reason that an end state carries, by name without <c>TASK_</c>.</summary>
     /// <value>Names as <c>REASON_CONTAINER_LIMITATION_MEMORY</c>. Default none.</value>
     public IReadOnlyList<KeyValuePair<string, string>> Reason { get; init; } = [];
+
+    /// <summary>Exit status of a command that fails.</summary>
+    /// <value>1 to 255. Default 1.</value>
+    public int ExitStatus { get; init; } = 1;
+
+    /// <summary>Time from TASK_RUNNING during which the task's <c>check</c> fails.</summary>
+    /// <value>Default null: it passes at once.</value>
+    public DurationDistribution? ReadyAfter { get; init; }
 }
 
 /// <summary>
@@ -233,6 +241,11 @@ public sealed record ExecutorRuleOptions
     /// <summary>The <c>labels</c> of all updates of a custom executor.</summary>
     /// <value>Default none.</value>
     public IReadOnlyList<KeyValuePair<string, string>> Labels { get; init; } = [];
+
+    /// <summary>The text of a MESSAGE that a custom executor sends before it reports a state, by
+    /// the name of that state without <c>TASK_</c>.</summary>
+    /// <value>Default none.</value>
+    public IReadOnlyList<KeyValuePair<string, string>> SendMessage { get; init; } = [];
 }
 
 /// <summary>A rule for a fault: one <c>[[fault]]</c> table.</summary>

@@ -43,18 +43,44 @@ internal sealed class ExecutorRules(ClusterOptions options)
     /// <param name="simulator">Is told of labels that are invalid.</param>
     public ExecutorPlan PlanOf(Executor executor, ClusterTask first, Simulator simulator)
     {
-        var match = _rules.Find(rule => rule.Selector.Matches(first));
+        var match = FindRule(first);
         var plan = match is null
             ? new ExecutorPlan { IdleTimeout = UsualIdleTimeout(executor, first) }
             : PlanFromRule(match.Options, executor, first) with { Script = match.Script };
         if (options.AllowTaskDirectives)
         {
-            plan = ExecutorDirectives.Read(executor, first, plan, simulator);
+            plan = ExecutorDirectives.Read(first, plan, simulator);
         }
 
         // The default executor decides by itself when it ends, and answers nobody
         // (src/launcher/default_executor.cpp, received).
         return executor.IsDefault ? plan with { IdleTimeout = TimeSpan.Zero, Echo = false } : plan;
+    }
+
+    /// <summary>How long the executor of a command task takes to register; null if not set.
+    /// </summary>
+    public DurationDistribution? RegisterAfterOf(ClusterTask task, Simulator simulator)
+    {
+        var byRule = FindRule(task)?.Options.RegisterAfter;
+        if (!options.AllowTaskDirectives)
+        {
+            return byRule;
+        }
+
+        return ExecutorDirectives.Read(task, new(), simulator).RegisterAfter ?? byRule;
+    }
+
+    private Rule? FindRule(ClusterTask first)
+    {
+        foreach (var rule in _rules)
+        {
+            if (rule.Selector.Matches(first))
+            {
+                return rule;
+            }
+        }
+
+        return null;
     }
 
     private static Rule Parse(ExecutorRuleOptions rule) =>
@@ -130,10 +156,9 @@ internal static class ExecutorDirectives
     /// <summary>What labels about executors begin with; others are about the task.</summary>
     public const string Prefix = "mesosmock.executor_";
 
-    public static ExecutorPlan Read(
-        Executor executor, ClusterTask first, ExecutorPlan plan, Simulator simulator)
+    public static ExecutorPlan Read(ClusterTask first, ExecutorPlan plan, Simulator simulator)
     {
-        Labels?[] sources = [executor.Info.Labels, first.Info.Labels];
+        Labels?[] sources = [first.Executor?.Info.Labels, first.Info.Labels];
         foreach (var labels in sources)
         {
             foreach (var label in labels?.Items ?? [])
@@ -147,10 +172,12 @@ internal static class ExecutorDirectives
                 if (changed is null)
                 {
                     simulator.Warn($"Ignoring label {label.Key}={label.Value} of executor "
-                        + $"{executor.Id.Value}: allowed are executor_idle_timeout (duration or "
+                        + $"{first.AgentExecutorId.Value}: "
+                        + "allowed are executor_idle_timeout (duration or "
                         + "never), executor_register_after, executor_run_for, executor_crash_after "
                         + "(duration), executor_echo, executor_send_starting (true or false), "
-                        + "executor_message.STATE, executor_labels.KEY (text), "
+                        + "executor_message.STATE, executor_send_message.STATE, "
+                        + "executor_labels.KEY (text), "
                         + "executor_data.STATE (Base64)");
                 }
                 else

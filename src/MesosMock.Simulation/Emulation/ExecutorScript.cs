@@ -1,5 +1,6 @@
 using System.Buffers.Text;
 using System.Collections.Immutable;
+using System.Text;
 using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 
@@ -21,6 +22,8 @@ internal sealed record ExecutorScript
 
     private ImmutableDictionary<TaskState, Bytes?> Data { get; init; } = [];
 
+    private ImmutableDictionary<TaskState, Bytes?> FrameworkMessages { get; init; } = [];
+
     /// <summary>Null for none.</summary>
     private Labels? Labels { get; init; }
 
@@ -28,6 +31,7 @@ internal sealed record ExecutorScript
     /// </exception>
     public static ExecutorScript FromRule(ExecutorRuleOptions rule) => Silent
         .WithTable("message", rule.Message)
+        .WithTable("send_message", rule.SendMessage)
         .WithTable("data", rule.Data)
         .WithTable("labels", rule.Labels);
 
@@ -46,6 +50,7 @@ internal sealed record ExecutorScript
         return table switch
         {
             "message" => WithMessage(name, value),
+            "send_message" => WithFrameworkMessage(name, value),
             "data" => WithData(name, value),
             "labels" => WithLabel(name, value),
             _ => null,
@@ -59,6 +64,9 @@ internal sealed record ExecutorScript
         Data = Data.GetValueOrDefault(status.State),
         Labels = Labels,
     };
+
+    /// <summary>The data of the MESSAGE that precedes a state; null for none.</summary>
+    public Bytes? MessageBefore(TaskState state) => FrameworkMessages.GetValueOrDefault(state);
 
     private ExecutorScript WithTable(
         string table, IEnumerable<KeyValuePair<string, string>> entries)
@@ -86,6 +94,17 @@ internal sealed record ExecutorScript
         }
 
         return this with { Messages = Messages.SetItem(state, message) };
+    }
+
+    private ExecutorScript? WithFrameworkMessage(string stateName, string text)
+    {
+        if (StateOf(stateName) is not { } state)
+        {
+            return null;
+        }
+
+        var bytes = new Bytes(Encoding.UTF8.GetBytes(text));
+        return this with { FrameworkMessages = FrameworkMessages.SetItem(state, bytes) };
     }
 
     private ExecutorScript? WithData(string stateName, string base64)

@@ -23,6 +23,12 @@ internal sealed record TaskPlan
     /// <summary>Reasons in place of the usual ones, by state.</summary>
     public ImmutableArray<(TaskState State, TaskStatusReason Reason)> Reasons { get; init; } = [];
 
+    /// <summary>The exit status of its command if that fails; null for 1.</summary>
+    public int? ExitStatus { get; init; }
+
+    /// <summary>Time from TASK_RUNNING during which its check fails.</summary>
+    public DurationDistribution? ReadyAfter { get; init; }
+
     /// <summary>How long its process takes to exit after SIGTERM.</summary>
     public TimeSpan? ExitAfterKill { get; init; }
 
@@ -97,6 +103,8 @@ internal sealed class TaskRules(ClusterOptions options)
         return new TaskPlan
         {
             RunFor = rule.RunFor,
+            ExitStatus = rule.ExitStatus,
+            ReadyAfter = rule.ReadyAfter,
             Ends = rule.End.Count == 0 ? null : [.. ends],
             Reasons = [.. reasons],
         };
@@ -114,8 +122,8 @@ internal sealed class TaskRules(ClusterOptions options)
 
 /// <summary>
 /// Reads the plan in a task's labels: <c>mesosmock.run_for</c>, <c>.end</c>, <c>.reason</c>,
-/// <c>.staging</c>, <c>.exit_after_kill</c> and <c>.health</c>. An invalid label is logged and
-/// ignored.
+/// <c>.staging</c>, <c>.exit_after_kill</c>, <c>.exit_status</c>, <c>.ready_after</c> and
+/// <c>.health</c>. An invalid label is logged and ignored.
 /// </summary>
 internal static class TaskDirectives
 {
@@ -137,7 +145,8 @@ internal static class TaskDirectives
             {
                 simulator.Warn($"Ignoring label {label.Key}={label.Value} of task {task.Id.Value}: "
                     + "allowed are run_for, staging, exit_after_kill (duration or never), end (a "
-                    + "state), reason, health (flap:DURATION or sick)");
+                    + "state), reason, health (flap:DURATION or sick), ready_after (duration), "
+                    + "exit_status (1 to 255)");
             }
             else
             {
@@ -160,6 +169,10 @@ internal static class TaskDirectives
                 return plan with { ExitAfterKill = TaskPlan.Never };
             case "exit_after_kill" when Duration(value) is { IsConstant: true } exit:
                 return plan with { ExitAfterKill = exit.Sample(0) };
+            case "exit_status" when TextTypes.Integer(1, 255).Read(value, out var status) is null:
+                return plan with { ExitStatus = status };
+            case "ready_after" when Duration(value) is { } readyAfter:
+                return plan with { ReadyAfter = readyAfter };
             case "health" when FlapPeriod(value) is { } period:
                 return plan with { HealthFlaps = [period] };
             case "health" when value == "sick":

@@ -183,7 +183,7 @@ internal sealed class HealthyTasks(Simulator simulator)
             || agent.Unavailability is not null;
         var isLost = task.State is TaskState.Unreachable or TaskState.Lost or TaskState.Unknown
             or TaskState.GoneByOperator;
-        if (isAgentAtRisk || isLost || task.Healthy is false)
+        if (isAgentAtRisk || isLost || task.Healthy is false || EmulatedCheck.HasFailed(task))
         {
             _mayReplaceTasks = true;
         }

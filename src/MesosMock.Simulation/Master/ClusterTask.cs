@@ -197,6 +197,9 @@ internal sealed class ClusterTask
     /// <summary>The result of its last health check; null before the first.</summary>
     public bool? Healthy { get; set; }
 
+    /// <summary>Whether its command executor will miss the registration timeout.</summary>
+    public bool RegistersTooLate { get; set; }
+
     /// <summary>The result of its last check; null before the first.</summary>
     public CheckStatusInfo? CheckStatus { get; set; }
 

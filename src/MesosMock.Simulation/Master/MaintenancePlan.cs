@@ -70,6 +70,10 @@ internal sealed class MaintenancePlan(Simulator simulator)
         Announce();
     }
 
+    /// <summary>The window of a machine; null if it is not part of the schedule.</summary>
+    public Unavailability? WindowOf(MachineId id) =>
+        _machines.GetValueOrDefault(MachineKey.Of(id))?.Window;
+
     public bool IsScheduled(Agent agent) => _machines.ContainsKey(MachineKey.Of(agent));
 
     /// <summary>
@@ -174,15 +178,15 @@ internal sealed class MaintenancePlan(Simulator simulator)
         InverseOffers.Offer();
     }
 
-    /// <summary>A machine runs one agent: the last one that tried to register restarts.</summary>
+    /// <summary>An address has one agent: the last one that tried to register restarts.</summary>
     private void Restart(HashSet<MachineKey> up)
     {
-        var newestAgentOfEachMachine = _shutDown.Where(agent => up.Contains(MachineKey.Of(agent)))
-            .GroupBy(MachineKey.Of)
+        var newestAgentOfEachAddress = _shutDown.Where(agent => up.Contains(MachineKey.Of(agent)))
+            .GroupBy(agent => (MachineKey.Of(agent), agent.ProcessId))
             .Select(agents => agents.Last())
             .ToArray();
         _shutDown.RemoveAll(agent => up.Contains(MachineKey.Of(agent)));
-        foreach (var agent in newestAgentOfEachMachine)
+        foreach (var agent in newestAgentOfEachAddress)
         {
             simulator.Agents.Replace(agent);
         }

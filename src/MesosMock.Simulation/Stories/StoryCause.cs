@@ -12,6 +12,9 @@ internal sealed class StoryCause(Simulator simulator)
     /// <summary>The agents that it has cut off.</summary>
     public required IReadOnlyList<Agent> Partitioned { get; init; }
 
+    /// <summary>The agents that it has scheduled for maintenance.</summary>
+    public required IReadOnlyList<Agent> Scheduled { get; init; }
+
     /// <summary>Whether it mends or adds something, and breaks nothing.</summary>
     public required bool IsRepair { get; init; }
 
@@ -76,6 +79,11 @@ internal sealed class StoryCause(Simulator simulator)
         if (Rules.FirstOrDefault(rule => rule is { IsOver: false, Fired: 0 }) is { } waiting)
         {
             return $"fault {waiting.Number} has not fired yet";
+        }
+
+        if (Scheduled.Select(MaintenancePlan.MachineOf).Any(simulator.Maintenance.IsDraining))
+        {
+            return "the maintenance window has not begun yet";
         }
 
         return FindLasting() is null ? null : "nothing was hit yet";

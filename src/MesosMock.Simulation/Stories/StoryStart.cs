@@ -10,13 +10,13 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
     private static readonly string[] AgentFailures =
     [
         "agents kill", "agents partition", "agents restart", "agents gone", "agents drain",
-        "agents new-id", "agents remove",
+        "agents new-id", "agents remove", MaintenanceAction.Name,
     ];
 
     private static readonly string[] Repairs =
     [
         "agents add", "agents heal", "agents reactivate", "frameworks heal", "offers release",
-        "fault heal", "fault disarm", "undo", "panic", SchedulerActions.Resume,
+        "fault heal", "fault disarm", "undo", "panic", "tasks ready", SchedulerActions.Resume,
     ];
 
     /// <summary>Whether an action can disturb a framework, or help it.</summary>
@@ -55,6 +55,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             Rules = rules,
             Ratios = ratios,
             Partitioned = name == "agents partition" ? agents : [],
+            Scheduled = name == MaintenanceAction.Name ? agents : [],
             IsRepair = Repairs.Contains(name) || setsNoRatioAboveZero,
             NeedsTask = ratios is not [] || AgentFailures.Contains(name)
                 || rules.Any(rule => rule.Definition.Target == FaultTargetKind.Agent),

@@ -31,6 +31,8 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
             "master failover" => "fail the master over",
             "agents gone" => $"mark {targets} as gone",
             "agents new-id" => $"give {targets} a new id",
+            MaintenanceAction.Name => $"schedule maintenance of {targets}",
+            "tasks unready" or "tasks ready" => $"make {targets} {verb}",
             "tasks force" => $"force {DescribeState()} on {targets}",
             "tasks message" => $"send a message from {targets}:",
             "tasks stick" => $"stall the start of {targets}",

@@ -28,16 +28,18 @@ public sealed class CheckTests
         [Bug.KeepsReplacedTasks] = "agent-returns twice, half-the-agents twice",
         [Bug.WaitsForUnreachable] = "agent-dies weak",
         [Bug.IgnoresGoneByOperator] = "agent-gone lost, task-rare-ends lost",
-        [Bug.IgnoresLossByRestart] = "agent-dies weak, agent-restarts lost, agent-new-id lost",
-        [Bug.StaysOnItsAgent] =
-            "agent-dies weak, agent-gone lost, agent-new-id lost, agent-drained lost",
+        [Bug.IgnoresLossByRestart] =
+            "agent-dies weak, agent-restarts lost, agent-new-id lost",
+        [Bug.StaysOnItsAgent] = "agent-dies weak, agent-gone lost, agent-new-id lost, "
+            + "agent-drained lost, agent-maintenance lost",
         [Bug.IgnoresKilled] = "agent-drained lost, task-rare-ends lost",
         [Bug.RelaunchesWithoutPause] = "crash-loop noisy",
         [Bug.HammersOneAgent] = "agent-dies weak, agent-gone lost, agent-new-id lost, "
-            + "agent-drained lost, agent-black-hole weak, crash-loop noisy",
+            + "agent-drained lost, agent-maintenance lost, agent-black-hole weak, "
+            + "crash-loop noisy",
         [Bug.IgnoresFailed] = "task-failed lost",
         [Bug.GivesUpAtFailure] = "task-failed dead",
-        [Bug.IgnoresLost] = "agent-new-id lost, task-lost lost",
+        [Bug.IgnoresLost] = "agent-new-id lost, agent-maintenance lost, task-lost lost",
         [Bug.HasNoLaunchTimeout] = "launch-lost lost",
         [Bug.KillsOnlyOnce] = "kill-lost twice",
         [Bug.CountsEachFailedUpdate] = "update-twice wrong",

@@ -17,6 +17,8 @@ public sealed class AwayAgentTests
         [Reboot],
         [Failover],
         [Kill, Failover],
+        [Kill, "agents maintenance agent:S0 --in 0s"],
+        ["agents maintenance agent:S0 --in 1s", Failover],
         [Kill, "agents new-id agent:S0 --down 0s"],
         ["agents partition agent:S0 --detect 0s"],
         ["agents partition agent:S0 --detect 30s"],

@@ -37,6 +37,32 @@ public sealed class ExecutorScriptTests
     }
 
     [Fact]
+    public void A_rule_sends_a_message_before_a_state()
+    {
+        var story = StoryOf(Rule + "\nsend_message = { FINISHED = 'bye' }");
+
+        story.Launch(TaskStory.WithExecutor).Advance(202);
+
+        var events = story.Framework.Events;
+        var sent = Assert.Single(events, one => one.Message is not null);
+        Assert.Equal("bye"u8.ToArray(), sent.Message?.Data.Span.ToArray());
+        Assert.Equal(TaskState.Finished, events[events.IndexOf(sent) + 1].Update?.Status.State);
+    }
+
+    [Theory]
+    [InlineData("omit=data", false)]
+    [InlineData("", true)]
+    public void A_sparse_update_lacks_data_if_that_is_named(string omit, bool hasData)
+    {
+        var story = StoryOf(Rule);
+        story.Cluster.Act($"fault add update.sparse {omit}");
+
+        story.Launch(TaskStory.WithExecutor).Advance(202);
+
+        Assert.Equal((TaskState.Finished, hasData), (story.Last.State, story.Last.Data.HasValue));
+    }
+
+    [Fact]
     public void A_rule_leaves_the_command_executor_alone()
     {
         var story = StoryOf(Rule).Launch().Advance(202);

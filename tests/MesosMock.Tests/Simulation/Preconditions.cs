@@ -28,6 +28,10 @@ internal static class Preconditions
     public static TaskInfo TaskFor(string name, TaskInfo usual) => name switch
     {
         _ when NeedsProcess(name) => TaskStory.WithExecutor(usual),
+        "tasks unready" or "tasks ready" => usual with
+        {
+            Check = new() { Type = CheckInfoType.Tcp, Tcp = new() { Port = 80 } },
+        },
         "tasks message" => TaskStory.WithExecutor(usual),
 
         // These aim at the task's replacement, which they know by its name.
@@ -42,6 +46,7 @@ internal static class Preconditions
         "agents reactivate" => ["agents deactivate all"],
         "offers release" => ["offers withhold all"],
         "frameworks heal" => ["frameworks no-offers all"],
+        "tasks ready" => ["tasks unready all"],
         "tasks resume" => ["tasks pause all"],
         "time resume" or "undo" => ["time pause"],
         "record stop" => ["record start journal.jsonl"],

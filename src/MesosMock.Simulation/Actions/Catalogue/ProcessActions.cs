@@ -6,6 +6,7 @@ internal static class ProcessActions
 {
     private const string For = "for";
     private const string Error = "error";
+    private const string ExitStatus = "exit-status";
 
     public static readonly TaskAction[] All =
     [
@@ -15,6 +16,13 @@ internal static class ProcessActions
             "Sends SIGKILL to the task's process, or to that of its custom executor. A simulated "
             + "task ends in the same way.")
         {
+            Parameters =
+            [
+                new(ExitStatus, ParameterType.Integer, "a simulated process exits with it instead")
+                {
+                    Range = "1..255",
+                },
+            ],
             Danger = Danger.Lasting,
             Key = '9',
             WhyNoUndo = "the process is gone",
@@ -22,7 +30,7 @@ internal static class ProcessActions
         {
             Refuse = RefuseCrash,
             Describe = (_, _) => "crashed",
-            Act = (task, context) => Crash(task, context.Simulator),
+            Act = (task, context) => Crash(task, ExitStatusOf(context), context.Simulator),
         },
         new(new ActionInfo(
             "tasks pause",
@@ -79,7 +87,9 @@ internal static class ProcessActions
     {
         if (task.Process is not null)
         {
-            return RefuseUnlessRunning(task, context);
+            return context.Arguments.Has(ExitStatus)
+                ? $"task {task.Id.Value} is real, so its process sets its exit status"
+                : RefuseUnlessRunning(task, context);
         }
 
         var hasSimulatedProcess = task.Stage is TaskStage.Starting or TaskStage.Running;
@@ -125,7 +135,10 @@ internal static class ProcessActions
         return effect;
     }
 
-    private static void Crash(ClusterTask task, Simulator simulator)
+    private static int? ExitStatusOf(ActionContext context) =>
+        context.Arguments.Has(ExitStatus) ? context.Arguments.Integer(ExitStatus) : null;
+
+    private static void Crash(ClusterTask task, int? exitStatus, Simulator simulator)
     {
         if (task.Process is { } process)
         {
@@ -138,7 +151,12 @@ internal static class ProcessActions
         }
         else if (task.Executor is { IsDefault: false } executor)
         {
-            simulator.Executors.Destroy(executor);
+            // A wait status has the exit status in its second byte.
+            simulator.Executors.End(executor, (exitStatus << 8) ?? WaitStatus.Killed);
+        }
+        else if (exitStatus is { } code)
+        {
+            simulator.TaskLifecycle.Finish(task, simulator.Statuses.Exited(task, code));
         }
         else
         {

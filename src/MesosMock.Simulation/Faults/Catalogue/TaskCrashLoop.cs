@@ -67,7 +67,11 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
     {
         // This is noted first, because the new plan gives the task a short life.
         task.IsKnownAsService = task.IsService(Simulator);
-        task.Plan = TaskPlan.EndingAs(TaskState.Failed, Value(AfterTime));
+        task.Plan = TaskPlan.EndingAs(TaskState.Failed, Value(AfterTime)) with
+        {
+            ExitStatus = task.Plan?.ExitStatus,
+            ReadyAfter = task.Plan?.ReadyAfter,
+        };
     }
 
     private void Fail(ClusterTask task)

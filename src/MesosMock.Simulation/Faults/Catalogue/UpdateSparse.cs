@@ -6,7 +6,8 @@ namespace MesosMock.Simulation.Faults;
 internal sealed class UpdateSparse : UpdateFault
 {
     private static readonly TypedParameter<IReadOnlyList<FieldKind>> Omit =
-        Parameter.Choices<FieldKind>("omit", "", "The fields to leave out.");
+        Parameter.Choices<FieldKind>(
+            "omit", "", "The fields to leave out; data only if it is named.");
 
     private static readonly TypedParameter<bool> EmptyStrings = Parameter.Flag(
         "empty_strings", byDefault: false, "Whether message is empty instead of missing.");
@@ -35,6 +36,7 @@ internal sealed class UpdateSparse : UpdateFault
         ExecutorId,
         ContainerStatus,
         Labels,
+        Data,
     }
 
     protected override EventVerdict OnUpdate(
@@ -59,7 +61,7 @@ internal sealed class UpdateSparse : UpdateFault
         var sparse = status;
         foreach (var field in Enum.GetValues<FieldKind>())
         {
-            if (Includes(Omit, field))
+            if (Omits(field))
             {
                 sparse = Without(sparse, field);
             }
@@ -67,6 +69,10 @@ internal sealed class UpdateSparse : UpdateFault
 
         return EventVerdict.Pass(ToEvent(sparse));
     }
+
+    /// <summary>Data may be all that a task delivers, so it is not among "all fields".</summary>
+    private bool Omits(FieldKind field) =>
+        field == FieldKind.Data ? Value(Omit).Contains(field) : Includes(Omit, field);
 
     private TaskStatusInfo Without(TaskStatusInfo status, FieldKind field) => field switch
     {
@@ -77,6 +83,7 @@ internal sealed class UpdateSparse : UpdateFault
         FieldKind.Timestamp => status with { Timestamp = null },
         FieldKind.ExecutorId => status with { ExecutorId = null },
         FieldKind.ContainerStatus => status with { ContainerStatus = null },
+        FieldKind.Data => status with { Data = null },
         _ => status with { Labels = null },
     };
 

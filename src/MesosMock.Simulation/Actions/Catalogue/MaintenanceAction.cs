@@ -1,0 +1,115 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Actions;
+
+/// <summary>An operator's three calls for a maintenance window (docs/maintenance.md).</summary>
+internal static class MaintenanceAction
+{
+    public const string Name = "agents maintenance";
+
+    private const string In = "in";
+    private const string For = "for";
+
+    public static readonly AgentAction Action = new(new ActionInfo(
+        Name,
+        "maintenance window…",
+        "Schedules maintenance of the agent's machine, which sends inverse offers. In the window "
+        + "the machine is down and its tasks are lost. Then the agent returns with a new id.")
+    {
+        Parameters =
+        [
+            new(In, ParameterType.Duration, "time until the machine goes down") { Default = "1m" },
+            new(For, ParameterType.Duration, "time that it stays down") { Default = "1m" },
+        ],
+        Danger = Danger.Final,
+        Key = 'm',
+        WhyNoUndo = "only a new maintenance schedule calls the window off",
+    })
+    {
+        Refuse = Refuse,
+        ActOnAll = Announce,
+    };
+
+    private static string? Refuse(Agent agent, ActionContext context)
+    {
+        if (context.Simulator.Masters.IsRecovering)
+        {
+            return "no master leads, so none takes a schedule";
+        }
+
+        if (AgentAction.RefuseStart(agent, context) is { } reason)
+        {
+            return reason;
+        }
+
+        return context.Simulator.Maintenance.IsScheduled(agent)
+            ? $"agent {SelectorMatcher.ShortIdOf(agent)} is part of a maintenance schedule already"
+            : null;
+    }
+
+    private static string Announce(IReadOnlyList<Agent> agents, ActionContext context)
+    {
+        var simulator = context.Simulator;
+        var given = context.Arguments;
+        var effect = $"scheduled to go down in {given.Words(In)} for {given.Words(For)}"
+            + DescribeAffected(agents, simulator);
+
+        var start = simulator.Now + given.Duration(In);
+        var length = given.Duration(For);
+        var window =
+            new Unavailability { Start = start.ToTimeInfo(), Duration = length.ToDurationInfo() };
+        var machines = agents.DistinctBy(MachineKey.Of).Select(MaintenancePlan.MachineOf).ToArray();
+        var earlier = simulator.Maintenance.Schedule.Windows;
+        simulator.Maintenance.Update(new()
+        {
+            Windows = [.. earlier, new() { MachineIds = [.. machines], Unavailability = window }],
+        });
+        simulator.Timers.Set(new WindowTimer(machines, window, length), start);
+        return effect;
+    }
+
+    /// <summary>Agents with one host name and address are on one machine.</summary>
+    private static string DescribeAffected(IReadOnlyList<Agent> agents, Simulator simulator)
+    {
+        var machines = agents.Select(MachineKey.Of).ToHashSet();
+        var others = simulator.AgentTable.All
+            .Where(agent => agent.IsRegistered && machines.Contains(MachineKey.Of(agent)))
+            .Except(agents)
+            .ToList();
+        var affected = AgentAction.Affected([.. agents, .. others]);
+        return others.Count == 0
+            ? $"; {affected}"
+            : $", with {Counts.Of(others.Count, "agent")} on the same machine; {affected}";
+    }
+
+    /// <summary>Takes the machines down and up, unless a later schedule has changed their window.
+    /// </summary>
+    private sealed class WindowTimer(MachineId[] machines, Unavailability window, TimeSpan length)
+        : Timer
+    {
+        private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
+
+        private bool _hasBegun;
+
+        public override void Fire(Simulator simulator)
+        {
+            if (simulator.Masters.IsRecovering)
+            {
+                simulator.Timers.Set(this, simulator.Now + RetryInterval);
+                return;
+            }
+
+            var plan = simulator.Maintenance;
+            var scheduled = machines.Where(machine => plan.WindowOf(machine) == window);
+            if (_hasBegun)
+            {
+                plan.Stop([.. scheduled.Where(plan.IsDown)]);
+                return;
+            }
+
+            _hasBegun = true;
+            plan.Start([.. scheduled.Where(plan.IsDraining)]);
+            simulator.Timers.Set(this, simulator.Now + length);
+        }
+    }
+}

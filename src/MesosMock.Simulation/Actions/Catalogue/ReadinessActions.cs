@@ -1,0 +1,55 @@
+namespace MesosMock.Simulation.Actions;
+
+/// <summary>Actions that set the result of a simulated task's <c>check</c>.</summary>
+internal static class ReadinessActions
+{
+    private const string For = "for";
+
+    public static readonly TaskAction[] All =
+    [
+        new(new ActionInfo(
+            "tasks unready",
+            "fail the readiness check",
+            "Fails the task's check with exit code 1, status 503 or no connection. The task keeps "
+            + "running.")
+        {
+            Parameters = [new(For, ParameterType.Duration, "time until it passes again")],
+            Key = 'n',
+            Undo = UndoKind.Healing,
+        })
+        {
+            Refuse = (task, _) => RefuseUnchecked(task) ?? RefuseIfFailing(task),
+            Describe = (_, _) => "made unready",
+            Act = (task, context) => context.Simulator.TaskChecks.CheckNow(
+                task, context.Simulator.Now + context.Arguments.OptionalDuration(For)),
+            UndoneBy = _ => "tasks ready",
+        },
+        new(new ActionInfo(
+            "tasks ready", "pass the readiness check", "Lets the task's failing check pass.")
+        {
+            Danger = Danger.None,
+            Key = 'y',
+        })
+        {
+            Refuse = (task, _) => RefuseUnchecked(task) ?? RefuseUnlessFailing(task),
+            Describe = (_, _) => "made ready",
+            Act = (task, context) =>
+                context.Simulator.TaskChecks.CheckNow(task, context.Simulator.Now),
+        },
+    ];
+
+    private static string? RefuseUnchecked(ClusterTask task) => task switch
+    {
+        { Info.Check: null } => $"task {task.Id.Value} has no check",
+        { Process: not null } => $"task {task.Id.Value} is real, and so is its check",
+        { Stage: not TaskStage.Running } => $"task {task.Id.Value} does not run",
+        { Kill: not null } => $"task {task.Id.Value} is being killed",
+        _ => null,
+    };
+
+    private static string? RefuseIfFailing(ClusterTask task) =>
+        EmulatedCheck.HasFailed(task) ? $"task {task.Id.Value} is unready already" : null;
+
+    private static string? RefuseUnlessFailing(ClusterTask task) =>
+        EmulatedCheck.HasFailed(task) ? null : $"the check of task {task.Id.Value} has not failed";
+}

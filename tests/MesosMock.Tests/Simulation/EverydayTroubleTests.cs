@@ -1,0 +1,120 @@
+using MesosMock.Protocol.V1;
+using MesosMock.Tests.Stories;
+
+namespace MesosMock.Tests.Simulation;
+
+/// <summary>Readiness, exit statuses, slow pulls and maintenance windows.</summary>
+public sealed class EverydayTroubleTests
+{
+    private const string TaskRule = "[[task_rule]]\nmatch = 'all'\n";
+    private const string ExecutorRule = "[[executor_rule]]\nmatch = 'all'\n";
+    private const string Window = "agents maintenance agent:S0 --in 10s --for 20s";
+
+    [Theory]
+    [InlineData(TaskRule + "ready_after = '40s'", "")]
+    [InlineData("", "ready_after=40s")]
+    public void A_check_fails_until_the_task_is_ready(string rule, string label)
+    {
+        var story = Launch(rule, label);
+
+        Assert.Equal([false], Results(story.Advance(140)));
+        Assert.Equal([false, true], Results(story.Advance(20)));
+    }
+
+    [Theory]
+    [InlineData("tasks unready all --for 5s")]
+    [InlineData("tasks unready all", "undo")]
+    [InlineData("tasks unready all", "panic")]
+    [InlineData("tasks unready all --for 5s", "tasks ready all")]
+    public void An_action_fails_a_check_for_a_while(params string[] lines)
+    {
+        var story = Launch().Advance(120);
+
+        Array.ForEach(lines, line => story.Cluster.Act(line));
+
+        Assert.Equal([true, false, true], Results(story.Advance(30)));
+    }
+
+    [Theory]
+    [InlineData(TaskRule + "exit_status = 3", "", "tasks crash-loop all")]
+    [InlineData("", "exit_status=3", "tasks force all FAILED")]
+    [InlineData("", "", "tasks crash all --exit-status 3")]
+    public void A_task_fails_with_its_exit_status(string rule, string label, string line)
+    {
+        var story = Launch(rule, label).Advance(120);
+
+        story.Cluster.Act(line);
+
+        Assert.Equal("Command exited with status 3", story.Advance(10).Last.Message);
+    }
+
+    [Theory]
+    [InlineData(ExecutorRule + "register_after = '3m'", "", TaskState.Failed)]
+    [InlineData(ExecutorRule + "register_after = '60s'", "", TaskState.Starting)]
+    [InlineData("", "staging=3m", TaskState.Failed)]
+    [InlineData("", "executor_register_after=3m", TaskState.Failed)]
+    public void A_slow_pull_meets_the_registration_timeout(string rule, string label, TaskState end)
+    {
+        var story = Launch(rule, label);
+
+        Assert.Empty(story.Advance(59).States);
+        Assert.Equal([end], story.Advance(2).States);
+    }
+
+    [Fact]
+    public void A_window_is_announced_loses_the_tasks_and_ends_with_a_new_agent()
+    {
+        var story = Launch().Advance(120);
+        var agents = story.Cluster.Simulator.AgentTable;
+
+        story.Cluster.Act(Window);
+
+        Assert.Contains(story.Framework.Events, one => one.InverseOffers is not null);
+        Assert.Equal(TaskState.Running, story.Advance(9).Last.State);
+        Assert.Equal((TaskState.Lost, 2), (story.Advance(20).Last.State, agents.Count));
+        Assert.Equal(story.Advance(2).Agent.Hostname, agents[2].Hostname);
+    }
+
+    [Fact]
+    public void A_new_schedule_calls_a_window_off()
+    {
+        var story = Launch();
+        story.Cluster.Act(Window);
+
+        story.Cluster.Simulator.Maintenance.Update(new());
+
+        Assert.True(story.Advance(40).Agent.IsReachable);
+    }
+
+    [Fact]
+    public void The_story_of_a_window_waits_for_it()
+    {
+        var run = new HandRun();
+
+        var before = run.Act("agents maintenance agent({agent}) --in 3m", 170);
+        var after = run.Wait(60);
+
+        Assert.True(before.End.Contains("has not begun"), $"{before.End} / {after.End}");
+        Assert.StartsWith("recovered", after.End);
+    }
+
+    private static IEnumerable<bool> Results(TaskStory story) =>
+        story.Framework.Updates.Select(status => status.CheckStatus?.Tcp?.Succeeded).OfType<bool>();
+
+    private static TaskStory Launch(string rules = "", string label = "")
+    {
+        using var file = new TemporaryFile(rules);
+        var cluster = ConfigurationLoader.Load(file.Path, []).Settings!.Server.Cluster; // valid
+        var options = TaskStory.Options() with
+        {
+            TaskRules = cluster.TaskRules,
+            ExecutorRules = cluster.ExecutorRules,
+            AllowTaskDirectives = true,
+        };
+        var labels = label.Split('=') is [var key, var value]
+            ? new Labels { Items = [new() { Key = $"mesosmock.{key}", Value = value }] }
+            : null;
+        return new TaskStory([], options: options)
+            .Launch(task => Preconditions.TaskFor("tasks unready", task) with { Labels = labels });
+    }
+}
