@@ -27,6 +27,7 @@ internal static class ExecutorRuleReader
             Message = ReadByState(section.Section("message"), OptionTypes.AnyText),
             Data = ReadByState(section.Section("data"), Data),
             Labels = section.Section("labels").ReadAll(fallback: "", OptionTypes.AnyText),
+            SendMessage = ReadByState(section.Section("send_message"), OptionTypes.AnyText),
         };
     }
 

@@ -42,6 +42,8 @@ internal static class TaskRuleReader
     public static TaskRuleOptions ReadKeys(SectionReader section, TaskRuleOptions rule) => rule with
     {
         RunFor = section.Read("run_for", rule.RunFor, OptionTypes.DistributionOrOff),
+        ReadyAfter = section.Read("ready_after", rule.ReadyAfter, OptionTypes.DistributionOrOff),
+        ExitStatus = section.Read("exit_status", rule.ExitStatus, OptionTypes.Integer(1, 255)),
     };
 
     /// <summary>Reads the selector of a rule for tasks or executors.</summary>

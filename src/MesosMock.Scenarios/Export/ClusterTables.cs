@@ -139,6 +139,7 @@ internal static class ClusterTables
             ("message", Inline(rule.Message, ScenarioWriter.Quote)),
             ("data", Inline(rule.Data, ScenarioWriter.Quote)),
             ("labels", Inline(rule.Labels, ScenarioWriter.Quote)),
+            ("send_message", Inline(rule.SendMessage, ScenarioWriter.Quote)),
         ]);
 
     /// <summary>The keys of a table's reader in which options differ from the usual ones.</summary>

@@ -9,6 +9,7 @@ internal static class CheckCatalogue
         "peace", "stream-closed", "stream-flaps", "stream-silent", "stream-one-way",
         "master-failover", "master-learns", "master-refuses", "scheduler-restart", "agent-returns",
         "agent-dies", "agent-gone", "agent-restarts", "agent-new-id", "agent-drained",
+        "agent-maintenance",
         "agent-black-hole", "half-the-agents", "task-failed", "task-lost", "task-rare-ends",
         "crash-loop", "launch-lost", "kill-lost", "update-twice", "update-lost", "update-sparse",
         "update-late", "update-storm", "unknown-event", "split-records", "offer-rescinded",

@@ -11,11 +11,13 @@ public static class ActionCatalogue
     [
         .. AgentAction.All,
         ReconfigureAgents.Action,
+        MaintenanceAction.Action,
         AgentAction.Oversubscribe,
         new AddAgents(),
         AgentAction.Heal,
         .. TaskAction.All,
         .. ProcessActions.All,
+        .. ReadinessActions.All,
         .. OfferAction.All,
         .. AgentAction.OnOffers,
         .. FrameworkAction.All,

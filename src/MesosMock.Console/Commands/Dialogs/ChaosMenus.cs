@@ -36,7 +36,7 @@ internal static class ChaosMenus
         "agents new-id", "agents deactivate", "agents reactivate", "agents remove",
         "agents reconfigure", "agents oversubscribe", "offers release", "agents black-hole",
         "tasks message", "tasks hold", "tasks flap-health", "frameworks error", "frameworks expire",
-        "frameworks throttle",
+        "frameworks throttle", "agents maintenance", "tasks unready", "tasks ready",
     ];
 
     public static string NounOf(TargetKind kind) => kind.ToString().ToLowerInvariant();
