@@ -43,7 +43,7 @@ internal static class TaskRuleReader
     {
         RunFor = section.Read("run_for", rule.RunFor, OptionTypes.DistributionOrOff),
         ReadyAfter = section.Read("ready_after", rule.ReadyAfter, OptionTypes.DistributionOrOff),
-        ExitStatus = section.Read("exit_status", rule.ExitStatus, OptionTypes.Integer(1, 255)),
+        ExitStatus = section.Read("exit_status", rule.ExitStatus ?? 1, OptionTypes.Integer(1, 255)),
     };
 
     /// <summary>Reads the selector of a rule for tasks or executors.</summary>
