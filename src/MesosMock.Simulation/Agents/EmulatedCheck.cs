@@ -13,6 +13,8 @@ internal sealed class EmulatedCheck(ClusterTask task, Instant? readyAt) : Timer
     private const int HttpOk = 200;
     private const int HttpUnavailable = 503;
 
+    public override string Name => "CheckTimer";
+
     public static EmulatedCheck AsPlanned(ClusterTask task, Simulator simulator)
     {
         var draw = simulator.Random.Uniform("ready_after", task.Subject, task.IdUse);

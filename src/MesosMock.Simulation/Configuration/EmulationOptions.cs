@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace MesosMock.Simulation.Configuration;
 
 /// <summary>How tasks run and end: the table <c>[emulation.task_state]</c>.</summary>
@@ -180,11 +182,13 @@ public sealed record TaskRuleOptions
     public IReadOnlyList<KeyValuePair<string, string>> Reason { get; init; } = [];
 
     /// <summary>Exit status of a command that fails.</summary>
-    /// <value>1 to 255. Default 1.</value>
-    public int ExitStatus { get; init; } = 1;
+    /// <value>1 to 255. Default null: 1.</value>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? ExitStatus { get; init; }
 
     /// <summary>Time from TASK_RUNNING during which the task's <c>check</c> fails.</summary>
     /// <value>Default null: it passes at once.</value>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DurationDistribution? ReadyAfter { get; init; }
 }
 

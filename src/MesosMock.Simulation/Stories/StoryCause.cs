@@ -29,6 +29,9 @@ internal sealed class StoryCause(Simulator simulator)
     public bool IsUnfired =>
         Rules.Count > 0 && Rules.All(rule => rule.Fired == 0 || rule.Options.DryRun);
 
+    public bool IsWindowAhead =>
+        Scheduled.Any(agent => agent.IsRegistered && simulator.Maintenance.IsScheduled(agent));
+
     public bool HasHitNothing => IsUnfired || (NeedsTask && !HasReachedTask);
 
     /// <summary>Whether a ratio still has the value that the action gave it.</summary>
@@ -81,7 +84,7 @@ internal sealed class StoryCause(Simulator simulator)
             return $"fault {waiting.Number} has not fired yet";
         }
 
-        if (Scheduled.Select(MaintenancePlan.MachineOf).Any(simulator.Maintenance.IsDraining))
+        if (IsWindowAhead)
         {
             return "the maintenance window has not begun yet";
         }

@@ -125,7 +125,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         var isFatal = Problem is { Damage: Damage.Dead } or { IsFinal: true };
         var isDead = isFatal && Judgement.Doubt is null;
         var wasHarmless = cause.HasHitNothing && !isDead;
-        if (cause.IsUnfired || wasHarmless)
+        var awaitsWindow = cause.IsWindowAhead && Problem is null;
+        if (cause.IsUnfired || wasHarmless || awaitsWindow)
         {
             var miss = Unclear(new Doubt(DoubtKind.NotInjected));
             return miss with { Text = cause.FindDelay() ?? miss.Text };

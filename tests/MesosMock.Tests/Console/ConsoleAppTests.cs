@@ -264,7 +264,7 @@ public sealed class ConsoleAppTests
         using var console = new DrivenConsole(60, 15).Press("3", "x", "+", "Home");
         Assert.DoesNotContain("black hole", console.Screen());
 
-        console.Press([.. Enumerable.Repeat("Down", 15)]);
+        console.Press([.. Enumerable.Repeat("Down", 16)]);
 
         Assert.Contains("black hole", console.Screen());
     }

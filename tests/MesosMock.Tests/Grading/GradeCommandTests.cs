@@ -65,7 +65,7 @@ public sealed class GradeCommandTests
     }
 
     [Theory]
-    [InlineData("--list", 123)]
+    [InlineData("--list", 124)]
     [InlineData("--list --profile quick", 11)]
     [InlineData("--list --only stream-* --skip *-way", 3)]
     public async Task The_list_has_the_checks_that_are_chosen(string line, int count)

@@ -61,7 +61,7 @@ public sealed class AwayAgentTests
         var random = new Random(seed);
         var options = TaskStory.Options(CapacityMode.Finite).KeepingTasksRunning() with
         {
-            Seed = seed,
+            Seed = (ulong)seed,
             AllocationInterval = TimeSpan.FromSeconds(10),
         };
         FrameworkInfoCapabilityType[] capabilities = seed == 2 ? [] : [TaskStory.Aware];

@@ -100,8 +100,9 @@ public sealed class MasterFailoverTests
 
         _story.Cluster.Act("master failover");
         _story.Advance(60);
-        _story.Cluster.Act("agents heal all");
+        var reply = _story.Cluster.Apply(new Command.Act("agents heal all"));
 
+        Assert.Equal("agent S0 has come back under a new id", reply.Body);
         Assert.NotEqual(AgentStatus.Registered, _story.Agent.Status);
         Assert.Equal(2, _story.Cluster.Cluster.View.Agents.Count);
     }

@@ -12,6 +12,14 @@ internal static class Preconditions
     public static ClusterOptions OptionsFor(string name, ClusterOptions usual) => name switch
     {
         _ when NeedsProcess(name) => usual with { RunsTasks = true, AgentPort = 5051 },
+        "tasks unready" or "tasks ready" => usual.KeepingTasksRunning() with
+        {
+            TaskState = usual.TaskState with
+            {
+                DelayTaskStarting = DurationDistribution.Constant(TimeSpan.Zero),
+                DelayTaskNextState = DurationDistribution.Constant(TimeSpan.Zero),
+            },
+        },
         "ratio save" => usual with { HasFile = true },
         "auth.expire" => usual with { HostFlags = [new("authenticate_http_frameworks", "true")] },
         "offer.hoard-pressure" => usual with { Capacity = CapacityMode.Finite },

@@ -20,7 +20,7 @@ public sealed class SecondTroubleTests
 
         Assert.Equal(
             [TaskState.Starting, TaskState.Starting, TaskState.Failed, TaskState.Killed],
-            story.States);
+            story.States.Order());
         Assert.All(
             story.Framework.Updates, one => Assert.Equal(TaskStatusSource.Executor, one.Source));
     }

@@ -38,6 +38,9 @@ internal static class ReadinessActions
         },
     ];
 
+    public static bool CanMakeReady(ClusterTask task) =>
+        EmulatedCheck.HasFailed(task) && RefuseUnchecked(task) is null;
+
     private static string? RefuseUnchecked(ClusterTask task) => task switch
     {
         { Info.Check: null } => $"task {task.Id.Value} has no check",

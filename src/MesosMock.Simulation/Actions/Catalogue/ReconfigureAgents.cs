@@ -66,12 +66,11 @@ internal static class ReconfigureAgents
             agent, StartOf(context), AgentParameters.DownOf(context)),
     };
 
-    /// <summary>A lost host can boot again, and a dead agent can be started.</summary>
+    /// <summary>A lost host can boot again.</summary>
     private static string? RefuseRestart(Agent agent, ActionContext context)
     {
         var startsAfresh = context.Arguments.Flag(Reboot) || context.Arguments.Flag(NewId);
-        var isDead = agent.Outage?.Kind == AgentOutageKind.Killed;
-        return agent.IsReachable || startsAfresh || isDead
+        return agent.IsReachable || startsAfresh
             ? AgentAction.RefuseStart(agent, context)
             : AgentAction.DescribeState(agent);
     }

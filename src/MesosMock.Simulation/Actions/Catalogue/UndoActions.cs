@@ -215,6 +215,7 @@ internal sealed class HealAllAction : ClusterAction
 
         HealAgents(context.Simulator, done, touched);
         HealFrameworks(context.Simulator, done, touched);
+        HealChecks(context.Simulator, done);
         var resumed = context.Simulator.RealTasks?.Host.ResumeAll() ?? 0;
         if (resumed > 0)
         {
@@ -254,7 +255,7 @@ internal sealed class HealAllAction : ClusterAction
         Simulator simulator, List<string> done, List<TouchedTarget> touched)
     {
         var unreachable = simulator.AgentTable.All
-            .Where(agent => agent.IsPresent && !agent.IsReachable).ToArray();
+            .Where(agent => agent.IsPresent && !agent.IsReplaced && !agent.IsReachable).ToArray();
         foreach (var agent in unreachable)
         {
             simulator.Agents.Return(agent);
@@ -277,6 +278,21 @@ internal sealed class HealAllAction : ClusterAction
                 touched.AddRange(agents.Select(
                     agent => new TouchedTarget(TargetKind.Agent, agent.Id.Value)));
             }
+        }
+    }
+
+    private static void HealChecks(Simulator simulator, List<string> done)
+    {
+        var tasks = simulator.AgentTable.All.SelectMany(agent => agent.Tasks);
+        var unready = tasks.Where(ReadinessActions.CanMakeReady).ToArray();
+        foreach (var task in unready)
+        {
+            simulator.TaskChecks.CheckNow(task, readyAt: simulator.Now);
+        }
+
+        if (unready.Length > 0)
+        {
+            done.Add($"{Counts.Of(unready.Length, "task")} made ready");
         }
     }
 
