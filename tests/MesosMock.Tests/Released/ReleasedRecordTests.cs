@@ -7,12 +7,12 @@ namespace MesosMock.Tests.Released;
 public sealed class ReleasedRecordTests
 {
     [Fact]
-    public void A_record_of_the_same_behaviour_replays_without_a_difference()
+    public void A_record_that_meets_no_correction_replays_without_a_difference()
     {
         var result = Run(ReleasedFiles.Third, "record.jsonl");
 
         Assert.Null(result.Difference);
-        Assert.False(result.IsOfOtherVersion);
+        Assert.True(result.IsOfOtherVersion);
         Assert.False(result.IsCutShort);
         Assert.Equal(100, result.Commands);
     }
