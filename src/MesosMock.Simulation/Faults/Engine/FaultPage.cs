@@ -38,7 +38,7 @@ public static partial class FaultPage
         | `armed` | `false` waits until you arm or fire the rule |
 
         - A selector of agents or frameworks also selects their tasks, offers and calls.
-        - With the modes `one` and `all`, a passive fault takes every opportunity. With `1`, `3` or
+        - With the modes `one` and `all`, a passive fault takes every opportunity. With `3` or
           `30%` it affects only that many targets.
         - The [seed](CONCEPTS.md#seeds) decides when a rule fires; call order and other rules don't.
         - A changed rule also applies to open streams.

@@ -324,7 +324,7 @@ internal sealed class FaultRule
     }
 
     /// <summary>
-    /// With a percentage or a number, only some subjects are taken, always the same.
+    /// With a percentage or a number above one, only some subjects are taken, always the same.
     /// </summary>
     private bool TrySelect(in FaultSubject subject)
     {
@@ -334,8 +334,8 @@ internal sealed class FaultRule
             return draw < percent / 100.0;
         }
 
-        // The modes "all" and "one", which is the default, do not limit a passive fault.
-        if (_mode.Count is null || Options.Mode == "one")
+        // The modes "all" and "one" do not limit a passive fault.
+        if (_mode.Count is null or 1)
         {
             return true;
         }
