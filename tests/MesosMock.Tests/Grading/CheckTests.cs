@@ -52,7 +52,7 @@ public sealed class CheckTests
         [Bug.IgnoresDropped] = "task-rare-ends lost, offer-rescinded lost",
         [Bug.DropsWorkWithoutOffers] = "offer-drought lost",
         [Bug.HoldsOffers] = "offer-share wrong",
-        [Bug.IgnoresRescind] = "offer-share wrong, offer-held wrong",
+        [Bug.IgnoresRescind] = "agent-maintenance wrong, offer-share wrong, offer-held wrong",
         [Bug.RepeatsLaunchBlindly] = "call-ambiguous twice",
     };
 
@@ -125,7 +125,7 @@ public sealed class CheckTests
     {
         var grade = await RunAsync(new() { Name = name, TaskName = name }, Plain());
 
-        Assert.Equal(("", 36), (Problems(grade), grade.Count(Verdict.Pass)));
+        Assert.Equal(("", 37), (Problems(grade), grade.Count(Verdict.Pass)));
     }
 
     [Fact]

@@ -36,15 +36,15 @@ public sealed partial class SameSeedTests
         var required = ActionCatalogue.Infos.Single(info => info.Name == name).Parameters
             .Where(one => one.IsRequired)
             .Select(one => one.Type == ParameterType.State ? "FAILED" : "cpus:2");
-        var line = $"{name} all {string.Join(' ', required)} --mode";
+        var values = string.Join(' ', required);
 
         AssertSame(
             name,
             [
                 (2, "ratio set task_failed=0.3 task_error=0.1"),
                 .. Preconditions.LinesBefore(name).Select(before => (10, before)),
-                (10, $"{line} one"),
-                (20, $"{line} 30%"),
+                (10, $"{name} all --mode one {values}"),
+                (20, $"{name} all --mode 30% {values}"),
             ]);
     }
 
