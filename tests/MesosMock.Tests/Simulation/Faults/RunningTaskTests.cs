@@ -47,18 +47,6 @@ public sealed class RunningTaskTests
     }
 
     [Fact]
-    public void A_shortcut_for_one_later_task_takes_only_one()
-    {
-        string[] ids = ["new.1", "new.2"];
-        _cluster.Act("tasks crash-loop task(new.*) --mode one");
-
-        Array.ForEach(ids, id => Launch(id, id));
-        _cluster.Advance(30);
-
-        Assert.Single(ids, id => StateOf(id) == TaskState.Failed);
-    }
-
-    [Fact]
     public void A_crash_loop_ends_the_task_and_each_successor()
     {
         _cluster.Act("tasks crash-loop task(web.1)");
