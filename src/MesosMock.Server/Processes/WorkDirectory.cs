@@ -108,12 +108,17 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
     public string? Link(string path, string target) => CatchFileError(() =>
     {
         var link = new FileInfo(Confine(path));
+        if (!StaysInside(link.DirectoryName!)) // it is below the root
+        {
+            throw new IOException($"{path} would be in a folder of the host");
+        }
+
         if (link.LinkTarget is not null)
         {
             link.Delete();
         }
 
-        if (IsBelow(root, Path.GetFullPath(target)) && !Path.Exists(target))
+        if (!Path.Exists(target) && StaysInside(Path.GetFullPath(target)))
         {
             Directory.CreateDirectory(target);
         }
@@ -176,6 +181,18 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
             // A task may have changed or protected its files. The caller decides who is told.
             return error.Message;
         }
+    }
+
+    /// <summary>Whether no link, such as a host volume, leads a folder out of the root.</summary>
+    /// <param name="folder">A full path, which need not exist yet.</param>
+    private bool StaysInside(string folder)
+    {
+        if (Posix.RealPath(folder) is { } real)
+        {
+            return real == root || IsBelow(root, real);
+        }
+
+        return StaysInside(Path.GetDirectoryName(folder)!); // "/" exists
     }
 
     /// <summary>Refuses a path outside the root, since frameworks choose parts of paths.</summary>

@@ -100,6 +100,20 @@ public sealed class FetchTests : IDisposable
     }
 
     [LinuxFact(Linux.Processes)]
+    public async Task A_volume_inside_a_host_volume_changes_no_link_of_the_user()
+    {
+        await PrepareAsync("ln -s v1 current");
+
+        await FinishAsync(Shell("true") + $$"""
+            ,"container":{"type":"MESOS","volumes":[
+            {"mode":"RW","container_path":"data","host_path":"{{_folder.Path}}"},
+            {"mode":"RW","container_path":"data/current","host_path":"scratch"}]}
+            """);
+
+        Assert.Equal("v1", new FileInfo(_folder.PathOf("current")).LinkTarget);
+    }
+
+    [LinuxFact(Linux.Processes)]
     public async Task A_missing_host_path_fails_the_launch()
     {
         var cause = await FailAsync(Uris(), HostVolume(_folder.PathOf("typo")));
