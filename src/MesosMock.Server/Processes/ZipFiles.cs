@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using System.IO.Hashing;
 
 namespace MesosMock.Server.Processes;
 
@@ -11,9 +12,6 @@ internal static class ZipFiles
     private const int TypeShift = 28;
     private const int LinkType = 0xA;
     private const int LinkBytesMax = 4096; // PATH_MAX
-    private const uint CrcPolynomial = 0xEDB8_8320;
-
-    private static readonly uint[] CrcTable = [.. Enumerable.Range(0, 256).Select(CrcOfByte)];
 
     /// <summary>Unpacks an archive into an empty folder.</summary>
     public static async Task ExtractAsync(
@@ -35,7 +33,7 @@ internal static class ZipFiles
                 continue;
             }
 
-            Verify(entry, cancellationToken);
+            await VerifyAsync(entry, cancellationToken).ConfigureAwait(false);
             await entry.ExtractToFileAsync(path, overwrite: true, cancellationToken)
                 .ConfigureAwait(false);
             if (entry.ExternalAttributes >>> TypeShift == LinkType && entry.Length < LinkBytesMax)
@@ -52,35 +50,15 @@ internal static class ZipFiles
         }
     }
 
-    private static void Verify(ZipArchiveEntry entry, CancellationToken cancellationToken)
+    private static async Task VerifyAsync(
+        ZipArchiveEntry entry, CancellationToken cancellationToken)
     {
-        using var content = entry.Open();
-        Span<byte> buffer = stackalloc byte[8 * 1024];
-        var crc = uint.MaxValue;
-        int count;
-        while ((count = content.Read(buffer)) > 0)
-        {
-            cancellationToken.ThrowIfCancellationRequested();
-            foreach (var value in buffer[..count])
-            {
-                crc = CrcTable[(crc ^ value) & 0xFF] ^ (crc >> 8);
-            }
-        }
-
-        if (~crc != entry.Crc32)
+        using var content = await entry.OpenAsync(cancellationToken).ConfigureAwait(false);
+        var checksum = new Crc32();
+        await checksum.AppendAsync(content, cancellationToken).ConfigureAwait(false);
+        if (checksum.GetCurrentHashAsUInt32() != entry.Crc32)
         {
             throw new IOException($"its entry '{entry.FullName}' has a wrong checksum");
         }
-    }
-
-    private static uint CrcOfByte(int value)
-    {
-        var crc = (uint)value;
-        for (var i = 0; i < 8; i++)
-        {
-            crc = (crc >> 1) ^ ((crc & 1) * CrcPolynomial);
-        }
-
-        return crc;
     }
 }

@@ -59,7 +59,7 @@ public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
     }
 
     [Fact]
-    public void The_package_needs_Tomlyn_and_ASP_NET_Core_and_nothing_else()
+    public void The_package_needs_two_libraries_and_ASP_NET_Core_and_nothing_else()
     {
         using var zip = ZipFile.OpenRead(library.File);
         using var nuspec = zip.GetEntry("MesosMock.Testing.nuspec")!.Open(); // each package has one
@@ -68,7 +68,7 @@ public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
             .Where(element => element.Name.LocalName is "dependency" or "frameworkReference")
             .Select(element => element.FirstAttribute?.Value);
 
-        Assert.Equal(["Tomlyn", "Microsoft.AspNetCore.App"], needs);
+        Assert.Equal(["System.IO.Hashing", "Tomlyn", "Microsoft.AspNetCore.App"], needs);
     }
 
     public void Dispose() => _folder.Dispose();
