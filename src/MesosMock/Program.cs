@@ -1,8 +1,9 @@
 using MesosMock.Server.Processes;
 
+AddressSpace.Conserve();
 if (AddressSpace.FindProblem() is { } problem)
 {
-    Console.Error.WriteLine($"{CommandLineProgram.Name}: {problem}");
+    AddressSpace.WriteError($"{CommandLineProgram.Name}: {problem}");
     return ExitCodes.Usage;
 }
 
@@ -18,7 +19,6 @@ if (OperatingSystem.IsLinux())
     }
 }
 
-AddressSpace.Conserve();
 using var signals = new ShutdownSignals(TimeProvider.System);
 
 using var codePage = StandardStream.UseUtf8();

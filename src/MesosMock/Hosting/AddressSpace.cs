@@ -1,5 +1,7 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using System.Text;
 
 namespace MesosMock.Hosting;
 
@@ -17,6 +19,10 @@ internal static partial class AddressSpace
     private const long MegabytesPerJob = 24;
     private const long MegabytesWithoutJobs = 1000;
 
+    // The shared runtime takes 70 % of the limit, and aborts if it cannot load a library.
+    private const long SharedMegabytesPerJob = 40;
+    private const long SharedMegabytesWithoutJobs = 2600;
+
     // M_ARENA_MAX of mallopt(3).
     private const int ArenasOption = -8;
     private const int ArenasMax = 2;
@@ -29,10 +35,12 @@ internal static partial class AddressSpace
     private const string Row = "Max address space";
 
     /// <summary>Why no run can start; null if one can, or if there is no such limit.</summary>
-    public static string? FindProblem(int jobs = 1) => FindProblem(ReadLimits(), jobs);
+    public static string? FindProblem(int jobs = 1) =>
+        FindProblem(ReadLimits(), jobs, isNative: !RuntimeFeature.IsDynamicCodeSupported);
 
     /// <summary>The same for the lines of <c>/proc/self/limits</c>.</summary>
-    public static string? FindProblem(IEnumerable<string> limits, int jobs = 1)
+    public static string? FindProblem(
+        IEnumerable<string> limits, int jobs = 1, bool isNative = true)
     {
         if (!long.TryParse(SoftLimit(limits, Row), CultureInfo.InvariantCulture, out var bytes))
         {
@@ -40,7 +48,9 @@ internal static partial class AddressSpace
         }
 
         var megabytes = bytes / BytesPerMegabyte;
-        var needed = Math.Max(MegabytesMin, MegabytesWithoutJobs + (jobs * MegabytesPerJob));
+        var needed = isNative
+            ? Math.Max(MegabytesMin, MegabytesWithoutJobs + (jobs * MegabytesPerJob))
+            : SharedMegabytesWithoutJobs + (jobs * SharedMegabytesPerJob);
         if (megabytes >= needed)
         {
             return null;
@@ -68,6 +78,14 @@ internal static partial class AddressSpace
         }
     }
 
+    /// <summary>Writes a line without <c>Console</c>, which needs room for a thread.</summary>
+    public static void WriteError(string line)
+    {
+        const int StandardError = 2;
+        var bytes = Encoding.UTF8.GetBytes(line + '\n');
+        Write(StandardError, bytes, bytes.Length);
+    }
+
     /// <summary>The first number of a row such as <c>Max open files  1024  524288</c>.</summary>
     public static string? SoftLimit(IEnumerable<string> limits, string row)
     {
@@ -82,6 +100,9 @@ internal static partial class AddressSpace
     }
 
     private static string[] ReadLimits() => File.Exists(Limits) ? File.ReadAllLines(Limits) : [];
+
+    [LibraryImport("libc", EntryPoint = "write")]
+    private static partial void Write(int descriptor, byte[] bytes, nint count);
 
     [LibraryImport("libc", EntryPoint = "mallopt")]
     private static partial void SetAllocatorOption(int option, int value);

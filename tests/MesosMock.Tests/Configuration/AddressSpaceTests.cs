@@ -3,6 +3,15 @@ namespace MesosMock.Tests.Configuration;
 public sealed class AddressSpaceTests
 {
     [Fact]
+    public void The_shared_runtime_needs_more_than_the_native_program()
+    {
+        string[] limits = ["Max address space  2147483648  2147483648  bytes"];
+
+        Assert.Null(AddressSpace.FindProblem(limits, jobs: 11, isNative: true));
+        Assert.Contains("3040 MB", AddressSpace.FindProblem(limits, jobs: 11, isNative: false));
+    }
+
+    [Fact]
     public void Each_job_needs_address_space()
     {
         string[] limits = ["Max address space  2147483648  unlimited  bytes"];
