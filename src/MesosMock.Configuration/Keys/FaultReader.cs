@@ -32,12 +32,28 @@ internal static class FaultReader
     public static FaultOptions Read(SectionReader section)
     {
         var id = section.ReadRequired("fault", fallback: "", Id);
-        var fault = ReadKeys(section, new FaultOptions { Fault = id });
+        var defaults = new FaultOptions { Fault = id };
+        var fault = ReadKeys(section, defaults);
         var parameters = section.Section("parameters");
         fault = fault with { Parameters = parameters.ReadAll(fallback: "", Parameter) };
         if (!parameters.HasProblem)
         {
             Check(fault, section, parameters);
+        }
+
+        var time = fault.For is { } life ? DurationText.Format(life) : null;
+        fault = FaultDurations.PassOn(fault, time);
+
+        // A line is refused for this. Released versions have accepted such files.
+        if (FaultDurations.FindEarlyHealing(fault) is { } problem)
+        {
+            section.Warning(FaultDurations.For, problem);
+        }
+
+        // The example file and "config show" spell out the default, which asks for nothing.
+        if (fault.Mode != defaults.Mode && FaultRule.DescribeIgnoredMode(fault) is { } note)
+        {
+            section.Warning("mode", note);
         }
 
         return fault;

@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace MesosMock.Tests.Actions;
 
 /// <summary>Both a rule and some faults have a parameter <c>for</c>.</summary>
@@ -14,6 +16,7 @@ public sealed class FaultDurationTests
     [InlineData("task.stuck-staging for=1h then=running", "1h")]
     [InlineData("task.stuck-staging for=1h parameters.for=3s then=failed", "3s")]
     [InlineData("conn.silent for=1h every=5m", null)]
+    [InlineData("task.stuck-staging for=1h every=5m then=failed", null)]
     public void A_fault_lasts_as_long_as_it_was_told(string fault, string? expected)
     {
         _cluster.Act($"fault add {fault}");
@@ -23,8 +26,25 @@ public sealed class FaultDurationTests
     }
 
     [Theory]
+    [InlineData("for = '10m'", "10m")]
+    [InlineData("for = '10m'\nparameters.for = '3s'", "3s")]
+    [InlineData("for = '10m'\nevery = '5m'", null)]
+    [InlineData("for = 'off'\nmode = 'one'", null)]
+    public void A_table_means_the_same_as_a_line(string keys, string? expected)
+    {
+        var file = Encoding.UTF8.GetBytes($"[[fault]]\nfault = 'conn.silent'\n{keys}");
+
+        var loaded = ConfigurationLoader.Read("file", file, []);
+
+        var parameters = Assert.Single(loaded.Settings!.Server.Cluster.Faults).Parameters;
+        Assert.Equal(expected, parameters.SingleOrDefault(given => given.Key == "for").Value);
+        Assert.Empty(loaded.Warnings);
+    }
+
+    [Theory]
     [InlineData("fault add task.stuck-staging for=3s then=failed", "write parameters.for=3s")]
     [InlineData("tasks stick task(web-*) --for 3s then=failed", "write parameters.for=3s")]
+    [InlineData("tasks stick all at=8s for=9s parameters.for=3s then=failed", "for=3s without")]
     [InlineData("fault add conn.silent at=1m for=30s", "before it fires")]
     public void A_rule_that_would_heal_too_early_is_refused(string line, string expected)
     {

@@ -15,6 +15,20 @@ public sealed class IgnoredInputTests
         Assert.Contains(expected, answer.Error);
     }
 
+    [Theory]
+    [InlineData("fault add update.duplicate --mode one", true)]
+    [InlineData("tasks crash-loop task(later-*) --mode 1", true)]
+    [InlineData("fault add update.duplicate", false)]
+    [InlineData("fault add update.duplicate --mode one --max 1", false)]
+    [InlineData("fault add update.duplicate --mode 2", false)]
+    [InlineData("fault add conn.silent --mode one", false)]
+    public void A_mode_without_effect_is_told(string line, bool isTold)
+    {
+        var effect = new TestCluster().Act(line);
+
+        Assert.Equal(isTold, effect.Contains("does not limit", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task Read_only_needs_a_console()
     {
@@ -31,6 +45,11 @@ public sealed class IgnoredInputTests
         "validate",
         "[[executor_rule]]\nmatch = 'all'\nmessage = { FAILED = 'a', failed = 'b' }",
         "is the same state as FAILED")]
+    [InlineData("validate", "[[fault]]\nfault = 'kill.lost'\nmode = 1", "mode 1 does not limit")]
+    [InlineData(
+        "validate",
+        "[[fault]]\nfault = 'task.stuck-staging'\nfor = '3s'\nparameters.then = 'failed'",
+        "write parameters.for=3s")]
     [InlineData(
         "import",
         """

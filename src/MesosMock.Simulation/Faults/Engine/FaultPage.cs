@@ -38,8 +38,10 @@ public static partial class FaultPage
         | `armed` | `false` waits until you arm or fire the rule |
 
         - A selector of agents or frameworks also selects their tasks, offers and calls.
-        - With the modes `one` and `all`, a passive fault takes every opportunity. With `3` or
-          `30%` it affects only that many targets.
+        - With the modes `one`, `1` and `all`, a passive fault takes every opportunity; `max = 1`
+          makes it fire once. With `3` or `30%` it affects only that many targets.
+        - A fault's own `for` defaults to that of its rule, unless the rule has `every`. If the rule
+          would heal before its `at` or `then`, a line is refused and a file gets a warning.
         - The [seed](CONCEPTS.md#seeds) decides when a rule fires; call order and other rules don't.
         - A changed rule also applies to open streams.
         - Healing stops a fault. *Healing* in an entry says what happens to the fault's effects.

@@ -89,6 +89,17 @@ internal sealed class FaultRule
     private bool HasStarted =>
         State is FaultState.Armed or FaultState.Spent || _forcedFirings > 0 || Fired > 0;
 
+    /// <summary>A note if the rule's mode asks for one target, and it may hit more; else null.
+    /// </summary>
+    public static string? DescribeIgnoredMode(FaultOptions rule)
+    {
+        var isPassive = FaultCatalogue.Find(rule.Fault) is { ActsByItself: false };
+        var asksForOne = TargetMode.TryParse(rule.Mode, out var mode) && mode == TargetMode.One;
+        return isPassive && asksForOne && rule.Max != 1
+            ? $"mode {rule.Mode} does not limit a passive fault; name one target, or set max=1"
+            : null;
+    }
+
     public void Arm()
     {
         if (State == FaultState.Armed || Options.Probability <= 0)
