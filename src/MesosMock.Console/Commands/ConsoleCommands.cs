@@ -127,13 +127,26 @@ internal sealed class ConsoleCommands(
 
             filled += line[restStart..word.Place.Start];
             restStart = word.Place.End;
-
-            // If the line is valid with the word itself, it has its targets already.
-            var isText = ActionCatalogue.Read(filled + word.Text, out _) is { Targets: not null };
-            filled += isText ? word.Text : selector;
+            filled += IsText(filled, word.Text) ? word.Text : selector;
         }
 
         return filled + line[restStart..];
+    }
+
+    private static bool IsText(string before, string word)
+    {
+        var words = ActionLexer.Split(before) ?? [];
+        ActionNames.Parse(words, out var action, out _);
+        if (action?.Info is not { Targets: not null } info)
+        {
+            return false;
+        }
+
+        var followsTextOption = info.Parameters.Any(parameter =>
+            parameter.Type == ParameterType.Text && words[^1] == $"--{parameter.Name}");
+
+        // If the line is valid with the word itself, it has its targets already.
+        return followsTextOption || ActionCatalogue.Read(before + word, out _) is not null;
     }
 
     private void ShowPaneOrAct(string first, string rest, string line)

@@ -56,8 +56,9 @@ internal static class ActionFormatter
         if (parameter.IsPositional)
         {
             var looksLikeSelector = info.Targets is not null && SelectorParser.IsMeant(given);
-            var isAmbiguous = looksLikeSelector || ActionNames.IsPair(info, given);
-            return isAmbiguous ? QuotedText.Of(given) : value;
+            var looksLikePair =
+                info.TakesPairs ? given.Contains('=') : ActionNames.IsPair(info, given);
+            return looksLikeSelector || looksLikePair ? QuotedText.Of(given) : value;
         }
 
         var option = $"--{parameter.Name}";

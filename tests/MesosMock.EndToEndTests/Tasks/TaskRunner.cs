@@ -25,6 +25,9 @@ internal sealed class TaskRunner(Subscriber framework) : IDisposable
 
     public Subscriber Framework => framework;
 
+    /// <summary>The member of each TaskInfo that says what runs.</summary>
+    public string Program { get; init; } = """ "command":{"value":"true"} """;
+
     /// <summary>Whether it acknowledges updates.</summary>
     public bool IsAcknowledging { get; init; } = true;
 
@@ -59,7 +62,7 @@ internal sealed class TaskRunner(Subscriber framework) : IDisposable
         var tasks = string.Join(',', taskIds.Select(id =>
             $$$"""
             {"name":"task","task_id":{"value":"{{{id}}}"},"agent_id":{"value":"{{{agent}}}"},
-            "command":{"value":"true"},{{{details}}}}
+            {{{Program}}},{{{details}}}}
             """));
         var response = await framework.CallAsync(
             $$$"""
@@ -89,6 +92,17 @@ internal sealed class TaskRunner(Subscriber framework) : IDisposable
         }
     }
 
+    public async Task<JsonElement> ReadEventAsync()
+    {
+        var @event = await framework.ReadEventAsync();
+        if (@event.Text("type") == "UPDATE")
+        {
+            await TakeAsync(@event.GetProperty("update").GetProperty("status"));
+        }
+
+        return @event;
+    }
+
     public void Dispose() => framework.Dispose();
 
     private async Task<JsonElement> ReadOfferAsync()
@@ -101,17 +115,6 @@ internal sealed class TaskRunner(Subscriber framework) : IDisposable
                 return @event.GetProperty("offers").GetProperty("offers")[0];
             }
         }
-    }
-
-    private async Task<JsonElement> ReadEventAsync()
-    {
-        var @event = await framework.ReadEventAsync();
-        if (@event.Text("type") == "UPDATE")
-        {
-            await TakeAsync(@event.GetProperty("update").GetProperty("status"));
-        }
-
-        return @event;
     }
 
     private async Task TakeAsync(JsonElement status)

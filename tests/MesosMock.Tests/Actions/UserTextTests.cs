@@ -1,26 +1,16 @@
 namespace MesosMock.Tests.Actions;
 
-/// <summary>A text arrives as the user gave it, by every way into the mock.</summary>
+/// <summary>A text is parsed as the user gave it, however its line was written.</summary>
 public sealed class UserTextTests
 {
-    private const int Seed = 51;
-
-    private static readonly string[] Pieces =
-    [
-        "\"", "'", " ", "  ", "\t", "\n", "(", ")", "{", "}", "=", ":", ",", "--", "#", "\\", "a",
-        "é😀", "all", "task:x", "marked", "for", "{\"exit-code\":3}", "'b'", "\"c\"", "error(5)",
-    ];
-
     [Fact]
     public void Every_text_parameter_arrives_unchanged()
     {
-        var random = new Random(Seed);
         var cases = (
             from info in ActionCatalogue.Infos
             from parameter in info.Parameters
             where parameter is { Type: ParameterType.Text, HasOwnQuotes: false }
-            from round in Enumerable.Range(0, 100)
-            let text = string.Concat(random.GetItems(Pieces, random.Next(1, 5)))
+            from text in AwkwardTexts.Generate().Take(200)
             where ParameterValues.Check(parameter, text) is null
             from line in LinesOf(info, parameter, text)
             select (parameter.Name, text, line)).ToList();
@@ -46,6 +36,14 @@ public sealed class UserTextTests
         var line = InConsole($"frameworks error marked {text}");
 
         Assert.Equal(text, Parse(line).Arguments.Text("text"));
+    }
+
+    [Fact]
+    public void The_value_of_a_text_option_is_not_replaced_by_a_selector()
+    {
+        var line = InConsole("tasks force --message marked marked FAILED");
+
+        Assert.Equal("tasks force --message marked framework(a) FAILED", line);
     }
 
     [Fact]
@@ -93,7 +91,7 @@ public sealed class UserTextTests
     private static ParsedAction Parse(string line)
     {
         var refusal = ActionLineParser.Parse(line, out var parsed);
-        Assert.True(refusal is null, $"seed {Seed}: {line}: {refusal?.Message}");
+        Assert.True(refusal is null, $"seed {AwkwardTexts.Seed}: {line}: {refusal?.Message}");
         return parsed!;
     }
 }

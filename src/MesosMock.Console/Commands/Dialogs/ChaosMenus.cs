@@ -231,7 +231,11 @@ internal static class ChaosMenus
         }
 
         var preset = parameter.Default ?? FormDefaults.GetValueOrDefault(info.Name, "");
-        return new FormField(name, help, preset);
+
+        // The texts of actions without targets are ids, selectors and names of files.
+        var isMessage = info.Targets is not null
+            && parameter is { Type: ParameterType.Text, Meaning: null };
+        return new FormField(name, help, preset) { KeepsBlanks = isMessage };
     }
 
     private static string CheckLineOf(ChaosRequest request) =>

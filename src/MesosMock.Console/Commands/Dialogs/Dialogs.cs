@@ -192,7 +192,11 @@ internal abstract class TypedDialog(string title, string sendKey) : IDialog
 }
 
 /// <summary>A field of a form. Typing replaces the preset.</summary>
-internal sealed record FormField(string Name, string Help, string Preset);
+internal sealed record FormField(string Name, string Help, string Preset)
+{
+    /// <summary>Whether blanks around the text belong to it, as in a message.</summary>
+    public bool KeepsBlanks { get; init; }
+}
 
 /// <summary>A form with several fields; Enter sends their texts.</summary>
 internal sealed class Form(
@@ -207,7 +211,8 @@ internal sealed class Form(
     /// <summary>The focused field, kept when the form reopens.</summary>
     public int First { get; set; }
 
-    protected override void Send() => send([.. Texts.Select(text => text.Trim())]);
+    protected override void Send() =>
+        send([.. fields.Zip(Texts, (field, text) => field.KeepsBlanks ? text : text.Trim())]);
 }
 
 /// <summary>A text of several lines to edit; Ctrl-S sends it.</summary>

@@ -1,0 +1,159 @@
+using System.Text;
+using System.Text.Json;
+using MesosMock.Scenarios.Export;
+using MesosMock.Simulation.Common;
+using MesosMock.Testing;
+
+namespace MesosMock.EndToEndTests.Control;
+
+/// <summary>A user's text reaches the framework's socket byte for byte.</summary>
+[Trait(Tier.Name, Tier.Native)]
+public sealed class SentTextTests : IDisposable
+{
+    private const string Executor =
+        """ "executor":{"executor_id":{"value":"e"},"command":{"value":"true"}} """;
+
+    private readonly TemporaryFolder _folder = new();
+
+    [Fact]
+    public Task From_the_words_of_ctl() => CheckAsync(
+        AwkwardTexts.Generate(),
+        (mock, sent) => RunCtlAsync(mock, [.. sent.Words, sent.Text]));
+
+    [Fact]
+    public Task From_a_file_of_ctl() => CheckAsync(AwkwardTexts.GenerateLines(), (mock, sent) =>
+    {
+        var file = _folder.PathOf("lines");
+        File.WriteAllText(file, $"{sent.Line} # a comment");
+        return RunCtlAsync(mock, ["--file", file]);
+    });
+
+    [Fact]
+    public Task From_a_line_of_the_control_API() =>
+        CheckAsync(AwkwardTexts.Generate(), (mock, sent) => mock.Control.DoAsync(sent.Line));
+
+    [Fact]
+    public Task From_a_parameter_of_the_control_API() =>
+        CheckAsync(AwkwardTexts.Generate(), async (mock, sent) =>
+        {
+            var parameters = new Dictionary<string, string> { [sent.Parameter] = sent.Text };
+            var body = JsonSerializer.Serialize(new { action = sent.Action, parameters });
+            var (status, answer) = await mock.Control.PostAsync("actions", body);
+            Assert.True(status == 200, $"{body}: {answer}");
+        });
+
+    [Fact]
+    public async Task From_a_scenario()
+    {
+        // Each "work" waits for the framework: first for its task, then for a text.
+        var cases = CasesOf(AwkwardTexts.Generate());
+        var steps = cases.Select(sent => sent.Line.Replace("{", "{{").Replace("}", "}}"))
+            .Select(line => $"{{ do = [{ScenarioWriter.Quote(line)}, 'work'] }},\n");
+        var file = _folder.PathOf("texts.toml");
+        await File.WriteAllTextAsync(
+            file, $"cluster.speed = 10\nstep = [{{ do = 'work' }},\n{string.Concat(steps)}]");
+        using var progress = new SemaphoreSlim(0);
+        List<string> received = [];
+
+        await MockScenario.RunAsync(
+            file,
+            RunFrameworkAsync,
+            new() { JournalFolder = _folder.Path, Work = _ => progress.WaitAsync(Patience.Max) });
+
+        Assert.Equal(cases.Select(sent => sent.Text), received);
+
+        async Task RunFrameworkAsync(MockCluster cluster, CancellationToken cancellationToken)
+        {
+            using var runner = await LaunchAsync(cluster.Url.Port);
+            progress.Release();
+            var updates = new HashSet<string>();
+            while (received.Count < cases.Count)
+            {
+                received.Add(await ReadTextAsync(runner, updates));
+                progress.Release();
+            }
+
+            await new TaskCompletionSource().Task.WaitAsync(cancellationToken);
+        }
+    }
+
+    public void Dispose() => _folder.Dispose();
+
+    private static async Task CheckAsync(
+        IEnumerable<string> texts, Func<OwnMaster, SentText, Task> send)
+    {
+        await using var mock = await OwnMaster.StartInRealTimeAsync(options =>
+            options with { Speed = 10, Cluster = options.Cluster.KeepingTasksRunning() });
+        using var runner = await LaunchAsync(mock.Port);
+        var updates = new HashSet<string>();
+
+        foreach (var sent in CasesOf(texts))
+        {
+            await send(mock, sent);
+
+            Assert.Equal(sent, sent with { Text = await ReadTextAsync(runner, updates) });
+        }
+    }
+
+    /// <summary>An ERROR ends the stream, so it comes last and has all the texts.</summary>
+    private static List<SentText> CasesOf(IEnumerable<string> texts)
+    {
+        var some = texts.Take(20).ToList();
+        return
+        [
+            .. some.Select(text => new SentText("tasks message all", "text", text)),
+            .. some.Select(text => new SentText("tasks force all RUNNING", "message", text)),
+            new SentText("frameworks error all", "text", string.Concat(some)),
+        ];
+    }
+
+    private static async Task RunCtlAsync(OwnMaster mock, string[] words)
+    {
+        var (exitCode, _, errors) =
+            await MockCommand.RunAsync(["ctl", "--port", $"{mock.Port}", .. words]);
+        Assert.Equal((0, ""), (exitCode, errors));
+    }
+
+    private static async Task<TaskRunner> LaunchAsync(int port)
+    {
+        var runner = new TaskRunner(await Subscriber.SubscribeAsync(port)) { Program = Executor };
+        await runner.LaunchAsync(["web"]);
+        await runner.ReadToAsync("web", "TASK_RUNNING");
+        return runner;
+    }
+
+    /// <param name="runner">The framework.</param>
+    /// <param name="updates">The uuids so far. On a slow machine an update comes again.</param>
+    private static async Task<string> ReadTextAsync(TaskRunner runner, HashSet<string> updates)
+    {
+        while (true)
+        {
+            var received = await runner.ReadEventAsync();
+            switch (received.Text("type"))
+            {
+                case "ERROR":
+                    return received.GetProperty("error").Text("message");
+                case "MESSAGE":
+                    var data = received.GetProperty("message").GetProperty("data");
+                    return Encoding.UTF8.GetString(data.GetBytesFromBase64());
+                case "UPDATE":
+                    var status = received.GetProperty("update").GetProperty("status");
+                    if (status.TryGetProperty("message", out _) && updates.Add(status.Text("uuid")))
+                    {
+                        return status.Text("message");
+                    }
+
+                    break;
+            }
+        }
+    }
+
+    private sealed record SentText(string Action, string Parameter, string Text)
+    {
+        /// <summary>The words before the text. TEXT is positional.</summary>
+        public string[] Words =>
+            Parameter == "text" ? Action.Split(' ') : [.. Action.Split(' '), $"--{Parameter}"];
+
+        public string Line => $"{string.Join(' ', Words)} {QuotedText.Of(Text)}";
+    }
+}

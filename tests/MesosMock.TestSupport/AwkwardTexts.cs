@@ -1,0 +1,30 @@
+namespace MesosMock.TestSupport;
+
+/// <summary>Texts made of what has a meaning in action lines, shells, TOML and JSON.</summary>
+internal static class AwkwardTexts
+{
+    public const int Seed = 51;
+
+    private static readonly string[] Pieces =
+    [
+        "\"", "'", " ", "  ", "\t", "\n", "(", ")", "{", "}", "=", ":", ",", "--", "#", "\\", "a",
+        "é😀", "all", "task:x", "marked", "for", "{\"exit-code\":3}", "'b'", "\"c\"", "error(5)",
+        "{task}", "%20", "\u00a0",
+    ];
+
+    /// <summary>An endless sequence, always the same. The first has blanks around it.</summary>
+    public static IEnumerable<string> Generate()
+    {
+        yield return $" {string.Concat(Pieces.Except(["\n", "\t"]))} ";
+
+        var random = new Random(Seed);
+        while (true)
+        {
+            yield return string.Concat(random.GetItems(Pieces, random.Next(1, 5)));
+        }
+    }
+
+    /// <summary>Those that can be typed into a field of one line.</summary>
+    public static IEnumerable<string> GenerateLines() =>
+        Generate().Where(text => !text.Any(char.IsControl));
+}

@@ -1,0 +1,75 @@
+using System.Text;
+
+namespace MesosMock.Tests.Console;
+
+/// <summary>A text from the console reaches the framework or its executor byte for byte.</summary>
+public sealed class TypedTextTests
+{
+    private const int Rounds = 5;
+
+    [Theory]
+    [InlineData("tasks message", "all")]
+    [InlineData("tasks force", "all FAILED --message")]
+    [InlineData("tasks disconnect", "all --error")]
+    [InlineData("frameworks error", "all")]
+    public void A_text_of_the_command_line_arrives(string action, string arguments)
+    {
+        foreach (var text in AwkwardTexts.GenerateLines().Take(Rounds))
+        {
+            using var console = DrivenConsole.ReadyFor(action).Press(":");
+
+            var palette = Assert.IsType<Palette>(console.App.Context.Dialog);
+            palette.Type($"{action} {arguments} {QuotedText.Of(text)}");
+            Submit(console);
+
+            Assert.Equal(text, ReceivedText(console, action));
+        }
+    }
+
+    [Theory]
+    [InlineData("tasks message", "4 x M", "text")]
+    [InlineData("tasks force", "4 f F", "message")]
+    [InlineData("tasks disconnect", "4 x X", "error")]
+    [InlineData("frameworks error", "2 x E", "text")]
+    public void A_text_of_a_form_arrives(string action, string keys, string name)
+    {
+        foreach (var text in AwkwardTexts.GenerateLines().Take(Rounds))
+        {
+            using var console = DrivenConsole.ReadyFor(action).Press(keys.Split(' '));
+
+            var form = Assert.IsType<Form>(console.App.Context.Dialog);
+            var place = form.Fields.ToList().FindIndex(field => field.Name == name);
+            form.Texts[place] = text;
+            Submit(console);
+
+            Assert.Equal(text, ReceivedText(console, action));
+        }
+    }
+
+    private static void Submit(DrivenConsole console)
+    {
+        console.Press("Enter");
+        if (console.App.Context.Dialog is Question)
+        {
+            console.Press("y");
+        }
+
+        var (line, reply) = Assert.Single(console.Answers);
+        Assert.True(reply.IsSuccess, $"seed {AwkwardTexts.Seed}: {line}: {reply.Body}");
+        console.Cluster.Advance(1);
+    }
+
+    private static string? ReceivedText(DrivenConsole console, string action)
+    {
+        var framework = console.Framework;
+        var messages = framework.Events.Where(sent => sent.Message is not null);
+        var toExecutor = console.Cluster.Effects.OfType<Effect.SendToExecutor>();
+        return action switch
+        {
+            "tasks message" => Encoding.UTF8.GetString(messages.Single().Message!.Data.Span),
+            "tasks force" => framework.Updates.Last().Message,
+            "tasks disconnect" => toExecutor.Last().Event.Error?.Message,
+            _ => framework.Error,
+        };
+    }
+}
