@@ -85,6 +85,7 @@ public static class EnumNames<T>
         nameof(TaskState) => "TASK_",
         nameof(TaskStatusReason) => "REASON_",
         nameof(TaskStatusSource) => "SOURCE_",
+        nameof(OperationState) => "OPERATION_",
         _ => "",
     };
 

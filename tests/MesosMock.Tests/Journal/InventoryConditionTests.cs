@@ -51,6 +51,7 @@ public sealed class InventoryConditionTests
             "type":"SCALAR","scalar":{"value":64},"role":"eng","reservation":{}}]}}
             """);
         Assert.Empty(Unmet("count(operation(r-*, type=RESERVE, framework=other)) == 1 and "
+            + "count(operation(state=OPERATION_FINISHED)) == 1 and "
             + "count(operation(state=FINISHED)) == 1 and count(operation(state=PENDING)) == 0"));
 
         _story.Do("G acknowledges operation r-1");

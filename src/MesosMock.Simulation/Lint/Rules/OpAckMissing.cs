@@ -22,7 +22,7 @@ internal sealed class OpAckMissing : AcknowledgementRule
         var status = seen.Event.UpdateOperationStatus?.Status;
         if (seen.IsGenuine && status is { Uuid: { } uuid, OperationId: { } id })
         {
-            var state = $"OPERATION_{EnumNames<OperationState>.Name(status.State)}";
+            var state = EnumNames<OperationState>.Name(status.State);
             OnStatusSent(id.Value, uuid.Value, state, seen.Entry);
         }
     }
