@@ -5,7 +5,8 @@ namespace MesosMock.Tests.Lint;
 /// <summary>Findings quote the master, so neither may print a record of C#.</summary>
 public sealed class FindingTextTests
 {
-    private const string PrintedRecord = @"[A-Z]\w+ \{ [A-Z]\w+ = |MesosMock\.\w+\.|System\.\w+";
+    internal const string PrintedRecord =
+        @"[A-Z]\w+ \{ ([A-Z]\w+ = |\})|MesosMock\.\w+\.|System\.\w+|\w`\d\[";
 
     [Theory]
     [InlineData(0, "cpus:0.1;mem:32", "768", "command.value \"512\", but the launch has \"768\"")]
@@ -41,8 +42,27 @@ public sealed class FindingTextTests
     }
 
     [Fact]
+    public void Another_order_of_uris_is_not_shown_as_the_change()
+    {
+        var running = ExecutorOf("old", ["a", "b"]);
+
+        var text = ExecutorDifference.Describe(running, ExecutorOf("new", ["b", "a"]));
+
+        Assert.Contains("command.user \"old\"", text);
+
+        static ExecutorInfo ExecutorOf(string user, string[] uris) => TaskStory.CustomExecutor with
+        {
+            Command = new()
+            {
+                User = user,
+                Uris = [new() { Value = uris[0] }, new() { Value = uris[1] }],
+            },
+        };
+    }
+
+    [Fact]
     [Trait(Tier.Name, Tier.Fuzz)]
-    public void No_finding_about_random_schedulers_prints_a_record()
+    public void No_finding_or_message_for_random_schedulers_prints_a_record()
     {
         List<World> worlds = [];
         for (var seed = 1; seed <= 60; seed++)
@@ -50,7 +70,7 @@ public sealed class FindingTextTests
             var result = SeedRun.Execute(seed, new() { Steps = 500, HasLinter = true }, world =>
             {
                 worlds.Add(world);
-                return new TimeGoesOn(world);
+                return new PlainMessages(world);
             });
             Assert.False(result.HasFailed, $"seed {seed}");
         }
@@ -58,5 +78,22 @@ public sealed class FindingTextTests
         var findings = worlds.SelectMany(world => world.Cluster.View.Lint.Findings).ToList();
         Assert.NotEmpty(findings);
         Assert.All(findings, finding => Assert.DoesNotMatch(PrintedRecord, finding.Message));
+    }
+
+    private sealed class PlainMessages(World world) : MesosMock.Fuzz.Invariants.Rule(world)
+    {
+        public override void OnReply(Command command, CallReply reply) => Check(reply.Body);
+
+        public override void OnEffect(Effect effect)
+        {
+            if (effect is Effect.Send { Event: var sent })
+            {
+                Check(sent.Error?.Message);
+                Check(sent.Update?.Status.Message);
+                Check(sent.UpdateOperationStatus?.Status.Message);
+            }
+        }
+
+        private static void Check(string? text) => Assert.DoesNotMatch(PrintedRecord, text ?? "");
     }
 }

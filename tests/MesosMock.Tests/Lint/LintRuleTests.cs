@@ -38,6 +38,7 @@ public partial class LintRuleTests
             Assert.DoesNotContain(rule, found);
             Assert.Equal(title.Groups["other"].Value, string.Join(' ', found));
         });
+        Assert.All(played, one => Assert.DoesNotMatch(FindingTextTests.PrintedRecord, one.Text));
         Assert.Contains(played, one => one.Text.StartsWith("# Fires: ", StringComparison.Ordinal));
         Assert.Contains(played, one => one.Text.StartsWith("# Spares: ", StringComparison.Ordinal));
     }

@@ -27,10 +27,17 @@ internal static class ExecutorDifference
     private static Difference Find(ExecutorInfo running, ExecutorInfo launched)
     {
         // One field changes at a time, which leaves out those that a master takes for equal.
+        var command = running.Command ?? new();
+        var other = launched.Command ?? new();
         ExecutorInfo[] variants =
         [
             running with { Type = launched.Type },
-            running with { Command = launched.Command },
+            running with { Command = command with { Value = other.Value } },
+            running with { Command = command with { Arguments = other.Arguments } },
+            running with { Command = command with { Environment = other.Environment } },
+            running with { Command = command with { Uris = other.Uris } },
+            running with { Command = command with { User = other.User } },
+            running with { Command = command with { Shell = other.Shell } },
             running with { Container = launched.Container },
             running with { Data = launched.Data },
             running with { Name = launched.Name },
