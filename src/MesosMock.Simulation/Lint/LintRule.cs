@@ -34,6 +34,7 @@ internal abstract class LintRule
     protected const string HttpApi = "docs/scheduler-http-api.md";
     protected const string Reconciliation = "docs/reconciliation.md";
     protected const string HighAvailability = "docs/high-availability-framework-guide.md";
+    protected const string FrameworkGuide = "docs/app-framework-development-guide.md";
     protected const string MasterValidation = "src/master/validation.cpp";
 
     public abstract LintRuleInfo Info { get; }

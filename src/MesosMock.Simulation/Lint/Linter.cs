@@ -164,8 +164,7 @@ public sealed class Linter
     /// <summary>A SUBSCRIBE arrives, and the master has not acted on it yet.</summary>
     internal void OnSubscribe(string streamId, FrameworkInfo info, long entry)
     {
-        var isJudged = TrackName(info) is not null;
-        if (!isJudged)
+        if (TrackName(info) is not { } name)
         {
             return;
         }
@@ -177,6 +176,15 @@ public sealed class Linter
             // The master does not know yet that the old stream is closed. Nobody reads its ERROR.
             OnEnded(old, entry, isByClient: true);
             takesOver = false;
+        }
+
+        // Nor does a closed stream show that two frameworks share the name.
+        foreach (var namesake in name.Frameworks)
+        {
+            if (known is null && namesake.Stream is { } stream && HasClientClosed(stream.Id))
+            {
+                OnEnded(stream.Id, entry, isByClient: true);
+            }
         }
 
         _streams[streamId] = new SeenStream(streamId, new Attempt(info, Now, entry))

@@ -15,6 +15,8 @@ internal enum Traffic
 
     /// <summary>An ACCEPT with operations.</summary>
     Accept = 1 << 1,
+
+    /// <summary>A DECLINE, or an ACCEPT without operations.</summary>
     Decline = 1 << 2,
     Revive = 1 << 3,
     Kill = 1 << 4,
@@ -67,6 +69,23 @@ internal readonly record struct SeenCall(Call Call, string? StreamId, long Entry
         { } several => several.SelectMany(operation => LaunchedTasks.Of(operation)).ToRepeated(),
     };
 
+    /// <summary>Whether it has an operation other than a LAUNCH without tasks.</summary>
+    public bool UsesOffers
+    {
+        get
+        {
+            foreach (var operation in Accept?.Operations ?? [])
+            {
+                if (operation.Launch is null || !LaunchedTasks.Of(operation).IsEmpty)
+                {
+                    return true;
+                }
+            }
+
+            return false;
+        }
+    }
+
     public KillCall? Kill => Call.Type == CallType.Kill ? Call.Kill : null;
 
     public ReconcileCall? Reconcile => Call.Type == CallType.Reconcile ? Call.Reconcile : null;
@@ -80,7 +99,7 @@ internal readonly record struct SeenCall(Call Call, string? StreamId, long Entry
             var kinds = Call.Type switch
             {
                 CallType.Accept when Accept is not null => Traffic.Accept,
-                CallType.Decline => Traffic.Decline,
+                CallType.Accept or CallType.Decline => Traffic.Decline,
                 CallType.Revive => Traffic.Revive,
                 CallType.Kill => Traffic.Kill,
                 CallType.Reconcile => Traffic.Reconcile,

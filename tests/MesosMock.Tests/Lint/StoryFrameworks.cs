@@ -76,6 +76,8 @@ internal sealed class StoryFrameworks(
             ["launches", .. var ids, "on", var agent] => Launch(framework, ids, agent),
             ["launches", .. var ids, "running", var command] => Launch(framework, ids, "", command),
             ["launches", .. var ids] => Launch(framework, ids, ""),
+            ["accepts", "nothing"] =>
+                framework.Accept([AwaitOffer(framework, "").Id], [], refuseSeconds: 0),
             ["kills", var id] => framework.Kill(id),
             ["reconciles", .. var ids] => framework.Call(new Call
             {

@@ -12,7 +12,8 @@ internal sealed class KillEnded : FrameworkRule
         Severity = Severity.Warning,
         Fires = "A task gets three KILLs after a terminal state or TASK_UNKNOWN was sent for it.",
         Spares = "KILLs in flight; a lost task that may come back.",
-        Remedy = "Treat every terminal state, and TASK_UNKNOWN, as a successful KILL.",
+        Remedy = "Treat every terminal state, and TASK_UNKNOWN, as a successful KILL. An unknown "
+            + "or lost task may be reported running later: KILL it again then.",
         Source = "d2iq-archive/marathon#4039",
     };
 

@@ -6,15 +6,17 @@ internal sealed class KillForgotten : FrameworkRule
 {
     private static readonly TimeSpan Limit = Seconds(120);
 
-    private readonly Dictionary<TaskId, (TimeSpan At, long Entry)> _lostKills = [];
+    private readonly Dictionary<TaskId, LostKill> _lostKills = [];
 
     public override LintRuleInfo Info => field ??= new()
     {
         Id = "KILL-FORGOTTEN",
         Severity = Severity.Error,
-        Fires = "A KILL was lost, the task runs for 2 more min, and no KILL or RECONCILE follows.",
-        Spares = "The task is being killed, however slowly.",
-        Remedy = "Retry a KILL until you get a terminal state.",
+        Fires = "A KILL was lost, the task runs for 2 more min, and no KILL follows. The first "
+            + "RECONCILE of the task restarts that time.",
+        Spares = "The task is being killed, however slowly; a fault affected a RECONCILE.",
+        Remedy = "Retry a KILL with backoff until you get a terminal state. RECONCILE repeats no "
+            + "KILL.",
         Source = "d2iq-archive/marathon#623",
     };
 
@@ -35,17 +37,20 @@ internal sealed class KillForgotten : FrameworkRule
             // A framework may rely only on a KILL that was answered with 202.
             if (isFirstKill && seen.HasFaultFired && seen.Reply.IsSuccess)
             {
-                _lostKills.Add(kill.TaskId, (Now, seen.Entry));
+                _lostKills.Add(kill.TaskId, new LostKill(Now, seen.Entry, IsReconciled: false));
             }
         }
         else if (seen.Reconcile is { Tasks.IsEmpty: true })
         {
-            _lostKills.Clear();
+            foreach (var id in _lostKills.Keys.ToArray())
+            {
+                OnReconcile(id, seen);
+            }
         }
 
         foreach (var task in seen.Reconcile?.Tasks ?? [])
         {
-            _lostKills.Remove(task.TaskId);
+            OnReconcile(task.TaskId, seen);
         }
     }
 
@@ -65,7 +70,7 @@ internal sealed class KillForgotten : FrameworkRule
 
     public override void OnTick(SeenStream stream)
     {
-        foreach (var (id, (at, entry)) in _lostKills)
+        foreach (var (id, (at, entry, _)) in _lostKills)
         {
             if (Framework.Since(at) <= Limit)
             {
@@ -80,4 +85,23 @@ internal sealed class KillForgotten : FrameworkRule
             }
         }
     }
+
+    /// <summary>The answer says that the task still runs, so the KILL is still owed.</summary>
+    private void OnReconcile(TaskId id, in SeenCall seen)
+    {
+        if (!_lostKills.TryGetValue(id, out var kill) || kill.IsReconciled)
+        {
+            return;
+        }
+
+        if (seen.HasFaultFired)
+        {
+            _lostKills.Remove(id);
+            return;
+        }
+
+        _lostKills[id] = kill with { At = Now, IsReconciled = true };
+    }
+
+    private sealed record LostKill(TimeSpan At, long Entry, bool IsReconciled);
 }

@@ -11,7 +11,7 @@ internal sealed class KillStorm : FrameworkRule
         Id = "KILL-STORM",
         Severity = Severity.Warning,
         Fires = "A framework sends 10 KILLs for one task within 60 s.",
-        Spares = "The pauses double; the KILLs were refused.",
+        Spares = "The pauses have doubled twice, to 1 s or more; the KILLs were refused.",
         Remedy = "Wait for the update, and retry a KILL with backoff.",
         Source = "d2iq-archive/marathon#4039",
     };

@@ -1,8 +1,11 @@
+using MesosMock.Protocol.V1;
+
 namespace MesosMock.Simulation.Lint;
 
 internal sealed class LaunchInvalid : FrameworkRule
 {
-    private long _lastExecutorExitEntry;
+    // The journal entry of each executor's last exit.
+    private readonly RecentMap<long> _exits = new();
 
     public override LintRuleInfo Info => field ??= new()
     {
@@ -10,7 +13,7 @@ internal sealed class LaunchInvalid : FrameworkRule
         Severity = Severity.Error,
         Fires = "The master refuses a task with TASK_ERROR.",
         Spares = "A TASK_ERROR from a ratio, an action or a fault; an id in use (LAUNCH-SAME-ID); "
-            + "too few resources because an executor has exited since the offer.",
+            + "too few resources because its executor has exited since the offer.",
         Remedy = "Correct the TaskInfo as the message says.",
         Source = MasterValidation,
     };
@@ -19,9 +22,9 @@ internal sealed class LaunchInvalid : FrameworkRule
 
     public override void OnEvent(in SeenEvent seen)
     {
-        if (seen.Event.Failure?.ExecutorId is not null)
+        if (seen.Event.Failure is { AgentId: { } agent, ExecutorId: { } executor })
         {
-            _lastExecutorExitEntry = seen.Entry;
+            _exits.Set(KeyOf(agent, executor), seen.Entry);
         }
     }
 
@@ -33,6 +36,11 @@ internal sealed class LaunchInvalid : FrameworkRule
         }
 
         // If an executor has exited since the offer, the launch now needs resources for it.
+        var executors = seen.Launches.Select(task => task.Executor)
+            .Concat(accept.Operations.Select(operation => operation.LaunchGroup?.Executor))
+            .OfType<ExecutorInfo>()
+            .Select(executor => executor.ExecutorId)
+            .ToArray();
         var isOutdated = false;
         foreach (var offerId in accept.OfferIds)
         {
@@ -41,7 +49,7 @@ internal sealed class LaunchInvalid : FrameworkRule
                 return;
             }
 
-            if (offer.Entry < _lastExecutorExitEntry)
+            if (executors.Any(id => offer.Entry < _exits.Find(KeyOf(offer.Agent, id))))
             {
                 isOutdated = true;
             }
@@ -64,10 +72,14 @@ internal sealed class LaunchInvalid : FrameworkRule
         }
     }
 
+    private static string KeyOf(AgentId agent, ExecutorId executor) =>
+        $"{agent.Value}/{executor.Value}";
+
     private static string? FindRemedy(RefusalKind kind) => kind switch
     {
         RefusalKind.InsufficientResources =>
-            "Subtract each task from the offer before you place the next.",
+            "Subtract each task and each new executor from the offer before you place the next. "
+            + "Copy roles and reservations from the offer.",
         RefusalKind.WrongAgent => "Copy agent_id from the offer.",
         RefusalKind.NoResources => "Give the task at least cpus and mem.",
         RefusalKind.NeedsEitherCommandOrExecutor => "Set either command or executor.",

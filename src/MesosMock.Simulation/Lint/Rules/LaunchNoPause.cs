@@ -25,7 +25,7 @@ internal sealed class LaunchNoPause : FrameworkRule
             + "counts as a replacement.",
         Spares = "Launches on invalid offers; tasks that fail in parallel; a success in between; "
             + "different commands under one name, or under numbered names.",
-        Remedy = "Back off longer after each failure.",
+        Remedy = "Wait 1 s after the first failure, and double the pause after each further one.",
         Source = "d2iq-archive/marathon#1504",
     };
 
@@ -134,6 +134,12 @@ internal sealed class LaunchNoPause : FrameworkRule
             LastEntry = failure.Entry,
             Command = hasStem ? null : failure.Command,
         };
+        if (chain.Failures.Count == 1)
+        {
+            // A long pause, such as the wait for a late offer, excuses only its own minute.
+            chain = chain with { HasGrown = false };
+        }
+
         chains.Set(key, chain);
         return chain;
     }

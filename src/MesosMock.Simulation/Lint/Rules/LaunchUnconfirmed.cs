@@ -9,13 +9,18 @@ internal sealed class LaunchUnconfirmed : FrameworkRule
     private readonly Dictionary<TaskId, (TimeSpan At, long Entry)> _unconfirmed = [];
     private TimeSpan _fullSpeedSince;
 
+    // The launches that were unconfirmed at the last implicit RECONCILE.
+    private TaskId[] _reconciled = [];
+
     public override LintRuleInfo Info => field ??= new()
     {
         Id = "LAUNCH-UNCONFIRMED",
         Severity = Severity.Warning,
-        Fires = "A launch gets no update for 5 min, and no RECONCILE or KILL covers the task.",
-        Spares = "The framework was disconnected; simulated time is paused or slowed.",
-        Remedy = "Reconcile launches that get no update, and then launch again.",
+        Fires = "A launch gets no update for 5 min, and no RECONCILE or KILL names the task.",
+        Spares = "The framework was disconnected; simulated time is paused or slowed; an implicit "
+            + "RECONCILE was followed by a launch, or affected by a fault.",
+        Remedy = "Reconcile such a task by its id: an implicit RECONCILE says nothing of a lost "
+            + "launch. If the task is unknown or lost, launch it with a new id.",
         Source = Reconciliation,
     };
 
@@ -24,8 +29,10 @@ internal sealed class LaunchUnconfirmed : FrameworkRule
 
     public override void OnCall(in SeenCall seen)
     {
-        if (seen is { Accept: not null, Reply.IsSuccess: true })
+        if (seen is { UsesOffers: true, Reply.IsSuccess: true })
         {
+            // The framework may have missed these tasks among the answers, and replace them now.
+            ForgetReconciled();
             foreach (var task in seen.Launches)
             {
                 _unconfirmed[task.TaskId] = (Now, seen.Entry);
@@ -37,7 +44,11 @@ internal sealed class LaunchUnconfirmed : FrameworkRule
         }
         else if (seen.Reconcile is { Tasks.IsEmpty: true })
         {
-            _unconfirmed.Clear();
+            _reconciled = [.. _unconfirmed.Keys];
+            if (seen.HasFaultFired)
+            {
+                ForgetReconciled();
+            }
         }
 
         foreach (var task in seen.Reconcile?.Tasks ?? [])
@@ -77,5 +88,15 @@ internal sealed class LaunchUnconfirmed : FrameworkRule
                 Report(task, message, entry);
             }
         }
+    }
+
+    private void ForgetReconciled()
+    {
+        foreach (var id in _reconciled)
+        {
+            _unconfirmed.Remove(id);
+        }
+
+        _reconciled = [];
     }
 }

@@ -14,34 +14,35 @@ internal sealed class OfferDeclineLoop : FrameworkRule
     {
         Id = "OFFER-DECLINE-LOOP",
         Severity = Severity.Warning,
-        Fires = "A framework declines one agent 30 times within 60 s, and launches nothing.",
+        Fires = "A framework declines one agent 30 times within 60 s, and launches nothing. An "
+            + "ACCEPT without tasks or other operations declines, too.",
         Spares = "refuse_seconds is 2 or more. Offers that came together count once.",
         Remedy = "Set refuse_seconds to about 60 and REVIVE when there is work, or SUPPRESS.",
-        Source = HighAvailability,
+        Source = FrameworkGuide,
     };
 
     public override Traffic Watches => Traffic.Accept | Traffic.Decline;
 
     public override void OnCall(in SeenCall seen)
     {
-        if (seen.Accept is not null)
+        if (seen.UsesOffers)
         {
             _declines.Clear();
-        }
-
-        if (!seen.IsAccepted || seen.Call is not { Type: CallType.Decline, Decline: { } decline })
-        {
             return;
         }
 
-        var hasShortFilter = decline.Filters?.RefuseSeconds is >= 0 and < RefuseSecondsMin;
-        if (!hasShortFilter)
+        var call = seen.Call;
+        var isDecline = call.Type == CallType.Decline;
+        var filters = isDecline ? call.Decline?.Filters : call.Accept?.Filters;
+        var offerIds = isDecline ? call.Decline?.OfferIds : call.Accept?.OfferIds;
+        var hasShortFilter = filters?.RefuseSeconds is >= 0 and < RefuseSecondsMin;
+        if (!seen.IsAccepted || !hasShortFilter)
         {
             return;
         }
 
         // A framework of many roles gets as many offers of one agent at a time.
-        foreach (var id in decline.OfferIds)
+        foreach (var id in offerIds ?? [])
         {
             if (Framework.Offers.Find(id) is not { Fate: OfferFate.Open } offer)
             {

@@ -18,9 +18,9 @@ internal sealed class OfferHeld : FrameworkRule
         Fires = "An offer is unanswered for 60 s. This is a warning after 5 min, or if capacity is "
             + "finite and another framework still waits for its first offer.",
         Spares = "The offer was rescinded; the stream is blocked.",
-        Remedy = "DECLINE unneeded offers, with a long refuse_seconds. SUPPRESS gives no offer "
-            + "back.",
-        Source = HttpApi,
+        Remedy = "DECLINE unneeded offers with a long refuse_seconds, and REVIVE when there is "
+            + "work. SUPPRESS gives no offer back.",
+        Source = FrameworkGuide,
     };
 
     public override void OnSubscribed(SeenStream stream)

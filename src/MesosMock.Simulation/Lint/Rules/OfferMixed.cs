@@ -8,7 +8,7 @@ internal sealed class OfferMixed : FrameworkRule
         Severity = Severity.Error,
         Fires = "One ACCEPT has offers of several agents.",
         Spares = "Several offers of one agent.",
-        Remedy = "Send one ACCEPT for each agent.",
+        Remedy = "Send one ACCEPT for each agent and role.",
         Source = MasterValidation,
     };
 

@@ -15,14 +15,14 @@ internal sealed class OfferReviveStorm : FrameworkRule
         Fires = "A framework sends 30 REVIVEs within 60 s, and launches nothing.",
         Spares = "REVIVEs that are followed by a launch.",
         Remedy = "REVIVE once when work arrives, and then with backoff.",
-        Source = HttpApi,
+        Source = FrameworkGuide,
     };
 
     public override Traffic Watches => Traffic.Accept | Traffic.Revive;
 
     public override void OnCall(in SeenCall seen)
     {
-        if (seen.Accept is not null)
+        if (seen.UsesOffers)
         {
             _revives = default;
         }

@@ -13,7 +13,8 @@ internal sealed class ReconMissing : FrameworkRule
         Fires = "A framework with live tasks subscribes again, and sends no RECONCILE for 2 min. "
             + "This is an error if it has missed the end of a task.",
         Spares = "The first subscription; a framework without tasks.",
-        Remedy = "Send RECONCILE after each SUBSCRIBED.",
+        Remedy = "After each SUBSCRIBED, send RECONCILE with the ids of your live tasks. An "
+            + "implicit RECONCILE says nothing of tasks that have ended.",
         Source = Reconciliation,
     };
 

@@ -14,7 +14,7 @@ internal sealed class ReconNever : FrameworkRule
         Fires = "A connected framework sends no RECONCILE for 15 min, and a terminal update was "
             + "lost meanwhile.",
         Spares = "No terminal update was lost.",
-        Remedy = "Reconcile at least every 15 min.",
+        Remedy = "Reconcile your live tasks by their ids at least every 15 min.",
         Source = Reconciliation,
     };
 

@@ -24,7 +24,8 @@ internal sealed class SubHotLoop : AttemptRule
             + "as failures once the framework has not followed one for 2 s.",
         Spares = "A subscription succeeded in between; the pauses have grown to 1 s; a redirect "
             + "that is followed, or that a fault has spoilt.",
-        Remedy = "Double the pause after each failure, up to 15 s, and add jitter.",
+        Remedy = "Wait about 1 s, and double the pause after each failure, up to 15 s. Add "
+            + "jitter.",
         Source = HttpApi,
     };
 

@@ -9,7 +9,8 @@ internal sealed class SubIgnoredChange : FrameworkRule
         Fires = "A framework subscribes again with another user or checkpoint. The master keeps "
             + "the old value, and does not say so.",
         Spares = "A change of any other field; a new framework id.",
-        Remedy = "Set user in each task's command, or subscribe as a new framework.",
+        Remedy = "Send the old value; a task's command can name another user. Or send TEARDOWN, "
+            + "which kills all tasks, and subscribe as a new framework.",
         Source = "src/master/master.cpp",
     };
 

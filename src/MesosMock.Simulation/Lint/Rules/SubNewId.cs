@@ -39,7 +39,7 @@ internal sealed class SubNewId : AttemptRule
     private void ReportAbandonedTasks()
     {
         _abandoned.RemoveAll(item => Caller.IsShared || !IsAwaySince(item.Old, item.Last));
-        foreach (var (old, last, entry) in _abandoned.Where(item => HasTasks(item.Old)))
+        foreach (var (old, last, entry) in _abandoned.Where(item => LeftTasks(item.Old)))
         {
             Report(new Claim(
                 old.Id.Value,
@@ -51,7 +51,7 @@ internal sealed class SubNewId : AttemptRule
         }
 
         // Each framework is reported once.
-        _abandoned.RemoveAll(item => HasTasks(item.Old));
+        _abandoned.RemoveAll(item => LeftTasks(item.Old));
     }
 
     private static bool HasSameOwner(WatchedFramework old, Attempt attempt) =>
@@ -59,9 +59,10 @@ internal sealed class SubNewId : AttemptRule
         && old.Record.Info.Principal == attempt.Info.Principal;
 
     private static bool IsAwaySince(WatchedFramework old, SeenStream last) =>
-        old is { Stream: null, Record: { IsConnected: false, UnregisteredAt: null } }
+        old is { Stream: null, Record.UnregisteredAt: null }
         && old.LastStream == last
         && last.Error is null;
 
-    private static bool HasTasks(WatchedFramework old) => old.Record.TaskCounts.Living > 0;
+    private static bool LeftTasks(WatchedFramework old) =>
+        !old.Record.IsConnected && old.Record.TaskCounts.Living > 0;
 }

@@ -12,7 +12,8 @@ internal sealed class SubNoCheckpoint : FrameworkRule
         Severity = Severity.Hint,
         Fires = "Tasks were lost in an agent restart because checkpoint is false.",
         Spares = "No task was lost; the agent did not come back.",
-        Remedy = "Set checkpoint in the FrameworkInfo.",
+        Remedy = "Set checkpoint in the FrameworkInfo of the first SUBSCRIBE. The master ignores "
+            + "a change under the same framework id.",
         Source = "docs/agent-recovery.md",
     };
 

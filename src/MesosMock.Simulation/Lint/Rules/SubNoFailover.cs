@@ -11,7 +11,8 @@ internal sealed class SubNoFailover : AttemptRule
         Fires = "A stream ends without TEARDOWN, running tasks are killed because failover_timeout "
             + "is 0, and a framework of that name subscribes within 60 s.",
         Spares = "The framework does not return; no task was running; the stream ended with ERROR.",
-        Remedy = "Set failover_timeout to your longest expected outage, such as a week.",
+        Remedy = "Set failover_timeout to your longest expected outage, such as a week, and "
+            + "subscribe again with your framework id.",
         Source = HighAvailability,
     };
 

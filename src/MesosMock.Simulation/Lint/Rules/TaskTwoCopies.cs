@@ -7,6 +7,7 @@ internal sealed class TaskTwoCopies : FrameworkRule
     private static readonly TimeSpan SearchInterval = Seconds(5);
 
     private readonly Dictionary<SeenTask, Comeback> _returned = [];
+    private readonly RecentMap<(TimeSpan At, long Entry)?> _losses = new();
     private TimeSpan _searchedAt;
 
     public override LintRuleInfo Info => field ??= new()
@@ -17,18 +18,41 @@ internal sealed class TaskTwoCopies : FrameworkRule
             + "copies have run for 60 s.",
         Spares = "Tasks that only share a name; different commands under one name; one copy is "
             + "being killed.",
-        Remedy = "Keep one copy, and KILL the other.",
+        Remedy = "Keep one copy, and KILL the other. A KILL of an unreachable task has no effect, "
+            + "so repeat it when the task returns.",
         Source = HighAvailability,
     };
 
-    public override Traffic Watches => Traffic.Update;
+    public override Traffic Watches => Traffic.Update | Traffic.Kill;
+
+    /// <summary>
+    /// Only a KILL after the return counts: the master keeps none for an unreachable task
+    /// (src/master/master.cpp, Master::kill).
+    /// </summary>
+    public override void OnCall(in SeenCall seen)
+    {
+        if (seen.Kill is { } kill && Framework.Tasks.Find(kill.TaskId) is { } task)
+        {
+            _returned.Remove(task);
+        }
+    }
 
     public override void OnEvent(in SeenEvent seen)
     {
-        if (seen.GenuineStatus is { State: TaskState.Running }
-            && seen.Task is { State: TaskState.Unreachable or TaskState.Lost, Name: not null } task)
+        if (seen.Status is not { } status || seen.Task is not { Name: not null } task)
         {
-            _returned[task] = new Comeback(task.StateSince, task.StateEntry, Now, seen.Entry);
+            return;
+        }
+
+        var wasMissing = IsMissing(task.State);
+        if (!wasMissing && IsMissing(status.State))
+        {
+            _losses.Set(task.Id.Value, (Now, seen.Entry));
+        }
+        else if (wasMissing && seen.IsGenuine && status.State == TaskState.Running)
+        {
+            var (at, entry) = _losses.Find(task.Id.Value) ?? (task.StateSince, task.StateEntry);
+            _returned[task] = new Comeback(at, entry, Now, seen.Entry);
         }
     }
 
@@ -86,6 +110,10 @@ internal sealed class TaskTwoCopies : FrameworkRule
         }
     }
 
+    /// <summary>Without an agent id, KILL and RECONCILE call an unreachable task unknown.</summary>
+    private static bool IsMissing(TaskState? state) =>
+        state is TaskState.Unreachable or TaskState.Lost or TaskState.Unknown;
+
     private static bool HasTwoLiveTasks(IEnumerable<SeenTask> tasks) =>
         tasks.Count(task => task.IsLive) == 2;
 
@@ -128,8 +156,8 @@ internal sealed class TaskTwoCopies : FrameworkRule
         return SeenTasks.AreSame(tasks.FindCommand(old), tasks.FindCommand(copy));
     }
 
-    private bool Runs(SeenTask task) => task is { State: TaskState.Running, IsKillAsked: false }
-        && Framework.Tasks.FindRunning(task) is not null;
+    private bool Runs(SeenTask task) =>
+        task.State == TaskState.Running && Framework.Tasks.FindRunning(task) is not null;
 
     private readonly record struct Comeback(
         TimeSpan LostAt, long LostEntry, TimeSpan At, long Entry);
