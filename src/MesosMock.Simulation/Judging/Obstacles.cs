@@ -166,7 +166,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
     }
 
     private Doubt? FindNoLeader() =>
-        simulator.Masters.IsRecovering || simulator.Masters.Group.OutagesOfElection > 0
+        !simulator.Masters.HasLeader
             ? new(DoubtKind.NoLeader, EndLine: Doubt.HealAll)
             : null;
 

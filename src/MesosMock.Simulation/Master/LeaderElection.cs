@@ -35,6 +35,11 @@ internal sealed class LeaderElection(Simulator simulator)
     /// <summary>Whether calls are refused with <see cref="Refusal"/>.</summary>
     public bool IsRecovering { get; private set; }
 
+    /// <summary>Whether a master leads, and takes calls.</summary>
+    public bool HasLeader => !IsRecovering && Group.OutagesOfElection == 0;
+
+    public WaitingCalls WaitingCalls { get; } = new();
+
     public bool IsAwaitingAgents
     {
         get

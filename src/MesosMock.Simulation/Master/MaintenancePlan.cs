@@ -138,6 +138,17 @@ internal sealed class MaintenancePlan(Simulator simulator)
         Restart(keys);
     }
 
+    /// <summary>Machines leave the schedule, whether they are down or not.</summary>
+    public void CallOff(MachineId[] ids)
+    {
+        var isAnyAnnounced = ids.Any(IsDraining);
+        Stop(ids);
+        if (isAnyAnnounced)
+        {
+            Announce();
+        }
+    }
+
     /// <summary>
     /// An agent tries to register. If its machine is down, it is refused and shut down
     /// (src/master/master.cpp, Master::registerSlave and Master::reregisterSlave); otherwise it

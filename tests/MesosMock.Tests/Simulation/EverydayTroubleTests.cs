@@ -86,6 +86,90 @@ public sealed class EverydayTroubleTests
         Assert.True(story.Advance(40).Agent.IsReachable);
     }
 
+    [Theory]
+    [InlineData("undo")]
+    [InlineData("panic")]
+    [InlineData("master failover --gap 15s", "agents heal agent:S0")]
+    public void A_repair_calls_a_window_off(params string[] lines)
+    {
+        var story = Launch();
+        story.Cluster.Act(Window);
+
+        Array.ForEach(lines, line => story.Cluster.Act(line));
+
+        Assert.True(story.Advance(60).Agent.IsReachable);
+        Assert.Null(story.Agent.Unavailability);
+        Assert.Empty(story.Cluster.Simulator.Maintenance.Schedule.Windows);
+    }
+
+    [Theory]
+    [InlineData("undo")]
+    [InlineData("panic")]
+    public void A_repair_brings_a_machine_up(string line)
+    {
+        var story = Launch();
+        var agents = story.Cluster.Simulator.AgentTable;
+        story.Cluster.Act(Window);
+
+        story.Advance(11).Cluster.Act(line);
+
+        Assert.Equal(story.Advance(1).Agent.Hostname, agents[2].Hostname);
+        Assert.Equal((false, 3), (story.Advance(60).Agent.IsPresent, agents.Count));
+    }
+
+    [Fact]
+    public void Panic_keeps_a_window_that_an_operator_has_moved()
+    {
+        var story = Launch();
+        var plan = story.Cluster.Simulator.Maintenance;
+        story.Cluster.Act(Window);
+        var moved = new Unavailability { Start = story.Cluster.Now.ToTimeInfo() };
+        plan.Update(new() { Windows = [plan.Schedule.Windows[0] with { Unavailability = moved }] });
+
+        story.Cluster.Act("panic");
+
+        Assert.True(plan.IsScheduled(story.Agent));
+    }
+
+    [Fact]
+    public void No_machine_goes_down_without_a_leader()
+    {
+        var story = Launch();
+        story.Cluster.Act(Window);
+
+        story.Cluster.Act("fault add master.no-leader --for 15s");
+
+        Assert.True(story.Advance(14).Agent.IsPresent);
+        Assert.False(story.Advance(3).Agent.IsPresent);
+    }
+
+    [Theory]
+    [InlineData("master failover --gap 5s", "gone")]
+    [InlineData("master failover --gap 5s", "drain")]
+    [InlineData("fault add master.no-leader --for 5s", "deactivate")]
+    public void A_call_of_an_operator_waits_for_a_leader(string outage, string verb)
+    {
+        var story = Launch();
+        story.Cluster.Act(outage);
+
+        story.Advance(1).Cluster.Act($"agents {verb} agent:S0");
+
+        Assert.True(story.Advance(3).Agent is { IsPresent: true, IsDeactivated: false });
+        Assert.False(story.Advance(3).Agent is { IsPresent: true, IsDeactivated: false });
+    }
+
+    [Fact]
+    public void A_call_that_waits_can_be_undone()
+    {
+        var story = Launch();
+        story.Cluster.Act("master failover --gap 5s");
+        story.Cluster.Act("agents deactivate agent:S0");
+
+        story.Cluster.Act("undo");
+
+        Assert.False(story.Advance(10).Agent.IsDeactivated);
+    }
+
     [Fact]
     public void The_story_of_a_window_waits_for_it()
     {

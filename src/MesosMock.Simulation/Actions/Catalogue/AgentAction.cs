@@ -104,7 +104,7 @@ internal sealed class AgentAction(ActionInfo info)
             Act = (agent, context) =>
                 context.Simulator.AgentOutages.LoseId(agent, AgentParameters.DownOf(context)),
         },
-        new(new ActionInfo(
+        OperatorAction.Of(new(new ActionInfo(
             "agents gone",
             "gone by operator",
             "Acts like MARK_AGENT_GONE: the agent's tasks are gone, and its id never returns.")
@@ -118,8 +118,8 @@ internal sealed class AgentAction(ActionInfo info)
             Forecast = (agents, _) => ForecastGone(agents),
             Describe = (agents, _) => $"marked gone; {Affected(agents)}",
             Act = (agent, context) => context.Simulator.Agents.Losses.MarkGone(agent),
-        },
-        new(new ActionInfo(
+        }),
+        OperatorAction.Of(new(new ActionInfo(
             "agents drain",
             "drain…",
             "Acts like DRAIN_AGENT: rescinds the agent's offers and kills its tasks.")
@@ -147,8 +147,8 @@ internal sealed class AgentAction(ActionInfo info)
                 context.Arguments.OptionalDuration(Grace),
                 context.Arguments.Flag(MarkGone)),
             UndoneBy = context => context.Arguments.Flag(MarkGone) ? null : "agents reactivate",
-        },
-        new(new ActionInfo(
+        }),
+        OperatorAction.Of(new(new ActionInfo(
             "agents deactivate",
             "deactivate",
             "Acts like DEACTIVATE_AGENT: the agent is no longer offered, but its tasks keep "
@@ -167,8 +167,8 @@ internal sealed class AgentAction(ActionInfo info)
             Describe = (agents, _) => $"deactivated; {Affected(agents)}",
             Act = (agent, context) => context.Simulator.Agents.SetActive(agent, isActive: false),
             UndoneBy = _ => "agents reactivate",
-        },
-        new(new ActionInfo(
+        }),
+        OperatorAction.Of(new(new ActionInfo(
             "agents reactivate",
             "reactivate",
             "Acts like REACTIVATE_AGENT: a deactivated or drained agent is offered again.")
@@ -187,7 +187,7 @@ internal sealed class AgentAction(ActionInfo info)
             Describe = (_, _) => "reactivated",
             Act = (agent, context) => context.Simulator.Agents.SetActive(agent, isActive: true),
             UndoneBy = _ => "agents deactivate",
-        },
+        }),
         new(new ActionInfo(
             "agents remove",
             "remove",
@@ -245,7 +245,7 @@ internal sealed class AgentAction(ActionInfo info)
         "agents heal",
         "heal",
         "Brings the agent back with its id and tasks, and heals the faults that affect no other "
-        + "agent.")
+        + "agent. It also ends the window of agents maintenance.")
     {
         Danger = Danger.None,
         Key = 'h',
@@ -255,7 +255,12 @@ internal sealed class AgentAction(ActionInfo info)
         ActOnAll = (agents, context) =>
         {
             var remark = FaultsOf(context).Heal(agents.Select(FaultSubject.Of));
-            foreach (var agent in agents.Where(agent => !agent.IsReachable))
+            if (MaintenanceAction.CallOff(agents, context.Simulator) is { } calledOff)
+            {
+                remark += $"; {calledOff}";
+            }
+
+            foreach (var agent in agents.Where(CanReturn))
             {
                 context.Simulator.Agents.Return(agent);
             }
@@ -312,6 +317,10 @@ internal sealed class AgentAction(ActionInfo info)
         agent.IsWithheld = false;
         simulator.Allocator.Reconsider(agent);
     }
+
+    /// <summary>Whether an agent is away, and may come back with its id.</summary>
+    public static bool CanReturn(Agent agent) =>
+        agent.IsPresent && !agent.IsReplaced && !agent.IsReachable;
 
     protected override ActionFacts CollectFacts(IReadOnlyList<Agent> targets) => new()
     {
@@ -410,6 +419,11 @@ internal sealed class AgentAction(ActionInfo info)
 
     private static string? RefuseHeal(Agent agent, ActionContext context)
     {
+        if (MaintenanceAction.HasWindow(agent, context.Simulator))
+        {
+            return null;
+        }
+
         if (!agent.IsPresent)
         {
             return $"{DescribeState(agent)} for good";

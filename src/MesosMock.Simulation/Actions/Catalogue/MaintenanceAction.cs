@@ -23,16 +23,51 @@ internal static class MaintenanceAction
         ],
         Danger = Danger.Final,
         Key = 'm',
-        WhyNoUndo = "only a new maintenance schedule calls the window off",
+        Undo = UndoKind.Healing,
     })
     {
         Refuse = Refuse,
         ActOnAll = Announce,
+        UndoneBy = _ => "agents heal",
     };
+
+    /// <summary>Whether the schedule still has the window that this action gave an agent.</summary>
+    public static bool HasWindow(Agent agent, Simulator simulator) =>
+        agent.WindowOfAction is { } window
+        && simulator.Maintenance.WindowOf(MaintenancePlan.MachineOf(agent)) == window;
+
+    /// <summary>Ends this action's windows. Those that were posted to the master stay.</summary>
+    /// <returns>What it did; null if none of the agents has such a window.</returns>
+    public static string? CallOff(IEnumerable<Agent> agents, Simulator simulator)
+    {
+        var scheduled = agents.Where(agent => HasWindow(agent, simulator)).ToArray();
+        if (scheduled.Length == 0)
+        {
+            return null;
+        }
+
+        SetWindow(scheduled, window: null);
+        var machines = MachinesOf(scheduled);
+        simulator.Masters.WaitingCalls.Make(
+            scheduled, () => simulator.Maintenance.CallOff(machines), simulator);
+        return $"maintenance of {AgentAction.Names(scheduled)} ended"
+            + OperatorAction.DescribeWait(simulator);
+    }
+
+    private static void SetWindow(IEnumerable<Agent> agents, Unavailability? window)
+    {
+        foreach (var agent in agents)
+        {
+            agent.WindowOfAction = window;
+        }
+    }
+
+    private static MachineId[] MachinesOf(IEnumerable<Agent> agents) =>
+        [.. agents.DistinctBy(MachineKey.Of).Select(MaintenancePlan.MachineOf)];
 
     private static string? Refuse(Agent agent, ActionContext context)
     {
-        if (context.Simulator.Masters.IsRecovering)
+        if (!context.Simulator.Masters.HasLeader)
         {
             return "no master leads, so none takes a schedule";
         }
@@ -58,13 +93,14 @@ internal static class MaintenanceAction
         var length = given.Duration(For);
         var window =
             new Unavailability { Start = start.ToTimeInfo(), Duration = length.ToDurationInfo() };
-        var machines = agents.DistinctBy(MachineKey.Of).Select(MaintenancePlan.MachineOf).ToArray();
+        var machines = MachinesOf(agents);
         var earlier = simulator.Maintenance.Schedule.Windows;
         simulator.Maintenance.Update(new()
         {
             Windows = [.. earlier, new() { MachineIds = [.. machines], Unavailability = window }],
         });
-        simulator.Timers.Set(new WindowTimer(machines, window, length), start);
+        SetWindow(agents, window);
+        simulator.Timers.Set(new WindowTimer([.. agents], window, length), start);
         return effect;
     }
 
@@ -82,10 +118,8 @@ internal static class MaintenanceAction
             : $", with {Counts.Of(others.Count, "agent")} on the same machine; {affected}";
     }
 
-    /// <summary>Takes the machines down and up, unless a later schedule has changed their window.
-    /// </summary>
-    private sealed class WindowTimer(MachineId[] machines, Unavailability window, TimeSpan length)
-        : Timer
+    /// <summary>Takes the machines down and up, unless their window was called off.</summary>
+    private sealed class WindowTimer(Agent[] agents, Unavailability window, TimeSpan length) : Timer
     {
         private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
 
@@ -93,13 +127,14 @@ internal static class MaintenanceAction
 
         public override void Fire(Simulator simulator)
         {
-            if (simulator.Masters.IsRecovering)
+            if (!simulator.Masters.HasLeader)
             {
                 simulator.Timers.Set(this, simulator.Now + RetryInterval);
                 return;
             }
 
             var plan = simulator.Maintenance;
+            var machines = MachinesOf(agents.Where(agent => agent.WindowOfAction == window));
             var scheduled = machines.Where(machine => plan.WindowOf(machine) == window);
             if (_hasBegun)
             {

@@ -254,8 +254,12 @@ internal sealed class HealAllAction : ClusterAction
     private static void HealAgents(
         Simulator simulator, List<string> done, List<TouchedTarget> touched)
     {
-        var unreachable = simulator.AgentTable.All
-            .Where(agent => agent.IsPresent && !agent.IsReplaced && !agent.IsReachable).ToArray();
+        if (MaintenanceAction.CallOff(simulator.AgentTable.All, simulator) is { } calledOff)
+        {
+            done.Add(calledOff);
+        }
+
+        var unreachable = simulator.AgentTable.All.Where(AgentAction.CanReturn).ToArray();
         foreach (var agent in unreachable)
         {
             simulator.Agents.Return(agent);

@@ -1,0 +1,35 @@
+namespace MesosMock.Simulation.Actions;
+
+/// <summary>Lets an action that stands for an operator's call wait until a master leads.</summary>
+internal static class OperatorAction
+{
+    public static AgentAction Of(AgentAction call) => new(call.Info)
+    {
+        // A call that still waits may change what is possible.
+        Refuse = (agent, context) => context.Simulator.Masters.WaitingCalls.Concern(agent)
+            ? null
+            : call.Refuse(agent, context),
+        Forecast = (agents, context) =>
+            context.Simulator.Masters.HasLeader ? call.Forecast(agents, context) : null,
+        Describe = (agents, context) =>
+            call.Describe(agents, context) + DescribeWait(context.Simulator),
+        Act = (agent, context) => context.Simulator.Masters.WaitingCalls.Make(
+            [agent], () => ActIfPossible(call, agent, context), context.Simulator),
+        UndoneBy = call.UndoneBy,
+    };
+
+    /// <summary>The words to add to the effect of a call; empty if a master leads.</summary>
+    public static string DescribeWait(Simulator simulator) =>
+        simulator.Masters.HasLeader ? "" : " (as soon as a master leads)";
+
+    private static void ActIfPossible(AgentAction call, Agent agent, ActionContext context)
+    {
+        if (call.Refuse(agent, context) is { } reason)
+        {
+            context.Simulator.Warn($"Dropping the delayed action '{call.Info.Name}': {reason}");
+            return;
+        }
+
+        call.Act(agent, context);
+    }
+}
