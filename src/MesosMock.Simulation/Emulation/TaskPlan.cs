@@ -83,7 +83,7 @@ internal sealed class TaskRules(ClusterOptions options)
     /// <summary>Gives a task that was just launched its plan, if there is one.</summary>
     public void Apply(ClusterTask task, Simulator simulator)
     {
-        task.Plan = _rules.Find(rule => rule.Match.Matches(task))?.Plan;
+        task.Plan = FindPlan(task);
         if (options.AllowTaskDirectives)
         {
             task.Plan = TaskDirectives.Read(task, task.Plan, simulator);
@@ -94,6 +94,23 @@ internal sealed class TaskRules(ClusterOptions options)
             task.ExitAfterKill = exit;
         }
     }
+
+    private TaskPlan? FindPlan(ClusterTask task)
+    {
+        var plan = _rules.Find(rule => rule.Match.Matches(task))?.Plan;
+        if (plan is null || !OnlyAddsDetails(plan))
+        {
+            return plan;
+        }
+
+        // Such a rule must not hide the one that keeps tasks running.
+        var next = _rules.Find(rule => !OnlyAddsDetails(rule.Plan) && rule.Match.Matches(task));
+        return plan with { RunFor = next?.Plan.RunFor, Ends = next?.Plan.Ends };
+    }
+
+    private static bool OnlyAddsDetails(TaskPlan plan) =>
+        plan is { RunFor: null, Ends: null }
+        && (plan.ReadyAfter is not null || plan.ExitStatus is not null);
 
     private static TaskPlan PlanOf(TaskRuleOptions rule)
     {

@@ -22,6 +22,16 @@ public sealed class EverydayTroubleTests
     }
 
     [Theory]
+    [InlineData("ready_after = '40s'")]
+    [InlineData("exit_status = 3")]
+    public void A_rule_that_says_nothing_of_the_end_leaves_it_to_the_next(string key)
+    {
+        var story = Launch($"{TaskRule}{key}\n{TaskRule}run_for = '24h'");
+
+        Assert.Equal(TaskState.Running, story.Advance(20_000).Last.State);
+    }
+
+    [Theory]
     [InlineData("tasks unready all --for 5s")]
     [InlineData("tasks unready all", "undo")]
     [InlineData("tasks unready all", "panic")]
