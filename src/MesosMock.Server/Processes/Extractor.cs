@@ -12,81 +12,116 @@ internal sealed class Extractor(ProcessTrees trees, SandboxWriter sandbox, Outpu
     private static readonly string[] ArchiveEndings =
         [".tar", ".tgz", ".tar.gz", ".tbz2", ".tar.bz2", ".txz", ".tar.xz", ".zip"];
 
-    private enum Packing
-    {
-        None,
-        Gzip,
-        Tar,
-        Zip,
-    }
-
     public async Task ExtractAsync(string path, CancellationToken cancellationToken)
     {
-        var packing = Detect(path);
-        if (packing == Packing.None)
+        var isArchive =
+            ArchiveEndings.Any(ending => path.EndsWith(ending, StringComparison.Ordinal));
+        if (!isArchive && Path.GetExtension(path) != ".gz")
         {
             return;
         }
 
         var staging = sandbox.CreateStagingFolder();
-        var unpacking = packing switch
+        if (isArchive)
         {
-            Packing.Gzip => RunAsync("gzip", GzipOf(path, staging), cancellationToken),
-            Packing.Tar => RunAsync("tar", TarOf(path, staging), cancellationToken),
-            _ => ZipFiles.ExtractAsync(path, staging, cancellationToken),
-        };
-        await unpacking.ConfigureAwait(false);
+            await UnpackAsync(path, staging, cancellationToken).ConfigureAwait(false);
+        }
+        else
+        {
+            var target = $"{staging}/{Path.GetFileNameWithoutExtension(path)}";
+            var gzip = DecompressionOf("gzip", path, target);
+            ThrowIfFailed("gzip", await RunAsync(gzip, cancellationToken).ConfigureAwait(false));
+        }
+
         sandbox.MoveIn(staging);
     }
 
-    private static Packing Detect(string path)
+    private async Task UnpackAsync(string path, string folder, CancellationToken cancellationToken)
     {
-        var extension = Path.GetExtension(path);
-        if (!ArchiveEndings.Any(ending => path.EndsWith(ending, StringComparison.Ordinal)))
+        var head = ReadHead(path);
+        var isTar = head.AsSpan(TarMagicOffset).StartsWith("ustar"u8);
+        var decompressor = isTar ? null : DecompressorOf(head);
+        if (decompressor is not null)
         {
-            return extension == ".gz" ? Packing.Gzip : Packing.None;
+            // tar could decompress it, but only the plain archive shows whether it is cut.
+            var plain = $"{folder}.tar";
+            var program = DecompressionOf(decompressor, path, plain);
+            var status = await RunAsync(program, cancellationToken).ConfigureAwait(false);
+            var hasOnlyTrailingBytes = decompressor == "gzip" && WaitStatus.ExitCodeOf(status) == 2;
+            ThrowIfFailed(decompressor, hasOnlyTrailingBytes ? 0 : status);
+            await UnpackTarAsync(plain, folder, cancellationToken).ConfigureAwait(false);
+            File.Delete(plain);
         }
+        else if (!isTar && IsZip(path, head))
+        {
+            await ZipFiles.ExtractAsync(path, folder, cancellationToken).ConfigureAwait(false);
+        }
+        else
+        {
+            await UnpackTarAsync(path, folder, cancellationToken).ConfigureAwait(false);
+        }
+    }
 
-        using var file = File.OpenRead(path);
-        Span<byte> head = new byte[TarBlockBytes];
-        if (file.ReadAtLeast(head, head.Length, throwOnEndOfStream: false) == 0)
+    private async Task UnpackTarAsync(
+        string path, string folder, CancellationToken cancellationToken)
+    {
+        var length = new FileInfo(path).Length;
+        if (length == 0)
         {
             // libarchive takes an empty file for an empty archive.
-            return Packing.None;
+            return;
         }
 
-        if (head[TarMagicOffset..].StartsWith("ustar"u8))
+        // GNU tar takes a cut header for the end of the archive.
+        if (length % TarBlockBytes != 0)
         {
-            // GNU tar takes a cut header for the end of the archive.
-            var isCut = file.Length % TarBlockBytes != 0;
-            return isCut ? throw new IOException("the archive is truncated") : Packing.Tar;
+            throw new IOException("it is truncated, or no archive");
         }
 
-        // The marks of gzip, bzip2 and xz. A zip may begin with anything, such as a script.
-        var isCompressed = head is [0x1F, 0x8B, ..] or [0x42, 0x5A, 0x68, ..] or [0xFD, 0x37, ..];
-        var isZip = head.StartsWith("PK"u8) || (extension == ".zip" && !isCompressed);
-        return isZip ? Packing.Zip : Packing.Tar;
+        string[] arguments = ["tar", "--no-same-owner", "--no-same-permissions", "-xf", path];
+        var tar = new ProgramLaunch("tar", arguments, folder, []);
+        ThrowIfFailed("tar", await RunAsync(tar, cancellationToken).ConfigureAwait(false));
     }
 
-    private static ProgramLaunch GzipOf(string path, string folder)
+    /// <returns>The first block; that of a short file ends with zeros.</returns>
+    private static byte[] ReadHead(string path)
     {
-        const string Script = "exec gzip -dc <\"$1\" >\"$2\"";
-        var name = Path.GetFileNameWithoutExtension(path);
-        return new("/bin/sh", ["sh", "-c", Script, "sh", path, name], folder, []);
+        using var file = File.OpenRead(path);
+        var head = new byte[TarBlockBytes];
+        file.ReadAtLeast(head, head.Length, throwOnEndOfStream: false);
+        return head;
     }
 
-    private static ProgramLaunch TarOf(string path, string folder) =>
-        new("tar", ["tar", "--no-same-owner", "--no-same-permissions", "-xf", path], folder, []);
+    /// <summary>A zip may begin with anything, such as a script.</summary>
+    private static bool IsZip(string path, ReadOnlySpan<byte> head) => head.StartsWith("PK"u8)
+        || (Path.GetExtension(path) == ".zip" && new FileInfo(path).Length > 0);
 
-    private async Task RunAsync(
-        string name, ProgramLaunch program, CancellationToken cancellationToken)
+    private static string? DecompressorOf(byte[] head) => head switch
     {
-        var tree = trees.Start(program, output: null, errors.Handle);
-        var status =
-            await trees.WaitAsync(tree, linger: null, cancellationToken).ConfigureAwait(false);
+        [0x1F, 0x8B, ..] => "gzip",
+        [0x42, 0x5A, 0x68, ..] => "bzip2",
+        [0xFD, 0x37, ..] => "xz",
+        [0x28, 0xB5, 0x2F, 0xFD, ..] => "zstd",
+        _ => null,
+    };
+
+    private static ProgramLaunch DecompressionOf(string program, string path, string target)
+    {
+        const string Script = "exec \"$1\" -dc <\"$2\" >\"$3\"";
+        return new("/bin/sh", ["sh", "-c", Script, "sh", program, path, target], "/", []);
+    }
+
+    private static void ThrowIfFailed(string program, int status)
+    {
         if (status != 0)
         {
-            throw new IOException($"{name} {WaitStatus.Describe(status)}");
+            throw new IOException($"{program} {WaitStatus.Describe(status)}");
         }
+    }
+
+    private Task<int> RunAsync(ProgramLaunch program, CancellationToken cancellationToken)
+    {
+        var tree = trees.Start(program, output: null, errors.Handle);
+        return trees.WaitAsync(tree, linger: null, cancellationToken);
     }
 }

@@ -93,6 +93,11 @@ internal sealed class Fetcher(ProcessTrees trees) : IDisposable
             throw new IOException("the path is not absolute");
         }
 
+        if (Directory.Exists(local))
+        {
+            throw new IOException("it is a folder");
+        }
+
         using var source = WorkDirectory.OpenRegular(local);
         using var copy = File.Open(path, FileMode.CreateNew);
         await source.CopyToAsync(copy, cancellationToken).ConfigureAwait(false);

@@ -98,7 +98,7 @@ internal static class LocalHttp
 
     private static HttpRequestMessage RequestOf(Uri url, string userInfo)
     {
-        var request = new HttpRequestMessage(HttpMethod.Get, url);
+        var request = new HttpRequestMessage(HttpMethod.Get, AsWritten(url));
         request.Headers.Accept.ParseAdd("*/*");
         if (userInfo.Length > 0)
         {
@@ -108,6 +108,20 @@ internal static class LocalHttp
         }
 
         return request;
+    }
+
+    /// <summary>curl sends %7E as it is, on which the signature of a URL may depend.</summary>
+    private static Uri AsWritten(Uri url)
+    {
+        var text = url.OriginalString;
+        var needsNoChange = text.All(character => character is > ' ' and <= '~' and not '#')
+            && !text.Contains("/.", StringComparison.Ordinal)
+            && url.AbsolutePath != "/";
+        var options = new UriCreationOptions
+        {
+            DangerousDisablePathAndQueryCanonicalization = needsNoChange,
+        };
+        return new Uri(text, options);
     }
 
     private static async ValueTask<Stream> OpenLocalStreamAsync(

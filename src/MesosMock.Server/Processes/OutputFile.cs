@@ -25,7 +25,8 @@ internal sealed class OutputFile : IAsyncDisposable
     /// <exception cref="IOException">The file cannot be made.</exception>
     public OutputFile(string path, int bytesMax)
     {
-        _file = new(path, FileMode.Append, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
+        _file = new(
+            path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
         _pipe = new(PipeDirection.In);
         _bytesLeft = bytesMax;
         _copying = CopyAsync();
@@ -104,6 +105,8 @@ internal sealed class OutputFile : IAsyncDisposable
         {
             lock (_file)
             {
+                // The task may have appended to the file, or emptied it. .NET has no O_APPEND.
+                _file.Seek(0, SeekOrigin.End);
                 _file.Write(bytes);
             }
         }

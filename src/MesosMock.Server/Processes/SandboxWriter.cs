@@ -29,6 +29,19 @@ internal sealed class SandboxWriter(string sandbox, IReadOnlyList<string> volume
         return path;
     }
 
+    /// <summary>Makes a folder that its owner can fill, whatever the mode says.</summary>
+    /// <exception cref="IOException">It would be outside the sandbox.</exception>
+    public void CreateFolder(string name, UnixFileMode? mode)
+    {
+        var folder = Path.GetFullPath(name, sandbox);
+        Confine(folder);
+        Directory.CreateDirectory(folder);
+        if (mode is { } given)
+        {
+            Posix.SetMode(folder, given | OwnerAll);
+        }
+    }
+
     /// <summary>Makes an empty folder to unpack in, which has no link to follow.</summary>
     public string CreateStagingFolder() =>
         Directory.CreateDirectory($"{sandbox}/.fetch-{Guid.NewGuid():N}").FullName;

@@ -10,6 +10,8 @@ internal static class ZipFiles
 {
     // The upper half of an entry's attributes is st_mode, which begins with the file's type.
     private const int TypeShift = 28;
+    private const int ModeShift = 16;
+    private const int FolderPermissions = 0b111_101_101; // rwxr-xr-x
     private const int LinkType = 0xA;
     private const int LinkBytesMax = 4096; // PATH_MAX
 
@@ -18,36 +20,41 @@ internal static class ZipFiles
         string archive, string folder, CancellationToken cancellationToken)
     {
         using var zip = ZipFile.OpenRead(archive);
-        var links = new Dictionary<string, string>();
+        var writer = new SandboxWriter(folder, volumes: []);
         foreach (var entry in zip.Entries)
         {
-            if (entry.FullName.Split('/').Contains(".."))
+            var name = NameOf(entry);
+            if (name.Length == 0 || name.EndsWith('/'))
             {
-                throw new IOException($"the path of its entry '{entry.FullName}' contains '..'");
-            }
-
-            var path = Path.GetFullPath($"{folder}/{entry.FullName}");
-            Directory.CreateDirectory(Path.GetDirectoryName(path)!); // it is below the folder
-            if (Path.EndsInDirectorySeparator(path))
-            {
+                var mode = (entry.ExternalAttributes >>> ModeShift) & FolderPermissions;
+                writer.CreateFolder($"./{name}", mode == 0 ? null : (UnixFileMode)mode);
                 continue;
             }
 
+            var path = writer.PrepareFile(name);
             await VerifyAsync(entry, cancellationToken).ConfigureAwait(false);
-            await entry.ExtractToFileAsync(path, overwrite: true, cancellationToken)
+            await entry.ExtractToFileAsync(path, overwrite: false, cancellationToken)
                 .ConfigureAwait(false);
             if (entry.ExternalAttributes >>> TypeShift == LinkType && entry.Length < LinkBytesMax)
             {
-                links[path] = File.ReadAllText(path);
+                var target = File.ReadAllText(path);
+                File.Delete(path);
+                File.CreateSymbolicLink(path, target);
             }
         }
+    }
 
-        // Links come last, so that no entry is written through one.
-        foreach (var (path, target) in links)
+    private static string NameOf(ZipArchiveEntry entry)
+    {
+        // Some programs of Windows write its separator, which libarchive accepts.
+        var written = entry.FullName;
+        var name = written.Contains('/') ? written : written.Replace('\\', '/');
+        if (name.Split('/').Contains(".."))
         {
-            File.Delete(path);
-            File.CreateSymbolicLink(path, target);
+            throw new IOException($"the path of its entry '{entry.FullName}' contains '..'");
         }
+
+        return name.TrimStart('/');
     }
 
     private static async Task VerifyAsync(

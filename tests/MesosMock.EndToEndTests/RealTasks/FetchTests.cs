@@ -18,7 +18,11 @@ public sealed class FetchTests : IDisposable
     [LinuxTheory(Linux.Processes)]
     [InlineData("seq 9999 | gzip | head -c 999 >a.gz", "a.gz", "gzip exited with status 1")]
     [InlineData("touch x y; tar c x y | head -c 600 >a.tar", "a.tar", "truncated")]
-    [InlineData("echo later >a.tar", "a.tar", "tar exited with status 2")]
+    [InlineData("echo later >a.tar", "a.tar", "no archive")]
+    [InlineData("seq 999 | head -c 1024 >a.tar", "a.tar", "tar exited with status 2")]
+    [InlineData("touch x y; tar c x y | head -c 600 | gzip >a.tgz", "a.tgz", "truncated")]
+    [InlineData("echo later | gzip >a.tgz", "a.tgz", "no archive")]
+    [InlineData("mkdir a", "a", "it is a folder")]
     [InlineData("touch \"it's\"", "it's", "Illegal characters")]
     public async Task A_bad_file_fails_the_launch(string setup, string name, string cause)
     {
@@ -30,6 +34,7 @@ public sealed class FetchTests : IDisposable
     [LinuxTheory(Linux.Processes)]
     [InlineData("touch x; chmod 4755 x; tar czf a --owner 4711 x", "a.tgz", "[ -O x -a ! -u x ]")]
     [InlineData("touch .x; tar czf a .x", "a.zip", "[ -f .x -a ! -e .fetch-* ]")]
+    [InlineData("touch x; tar czf a x; echo signature >>a", "a.tgz", "[ -f x ]")]
     [InlineData("echo 1 | gzip >a", "dl/x.gz", "[ -s x -a -s dl/x.gz ]")]
     [InlineData("mkdir d; touch d/x; ln -s d l; tar cf a d l", "d/a.tar", "[ -f l/x -a -L l ]")]
     public async Task An_archive_is_unpacked_as_by_an_agent(string setup, string name, string test)
@@ -48,6 +53,29 @@ public sealed class FetchTests : IDisposable
 
         await FinishAsync(Shell("[ -L lib/x -a -x lib/x ]", Uris(Local(name))));
     }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_zip_may_have_private_folders_names_of_Windows_and_entries_behind_a_link()
+    {
+        const int PrivateFolder = 0x41C0; // drwx------
+        Zip("a.zip", ("d/", PrivateFolder, ""), ("l", Link, "d"), (@"l\x", Executable, "1"));
+
+        await FinishAsync(Shell("[ -f d/x -a $(stat -c %a d) = 700 ]", Uris(Local("a.zip"))));
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_URL_reaches_its_server_as_it_was_written()
+    {
+        await using var echo = new CannedServer(head => $"200 OK\r\n\r\n{head}");
+
+        var uris = Uris(UriOf($"http://127.0.0.1:{echo.Port}/a%7Eb?sig=%41", "a"));
+
+        await FinishAsync(Shell("grep -F 'GET /a%7Eb?sig=%41 ' a", uris));
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public Task Output_goes_after_what_a_task_has_appended_itself() => FinishAsync(Shell(
+        "echo one >>stdout; echo two; until grep -q two stdout; do :; done; grep one stdout"));
 
     [LinuxFact(Linux.Processes)]
     public async Task A_zip_with_a_changed_byte_fails_the_launch()

@@ -62,6 +62,13 @@ internal sealed class RealTasks(Simulator simulator)
             return RefuseOrSimulateContainer(task);
         }
 
+        var hasSimulatedDelay = task.Plan?.ReadyAfter is not null
+            || simulator.ExecutorRules.RegisterAfterOf(task, simulator) is not null;
+        if (hasSimulatedDelay)
+        {
+            WarnOnce(task, "run as processes", "not delayed by ready_after or register_after");
+        }
+
         var process = Host.Create(task);
         _processes.Add(process);
         task.Process = process;
