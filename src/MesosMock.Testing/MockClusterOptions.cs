@@ -71,6 +71,11 @@ public sealed record MockClusterOptions
     /// <value>Default false: all tasks are simulated.</value>
     public bool RunTasks { get; init; }
 
+    /// <summary>Whether <see cref="RunTasks"/> also runs the commands of tasks that name an image.
+    /// </summary>
+    /// <value>Default false: those tasks are simulated.</value>
+    public bool IgnoreImages { get; init; }
+
     /// <summary>Variables for real tasks, which inherit only <c>PATH</c>.</summary>
     /// <value>Default none.</value>
     public IReadOnlyDictionary<string, string> TaskEnvironment { get; init; } =

@@ -33,7 +33,11 @@ public static class MockScenario
         var scenario = Load(file, options);
         var settings = ServerOptions.WithOpenControl(scenario.Server) with
         {
-            Cluster = scenario.Server.Cluster with { RunsTasks = options.RunTasks },
+            Cluster = scenario.Server.Cluster with
+            {
+                RunsTasks = options.RunTasks,
+                IgnoresImages = options.IgnoreImages,
+            },
             TaskEnvironment = [.. options.TaskEnvironment],
         };
         var clusterOptions = new MockClusterOptions
@@ -169,6 +173,9 @@ public sealed record MockScenarioOptions
 
     /// <inheritdoc cref="MockClusterOptions.RunTasks"/>
     public bool RunTasks { get; init; }
+
+    /// <inheritdoc cref="MockClusterOptions.IgnoreImages"/>
+    public bool IgnoreImages { get; init; }
 
     /// <inheritdoc cref="MockClusterOptions.TaskEnvironment"/>
     public IReadOnlyDictionary<string, string> TaskEnvironment { get; init; } =

@@ -85,7 +85,11 @@ internal static class ServerOptions
                 $"Masters must be 1 to {ClusterOptions.MastersMax}, not {options.Masters}");
         }
 
-        cluster = cluster with { RunsTasks = options.RunTasks };
+        cluster = cluster with
+        {
+            RunsTasks = options.RunTasks,
+            IgnoresImages = options.IgnoreImages,
+        };
         if (options.Seed != Defaults.Seed)
         {
             cluster = cluster with { Seed = options.Seed };

@@ -110,6 +110,11 @@ internal static class ScenarioWriter
     private static ScenarioText AddHead(string body, string what, ScenarioSource source)
     {
         var flags = source.View.Options.RunsTasks ? "--run-tasks " : "";
+        if (source.View.Options.IgnoresImages)
+        {
+            flags += "--ignore-images ";
+        }
+
         var command = source.View.Scheduler?.Command ?? "YOUR-FRAMEWORK '{url}'";
         var runLine = $"mesosmock scenario run {ShellWord(source.Path)} {flags}-- {command}";
         string[] parts =

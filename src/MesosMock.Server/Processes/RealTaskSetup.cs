@@ -8,8 +8,12 @@ internal static class RealTaskSetup
     private const string Flag = "--run-tasks";
 
     /// <summary>Tells the user what frameworks may do.</summary>
-    public static string Warning =>
-        $"real tasks are on: frameworks run programs as {Environment.UserName}, without isolation";
+    public static string WarningOf(bool ignoresImages)
+    {
+        var images = ignoresImages ? ", also those that name an image" : "";
+        return $"real tasks are on: frameworks run programs as {Environment.UserName}, without "
+            + $"isolation{images}";
+    }
 
     /// <summary>Why a server with these options must not start; null if it may.</summary>
     public static string? FindProblem(MasterServerOptions options)

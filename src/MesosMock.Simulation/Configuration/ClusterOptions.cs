@@ -192,6 +192,13 @@ public sealed record ClusterOptions
     /// <value>Default false: all tasks are simulated.</value>
     public bool RunsTasks { get; init; }
 
+    /// <summary>
+    /// Whether <see cref="RunsTasks"/> also runs the command of a task that names an image, without
+    /// that image, its networks and its mounts. Flag <c>--ignore-images</c>; no file sets it.
+    /// </summary>
+    /// <value>Default false: such tasks are simulated or refused.</value>
+    public bool IgnoresImages { get; init; }
+
     /// <summary>Which tasks run as processes if <see cref="RunsTasks"/>, and their limits.
     /// </summary>
     public RealTaskOptions RealTasks { get; init; } = new();

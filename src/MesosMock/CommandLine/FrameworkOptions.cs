@@ -56,7 +56,7 @@ internal sealed class FrameworkOptions
 
     /// <summary>The line that says that real tasks are on; none if they are not.</summary>
     public IEnumerable<string> Warnings(ParseResult line) =>
-        _realTasks.RunsTasks(line) ? [RealTaskSetup.Warning] : [];
+        _realTasks.RunsTasks(line) ? [RealTaskSetup.WarningOf(_realTasks.IgnoresImages(line))] : [];
 
     public bool HasWork(ParseResult line) => line.GetValue(_work) is not null;
 

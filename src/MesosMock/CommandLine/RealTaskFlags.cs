@@ -12,6 +12,11 @@ internal sealed class RealTaskFlags
             + "isolation. Linux only.",
     };
 
+    private readonly Option<bool> _images = new("--ignore-images")
+    {
+        Description = "Also run the commands of tasks that name an image, on this computer.",
+    };
+
     private readonly Option<string[]> _environment = new("--task-env")
     {
         Description = "Give real tasks a variable; they inherit only PATH. NAME alone passes its "
@@ -22,13 +27,20 @@ internal sealed class RealTaskFlags
     private readonly Option<string?> _sandboxes = TextOptions.Create(
         "--sandboxes", "DIR", "Keep the sandboxes of real tasks in this folder.");
 
-    public void AddTo(Command command) => command.AddOptions(_run, _environment, _sandboxes);
+    public void AddTo(Command command) =>
+        command.AddOptions(_run, _images, _environment, _sandboxes);
 
     public bool RunsTasks(ParseResult line) => line.GetValue(_run);
 
+    public bool IgnoresImages(ParseResult line) => line.GetValue(_images);
+
     public MasterServerOptions Apply(ParseResult line, MasterServerOptions server) => server with
     {
-        Cluster = server.Cluster with { RunsTasks = RunsTasks(line) },
+        Cluster = server.Cluster with
+        {
+            RunsTasks = RunsTasks(line),
+            IgnoresImages = IgnoresImages(line),
+        },
         SandboxFolder = line.GetValue(_sandboxes),
         TaskEnvironment = [.. VariablesOf(line).Select(Resolve)],
     };
@@ -37,12 +49,7 @@ internal sealed class RealTaskFlags
     /// </summary>
     public IEnumerable<string> RerunArguments(ParseResult line)
     {
-        List<string> words = [];
-        if (RunsTasks(line))
-        {
-            words.Add(_run.Name);
-        }
-
+        List<string> words = [.. SwitchesOf(line)];
         foreach (var variable in VariablesOf(line))
         {
             words.AddRange([_environment.Name, variable.Name]);
@@ -57,7 +64,7 @@ internal sealed class RealTaskFlags
     /// </param>
     public IEnumerable<string> FindProblems(ParseResult line, MasterServerOptions? server)
     {
-        Option[] dependentOptions = [_environment, _sandboxes];
+        Option[] dependentOptions = [_images, _environment, _sandboxes];
         foreach (var option in dependentOptions)
         {
             var isGiven = line.GetResult(option) is { Implicit: false };
@@ -90,6 +97,12 @@ internal sealed class RealTaskFlags
         {
             yield return problem;
         }
+    }
+
+    private IEnumerable<string> SwitchesOf(ParseResult line)
+    {
+        Option<bool>[] switches = [_run, _images];
+        return switches.Where(option => line.GetValue(option)).Select(option => option.Name);
     }
 
     private IEnumerable<Variable> VariablesOf(ParseResult line)

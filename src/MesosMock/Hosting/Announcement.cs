@@ -82,7 +82,8 @@ internal sealed class Announcement(
     {
         if (server.WorkDirectory is { } sandboxes)
         {
-            yield return $"{RealTaskSetup.Warning}; sandboxes are in {sandboxes}";
+            var warning = RealTaskSetup.WarningOf(settings.Cluster.IgnoresImages);
+            yield return $"{warning}; sandboxes are in {sandboxes}";
         }
 
         if (setup.Masters.Count > 1)

@@ -192,7 +192,7 @@ internal static class RunCommand
         List<string> warnings = [.. settings.Warnings];
         if (settings.Cluster.RunsTasks)
         {
-            warnings.Insert(0, RealTaskSetup.Warning);
+            warnings.Insert(0, RealTaskSetup.WarningOf(settings.Cluster.IgnoresImages));
         }
 
         ConsoleSession.Warn(console, warnings, logger);

@@ -17,7 +17,7 @@ internal sealed class ProcessLaunch
     {
         _simulator = simulator;
         _task = process.First;
-        _command = CommandOf(_task)!; // a task without one is simulated
+        _command = WithProgramName(CommandOf(_task)!); // a task without one is simulated
         var sandbox = SandboxOf(_task, simulator);
         Program = ProgramOf(_command, sandbox, VariablesOf(sandbox));
     }
@@ -97,6 +97,18 @@ internal sealed class ProcessLaunch
         return task.Executor is { IsDefault: true }
             ? $"{executorSandbox}/containers/{task.Container?.ContainerId?.Value}"
             : executorSandbox;
+    }
+
+    /// <summary>Docker takes the value as the entrypoint, and all arguments follow it
+    /// (src/docker/docker.cpp, Docker::RunOptions::create).</summary>
+    private CommandInfo WithProgramName(CommandInfo command)
+    {
+        var container = _task.Executor is { IsDefault: false } executor
+            ? executor.Info.Container
+            : _task.Info.Container;
+        return container?.Type == ContainerInfoType.Docker
+            ? command with { Arguments = [command.Value ?? "", .. command.Arguments] }
+            : command;
     }
 
     private IEnumerable<KeyValuePair<string, string>> VariablesOf(string sandbox)

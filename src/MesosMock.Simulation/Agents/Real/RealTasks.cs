@@ -44,7 +44,7 @@ internal sealed class RealTasks(Simulator simulator)
             return null;
         }
 
-        var hasProgram = ProcessLaunch.CommandOf(task)?.Value is not null || NeedsContainer(task);
+        var hasProgram = HasCommand(task) || NeedsContainer(task);
         if (task.Framework.IsPhantom || !hasProgram)
         {
             return null;
@@ -59,7 +59,12 @@ internal sealed class RealTasks(Simulator simulator)
         var group = task.Group ?? [task];
         if (group.Any(NeedsContainer))
         {
-            return RefuseOrSimulateContainer(task);
+            if (!simulator.Options.IgnoresImages || !group.All(HasCommand))
+            {
+                return RefuseOrSimulateContainer(task);
+            }
+
+            WarnOnce(task, "need a container", "run on this computer without it");
         }
 
         var hasSimulatedDelay = task.Plan?.ReadyAfter is not null
@@ -193,6 +198,9 @@ internal sealed class RealTasks(Simulator simulator)
         }
     }
 
+    private static bool HasCommand(ClusterTask task) =>
+        ProcessLaunch.CommandOf(task)?.Value is not null;
+
     private static bool NeedsContainer(ClusterTask task)
     {
         if (IsIsolated(task.Executor?.Info.Container))
@@ -221,10 +229,10 @@ internal sealed class RealTasks(Simulator simulator)
     {
         var isRefused = simulator.Options.RealTasks.RefusesContainers;
         var outcome = isRefused ? "refused" : "simulated";
-        WarnOnce(
-            task,
-            "need a container",
-            $"{outcome}: {NoContainers}; see [run_tasks] containers");
+        var cause = simulator.Options.IgnoresImages
+            ? "only their image knows their command"
+            : $"{NoContainers}; see --ignore-images and [run_tasks] containers";
+        WarnOnce(task, "need a container", $"{outcome}: {cause}");
         return isRefused ? LaunchFailed(task, NoContainers) : null;
     }
 

@@ -104,7 +104,7 @@ internal sealed class SandboxVolumes(Simulator simulator)
         ContainerInfo? container, string sandbox, string parent)
     {
         var targets = new List<VolumeTarget>();
-        foreach (var volume in container?.Volumes ?? [])
+        foreach (var volume in container?.Volumes.Where(IsLinkable) ?? [])
         {
             var source = volume.Source;
             var path = source?.SandboxPath?.Path ?? source?.HostPath?.Path ?? volume.HostPath ?? "";
