@@ -235,6 +235,11 @@ public sealed class Cluster
                 return FaultInjector.Read(_simulator.Faults.Reads, endpoint, agent);
             case Command.Executor call when _simulator.RealTasks is { } real:
                 return real.Calls.Handle(call);
+            case Command.StartAgent start:
+                return new StandInAgents(_simulator).Start(start);
+            case Command.SignalAgent signal:
+                new StandInAgents(_simulator).Signal(signal);
+                break;
             case Command.ExecutorStreamClosed { StreamId: var id }:
                 _simulator.RealTasks?.Calls.FindByStream(id)?.OnStreamClosed();
                 break;

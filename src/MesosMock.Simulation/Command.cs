@@ -212,6 +212,16 @@ public abstract record Command
     /// </param>
     internal sealed record CheckDone(long Number, int? Result) : Command;
 
+    /// <summary>A stand-in for <c>mesos-agent</c> has started.</summary>
+    /// <param name="Listener">Where the agent listens, which also tells agents apart.</param>
+    /// <param name="Settings">What its flags say.</param>
+    /// <param name="Saved">What its work directory has from an earlier start.</param>
+    internal sealed record StartAgent(
+        AgentEndPoint Listener, StandInSettings Settings, SavedAgentState Saved) : Command;
+
+    /// <summary>Something has happened to the process of such a stand-in.</summary>
+    internal sealed record SignalAgent(AgentEndPoint Listener, AgentSignal Signal) : Command;
+
     // The commands below change agents without an action or an operator call. They are for drivers
     // of the simulator, such as a fuzzer.
 

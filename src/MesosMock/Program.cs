@@ -19,7 +19,12 @@ if (OperatingSystem.IsLinux())
     }
 }
 
-using var signals = new ShutdownSignals(TimeProvider.System);
+var standIn = StandIn.Find(args);
+
+// An agent of Mesos dies of SIGTERM and SIGINT.
+using var signals =
+    standIn is { IsMaster: false } ? null : new ShutdownSignals(TimeProvider.System);
+var stopping = signals?.Token ?? CancellationToken.None;
 
 using var codePage = StandardStream.UseUtf8();
 using var output = StandardStream.Output();
@@ -31,8 +36,11 @@ var context = new CommandContext(Console.OpenStandardInput, output, errors, RunC
     IsOutputTerminal = () => !Console.IsOutputRedirected,
 };
 
+var running = standIn?.RunAsync(context, stopping)
+    ?? CommandLineProgram.InvokeAsync(args, context, stopping);
+
 // Not an async Main: nothing else needs this thread, and the program starts faster.
-return CommandLineProgram.InvokeAsync(args, context, signals.Token).GetAwaiter().GetResult();
+return running.GetAwaiter().GetResult();
 
 /// <summary>Without this declaration, a generator of ASP.NET Core makes the class public.</summary>
 internal sealed partial class Program;

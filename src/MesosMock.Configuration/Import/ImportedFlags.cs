@@ -51,6 +51,7 @@ internal sealed class ImportedFlags
             .ToDictionary(row => row.Path, row => row.Value);
 
     private readonly string _file;
+    private readonly bool _isStandIn;
     private readonly List<FlagValue> _keys = [];
     private readonly List<string> _notes = [];
     private readonly List<string> _leftOut = [];
@@ -59,12 +60,14 @@ internal sealed class ImportedFlags
 
     /// <param name="file">The name of the file, for messages.</param>
     /// <param name="saved">Its flags.</param>
-    /// <exception cref="FormatException">They are not those of a master.</exception>
-    public ImportedFlags(string file, IReadOnlyList<SavedFlag> saved)
+    /// <param name="isStandIn">Whether they start this process, which then is that master.</param>
+    /// <exception cref="FormatException">A file has not the flags of a master.</exception>
+    public ImportedFlags(string file, IReadOnlyList<SavedFlag> saved, bool isStandIn = false)
     {
         _file = file;
+        _isStandIn = isStandIn;
         var flags = EffectiveFlagsOf(saved);
-        if (flags.Any(flag => flag.Name is "containerizers" or "master"))
+        if (!isStandIn && flags.Any(flag => flag.Name is "containerizers" or "master"))
         {
             throw new FormatException("these are the flags of an agent; take those of a master");
         }
@@ -78,7 +81,8 @@ internal sealed class ImportedFlags
         NoteUnusable([.. saved.Where(flag => flag.Obstacle is not null)]);
 
         var recognizedCount = _keys.Count + _leftOut.Count + _atDefaultCount;
-        if (recognizedCount == 0 || AreFieldsOfState(flags))
+        var hasNoFlags = recognizedCount == 0 || AreFieldsOfState(flags);
+        if (hasNoFlags && !isStandIn)
         {
             var notes = string.Concat(_notes.Select(note => $"{note}; "));
             throw new FormatException(
@@ -117,11 +121,11 @@ internal sealed class ImportedFlags
     private static string CurrentNameOf(string name) => OldNames.GetValueOrDefault(name)
         ?? name.Replace(WireNames.AgentInMetrics, "agent", StringComparison.Ordinal);
 
-    private static string DisplayNameOf(SavedFlag flag) =>
+    public static string DisplayNameOf(SavedFlag flag) =>
         flag.IsOfTls ? TlsPrefix + flag.Name.ToUpperInvariant() : flag.Name;
 
     /// <summary>A master takes 1 and 0 for a switch, and nothing for true.</summary>
-    private static string NormalizeSwitch(string value) => value switch
+    public static string NormalizeSwitch(string value) => value switch
     {
         "1" or "" => "true",
         "0" => "false",
@@ -189,7 +193,11 @@ internal sealed class ImportedFlags
         var key = $"master.{name}";
         var defaultValue = _flagDefaults.GetValueOrDefault(name);
         var isKey = HasKeyOfSameMeaning(name);
-        if (RealClusterFlags.Contains(name))
+        if (_isStandIn && (RealClusterFlags.Contains(name) || name == "quorum"))
+        {
+            AddOwn(flag);
+        }
+        else if (RealClusterFlags.Contains(name))
         {
             _leftOut.Add(name);
         }
@@ -227,6 +235,24 @@ internal sealed class ImportedFlags
         {
             var nearest = NearestName.Find(name, _flagDefaults.Keys.Concat(FlagsWithoutDefault));
             _withoutEffect.Add(nearest is null ? name : $"{name} (did you mean {nearest}?)");
+        }
+    }
+
+    /// <summary>A stand-in is one master at the given address, whatever the quorum is.</summary>
+    private void AddOwn(SavedFlag flag)
+    {
+        if (flag.Name is "ip" or "port" or "hostname")
+        {
+            var (value, problem) = ContentOf(flag, flag.Name);
+            Set(flag, flag.Name, value, problem);
+        }
+        else if (flag.Name == "zk")
+        {
+            Set(flag, "master.zk", flag.Value);
+        }
+        else if (flag is not { Name: "quorum", Value: "1" })
+        {
+            _withoutEffect.Add(flag.Name);
         }
     }
 
@@ -338,7 +364,7 @@ internal sealed class ImportedFlags
         var text = Normalized(value, _keyDefaults.GetValueOrDefault(key));
         _keys.Add(new FlagValue(key, $"{place}: {DisplayNameOf(flag)}", text, IsNumber: false)
         {
-            IsFallback = true,
+            IsFallback = !_isStandIn,
             Problem = problem,
         });
     }
@@ -352,7 +378,7 @@ internal sealed class ImportedFlags
         }
 
         List<string> parts = [.. _withoutEffect];
-        if (_atDefaultCount > 0)
+        if (_atDefaultCount > 0 && !_isStandIn)
         {
             parts.Add($"{_atDefaultCount} at Mesos's default");
         }

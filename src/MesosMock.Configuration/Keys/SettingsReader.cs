@@ -119,8 +119,9 @@ internal static class SettingsReader
                     AgentGroupReader.WithoutSavedAddress(group, cluster.AgentPort)),
             ];
             cluster = cluster with { Agents = agents };
-            root.Ignore(["agents"], AgentGroupReader.Replaced);
-            mesos.Ignore(AgentGroupReader.SingleKeys, AgentGroupReader.Replaced);
+            var reason = agents.Count == 0 ? "mesos-agent adds agents" : AgentGroupReader.Replaced;
+            root.Ignore(["agents"], reason);
+            mesos.Ignore(AgentGroupReader.SingleKeys, reason);
             AgentGroupReader.Show(report, agents);
         }
 

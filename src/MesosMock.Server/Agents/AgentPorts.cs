@@ -62,7 +62,7 @@ internal static class AgentPorts
         }
     }
 
-    private static int FindFree(IPAddress address, int count)
+    public static int FindFree(IPAddress address, int count)
     {
         for (var i = 0; i < TriesMax; i++)
         {
@@ -77,7 +77,7 @@ internal static class AgentPorts
         throw new IOException($"no {count} free ports in a row for agents; see agent_port");
     }
 
-    private static bool IsFree(IPEndPoint endPoint)
+    public static bool IsFree(IPEndPoint endPoint)
     {
         using var socket = new Socket(endPoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
         try

@@ -129,7 +129,7 @@ internal sealed class ServedEndpoint(EndpointRow row, RequestDelegate handle)
     {
         "/master/api/v1/scheduler" => Realm.Scheduler,
         "" or "/" or "/help" or "/master/health" or "/master/redirect" or "/system/stats.json"
-            or "/version" or ControlEndpoint.Path => null,
+            or "/version" or ControlEndpoint.Path or StandInLink.Path => null,
         "/files/browse" or "/files/debug" or "/files/download" or "/files/read" or "/master/flags"
             or "/master/frameworks" or "/master/maintenance/status" or "/master/roles"
             or WireNames.AgentsPath or "/master/state" or "/master/state-summary" or "/master/tasks"

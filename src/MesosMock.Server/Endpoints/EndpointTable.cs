@@ -94,12 +94,20 @@ internal static class EndpointTable
     private static readonly EndpointRow ControlPage =
         new("/", Any, "", services => new PageEndpoint(services, isAtMaster: false).HandleAsync);
 
+    private static readonly EndpointRow StandIn =
+        new(StandInLink.Path, [Get], "", services => new StandInEndpoint(services).HandleAsync);
+
     public static EndpointMap Create(EndpointServices services)
     {
         var rows = OfMaster.Concat(Own);
         if (services.Options.IsControlHere)
         {
             rows = rows.Append(Control);
+        }
+
+        if (services.Options.ReadAgentFlags is not null)
+        {
+            rows = rows.Append(StandIn);
         }
 
         return new EndpointMap(rows, services);

@@ -57,7 +57,7 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
     }
 
     private static bool IsMockPath(string path) =>
-        path is "/" or ControlEndpoint.Path or PrometheusEndpoint.Path;
+        path is "/" or ControlEndpoint.Path or PrometheusEndpoint.Path or StandInLink.Path;
 
     private static bool IsLeaderPath(string path) =>
         path.StartsWith("/master/", StringComparison.Ordinal)

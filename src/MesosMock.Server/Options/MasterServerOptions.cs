@@ -111,6 +111,9 @@ public sealed record MasterServerOptions
     /// <summary>Runs the framework's process; null if somebody else does.</summary>
     internal ISchedulerHost? Scheduler { get; init; }
 
+    /// <summary>Reads the flags of a stand-in for an agent; null if none may register.</summary>
+    internal Func<IReadOnlyDictionary<string, string?>, StandInFlags>? ReadAgentFlags { get; init; }
+
     /// <summary>Whether the control API is at the master's own listener.</summary>
     internal bool IsControlHere => IsControlEnabled && !HasControlListener;
 

@@ -31,6 +31,8 @@ namespace MesosMock.Server.Recording;
 [JsonSerializable(typeof(Command.ProcessStarted))]
 [JsonSerializable(typeof(Command.ProcessEnded))]
 [JsonSerializable(typeof(Command.CheckDone))]
+[JsonSerializable(typeof(Command.StartAgent))]
+[JsonSerializable(typeof(Command.SignalAgent))]
 [JsonSerializable(typeof(Effect.EndExecutorStream))]
 [JsonSerializable(typeof(Effect.StartProcess))]
 [JsonSerializable(typeof(Effect.SignalProcess))]

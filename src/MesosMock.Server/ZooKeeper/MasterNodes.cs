@@ -18,7 +18,7 @@ internal sealed partial class MasterNodes(
     ZooKeeperConnection connection, string path, long sessionId)
 {
     // src/master/constants.hpp, MASTER_INFO_JSON_LABEL.
-    private const string Prefix = "json.info_";
+    public const string Prefix = "json.info_";
 
     // src/master/main.cpp: the replicated log registers here, and detectors have to skip it.
     private const string Replicas = "log_replicas";

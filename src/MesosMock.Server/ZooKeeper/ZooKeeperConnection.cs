@@ -137,6 +137,14 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
     public async Task<string?> ReadOwnAsync(
         string path, long sessionId, CancellationToken cancellation)
     {
+        var node = await ReadAsync(path, cancellation).ConfigureAwait(false);
+        return node?.Owner == sessionId ? node.Value.Data : null;
+    }
+
+    /// <returns>The data of a node and its session; null if it cannot be read.</returns>
+    public async Task<(string Data, long Owner)?> ReadAsync(
+        string path, CancellationToken cancellation)
+    {
         var request = Begin(Request.GetData).Text(path).Flag(NoWatch);
         var (outcome, answer) = await CallAsync(_xid, request, cancellation).ConfigureAwait(false);
         if (outcome is Outcome.NoNode or Outcome.NotAuthorized)
@@ -147,8 +155,7 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
         ThrowIfFailed(outcome, $"read {path}");
         var data = answer.Text();
         answer.Skip(BytesBeforeOwner);
-        var owner = answer.Long();
-        return owner == sessionId ? data : null;
+        return (data, answer.Long());
     }
 
     /// <summary>Creates an empty node that stays, and its parents, unless they exist.</summary>

@@ -35,6 +35,14 @@ internal sealed class AgentAddresses(ClusterOptions options)
             : AssignOnSharedIp(group, sharedIp, firstPort);
     }
 
+    /// <summary>Lets the next agent that asks for this address have it.</summary>
+    public void Release(AgentEndPoint listener)
+    {
+        _assignedCount--;
+        _taken.Remove((listener.Ip, listener.Port));
+        _nextPorts.Remove((listener.Ip, listener.Port));
+    }
+
     /// <summary>Only agents that do not listen get an IP address of their own.</summary>
     private AgentAddress AssignOnOwnIp(AgentGroupOptions group, string ip, int port)
     {

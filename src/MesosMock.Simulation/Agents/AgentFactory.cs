@@ -33,6 +33,9 @@ internal sealed class AgentFactory
         _domain = FaultDomains.Of(group.Region, group.Zone);
     }
 
+    /// <summary>Whether agents offer all their ports even if tasks are real.</summary>
+    public bool KeepsPorts { get; init; }
+
     /// <summary>Creates an agent of the group; numbers start at 0.</summary>
     public Agent Make(int number)
     {
@@ -50,8 +53,8 @@ internal sealed class AgentFactory
             : _group;
         var hostname = AgentTexts.HostnameOf(_hostnames, indexInGroup, number);
         var address = _simulator.AgentAddresses.Assign(group, index, hostname);
-        var resources =
-            _simulator.Options.RunsTasks ? ResourcesOf(WithOwnPorts(index)) : _resources;
+        var sharesPorts = _simulator.Options.RunsTasks && !KeepsPorts;
+        var resources = sharesPorts ? ResourcesOf(WithOwnPorts(index)) : _resources;
         var info = new AgentInfo
         {
             Hostname = hostname,

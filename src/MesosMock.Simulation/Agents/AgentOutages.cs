@@ -21,6 +21,20 @@ internal sealed class AgentOutages(Simulator simulator)
         EndProcess(agent);
     }
 
+    /// <summary>The agent's process ends until somebody starts it again. Its tasks run on.
+    /// </summary>
+    public void Stop(Agent agent, TimeSpan detection)
+    {
+        var earlier = agent.Outage;
+        simulator.Timers.Cancel(earlier?.Return);
+        agent.Outage = new AgentOutage(AgentOutageKind.Restarting)
+        {
+            Detection =
+                earlier?.Detection ?? LoseAfter(agent, detection, TaskStatusFactory.MissedPings),
+        };
+        EndProcess(agent);
+    }
+
     /// <summary>
     /// The network drops the agent's messages. The master only notices missing pings.
     /// </summary>

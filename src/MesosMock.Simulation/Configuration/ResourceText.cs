@@ -44,10 +44,13 @@ public static class ResourceText
     /// <summary>Adds resources that an agent detects if its flag does not name them.</summary>
     /// <param name="text">Well-formed resources.</param>
     /// <returns>The text with the defaults of cpus, mem, disk and ports that it lacks.</returns>
-    public static string Complete(string text)
+    public static string Complete(string text) => Complete(text, new AgentGroupOptions().Resources);
+
+    /// <summary>The same with other defaults.</summary>
+    internal static string Complete(string text, string detected)
     {
         var given = ResourceSetText.Read(text).Resources;
-        var defaults = ResourceSetText.Read(new AgentGroupOptions().Resources).Resources;
+        var defaults = ResourceSetText.Read(detected).Resources;
         var names = given.Select(resource => resource.Name).ToHashSet();
         var missing = defaults.Where(resource => !names.Contains(resource.Name)).ToArray();
         if (missing.Length == 0)

@@ -51,6 +51,9 @@ internal static class CommandEntries
             State = report.SeverityName,
             Detail = report.Message,
         },
+        Command.StartAgent start => OfStandIn(start.Listener, "start"),
+        Command.SignalAgent(var listener, var signal) =>
+            OfStandIn(listener, $"{signal}".ToLowerInvariant()),
         _ => OfOtherCommand(command, simulator),
     };
 
@@ -103,6 +106,13 @@ internal static class CommandEntries
             _ => entry,
         };
     }
+
+    private static JournalEntry OfStandIn(AgentEndPoint listener, string change) => new()
+    {
+        Kind = JournalKind.Operator,
+        Type = $"{change} of mesos-agent",
+        Detail = $"at {listener.Ip}:{listener.Port}",
+    };
 
     private static JournalEntry OfOtherCommand(Command command, Simulator simulator)
     {

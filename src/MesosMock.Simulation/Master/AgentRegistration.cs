@@ -32,6 +32,15 @@ internal sealed class AgentRegistration(Simulator simulator)
     /// </summary>
     public Agent Replace(Agent former, AgentRecovery recovery)
     {
+        Displace(former);
+        var agent = AgentFactory.Renew(simulator, former, recovery);
+        Register(agent);
+        return agent;
+    }
+
+    /// <summary>Another agent is going to register at the address of this one.</summary>
+    public void Displace(Agent former)
+    {
         if (former.IsRegistered)
         {
             simulator.Metrics.Count(MasterCounter.AgentRemovalsReasonRegistered);
@@ -39,9 +48,6 @@ internal sealed class AgentRegistration(Simulator simulator)
         }
 
         former.IsReplaced = true;
-        var agent = AgentFactory.Renew(simulator, former, recovery);
-        Register(agent);
-        return agent;
     }
 
     /// <summary>

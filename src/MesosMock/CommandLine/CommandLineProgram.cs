@@ -127,6 +127,7 @@ internal static class CommandLineProgram
         root.Add(ExploreCommand.Create(context, framework));
         root.Add(CtlCommand.Create(context));
         root.Add(ConsoleCommand.Create(context));
+        root.Add(StandInsCommand.Create(context));
         root.Add(DoctorCommand.Create(context, options));
         root.Add(HelpCommand.Create(context));
         root.Add(CompletionCommand.Create(context));

@@ -130,6 +130,12 @@ internal static class HelpPages
                 ("mesosmock console --ca-file mesosmock-ca.pem --credential credentials.json",
                     "for a mock with TLS and credentials"),
             ]),
+        ["stand-ins"] = new(
+            "mesosmock help stand-ins",
+            [
+                ("mesosmock stand-ins bin", "then run your suite with bin first in PATH"),
+                ("mesosmock stand-ins bin --run-tasks", "for a suite that needs results of tasks"),
+            ]),
         ["help"] = new(
             CommandLine,
             [

@@ -59,6 +59,23 @@ internal sealed class RealTaskFlags
         return words;
     }
 
+    /// <summary>The same options for a script, which may be started in any folder.</summary>
+    public List<string> ScriptArguments(ParseResult line)
+    {
+        List<string> words = [.. SwitchesOf(line)];
+        foreach (var variable in line.GetValue(_environment) ?? [])
+        {
+            words.AddRange([_environment.Name, variable]);
+        }
+
+        if (line.GetValue(_sandboxes) is { } folder)
+        {
+            words.AddRange([_sandboxes.Name, Path.GetFullPath(folder)]);
+        }
+
+        return words;
+    }
+
     /// <param name="line">The command line.</param>
     /// <param name="server">The options of the mock; null if it is confined to the loopback.
     /// </param>

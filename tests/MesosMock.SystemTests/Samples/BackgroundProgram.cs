@@ -49,10 +49,12 @@ internal sealed class BackgroundProgram : IAsyncDisposable
     }
 
     /// <summary>Waits for its end; what it started in the background may go on.</summary>
-    public async Task SucceedsAsync()
+    public Task SucceedsAsync() => ExitsWithAsync(0);
+
+    public async Task ExitsWithAsync(int code)
     {
         await UntilAsync(() => _process.HasExited, "its end");
-        Assert.True(_process.ExitCode == 0, $"exit code {_process.ExitCode} after:\n{Output}");
+        Assert.True(_process.ExitCode == code, $"exit code {_process.ExitCode} after:\n{Output}");
     }
 
     public Task SignalAsync(string signal) =>

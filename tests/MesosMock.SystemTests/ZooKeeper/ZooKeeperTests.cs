@@ -16,6 +16,20 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     private readonly Lines _log = new();
 
     [FactWithZooKeeper]
+    public async Task A_stand_in_for_an_agent_finds_its_master()
+    {
+        var url = $"zk://127.0.0.1:{server.Port}{_path}";
+        await using var agent = new Samples.BackgroundProgram(
+            ["mesosmock", "mesos-agent", $"--master={url}", "--port=0"], Path.GetTempPath());
+        await agent.LineWithAsync("Waiting for a master");
+
+        await using var master = new Samples.BackgroundProgram(
+            ["mesosmock", "mesos-master", $"--zk={url}", "--port=0"], Path.GetTempPath());
+
+        Assert.EndsWith("-S0", await agent.LineWithAsync("Registered with master"));
+    }
+
+    [FactWithZooKeeper]
     [Trait("Fact", "P-056")]
     public async Task A_master_has_an_ephemeral_node_with_its_JSON_beside_log_replicas()
     {

@@ -33,10 +33,12 @@ internal sealed class AddAgents : ClusterAction
             return refusal;
         }
 
+        // A stand-in for mesos-master begins without a group.
+        var group = context.Simulator.Options.Agents is [var first, ..] ? first : new();
         var added = new List<Agent>();
         for (var i = 0; i < context.Arguments.Integer(Number); i++)
         {
-            added.Add(context.Simulator.Agents.Add(context.Simulator.Options.Agents[0]));
+            added.Add(context.Simulator.Agents.Add(group));
         }
 
         var names = Counts.Of(added, SelectorMatcher.ShortIdOf, "agent");

@@ -42,7 +42,7 @@ internal static partial class FlagsText
         // /proc/PID/cmdline and /proc/PID/environ separate their words by null characters.
         if (text.Contains('\0'))
         {
-            return FlagsOf([.. text.Split('\0').Select(word => new SavedWord(word, Line: null))]);
+            return ReadWords(text.Split('\0'));
         }
 
         text = text.ReplaceLineEndings("\n");
@@ -62,6 +62,10 @@ internal static partial class FlagsText
         var flags = FlagsOf(words);
         return [.. FindUnrecognized(text, flags), .. flags];
     }
+
+    /// <summary>Reads the arguments and variables of a process, and skips other words.</summary>
+    public static List<SavedFlag> ReadWords(IEnumerable<string> words) =>
+        FlagsOf([.. words.Select(word => new SavedWord(word, Line: null))]);
 
     /// <summary>Reads a folder as Debian's package of Mesos does: a file is a flag, and a name that
     /// begins with <c>?</c> is a switch.</summary>

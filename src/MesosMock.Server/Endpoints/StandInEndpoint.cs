@@ -1,0 +1,164 @@
+using System.Collections.Concurrent;
+using System.Net;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+
+namespace MesosMock.Server.Endpoints;
+
+/// <summary>
+/// Where stand-ins for <c>mesos-agent</c> register. Only a stand-in for <c>mesos-master</c> has it.
+/// It asks for no credential, like a master by default, but takes only agents of this computer.
+/// </summary>
+internal sealed class StandInEndpoint(EndpointServices services)
+{
+    private static readonly TimeSpan SilenceMax = 3 * StandInLink.PingInterval;
+
+    // Each task completes when the process that has the address has ended.
+    private readonly ConcurrentDictionary<AgentEndPoint, Task> _processes = new();
+
+    public async Task HandleAsync(HttpContext context)
+    {
+        var upgrade = context.Features.Get<IHttpUpgradeFeature>();
+        var isLocal = context.Connection.RemoteIpAddress is { } peer && LocalHttp.IsLocal(peer);
+        var isAgent = context.Request.Headers.Upgrade == StandInLink.Protocol;
+        if (upgrade is not { IsUpgradableRequest: true } || !isLocal || !isAgent)
+        {
+            await PlainResponse.SendEmpty(context, StatusCodes.Status403Forbidden);
+            return;
+        }
+
+        context.Response.Headers.Upgrade = StandInLink.Protocol;
+        var link = new StandInLink(await upgrade.UpgradeAsync());
+        var start = await link.ReceiveAsync(services.Stopping);
+        if (start is not { Flags: { } given, Saved: { } saved })
+        {
+            return;
+        }
+
+        // This may run on a socket's thread, which reading the flags would block.
+        await Task.Yield();
+        var flags = services.Options.ReadAgentFlags!(given); // else there is no such endpoint
+        var refusal = flags.Problems is [var problem, ..]
+            ? problem
+            : await ServeAsync(link, flags, saved);
+        if (refusal is not null)
+        {
+            await link.SendAsync(new(StandInMessageKind.Refused, refusal));
+        }
+    }
+
+    /// <returns>Why the agent cannot start; null if it has run, or is to try again.</returns>
+    private async Task<string?> ServeAsync(
+        StandInLink link, StandInFlags flags, SavedAgentState saved)
+    {
+        var listener = await ChooseAddressAsync(flags, saved);
+        var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        if (!await TryTakeAsync(listener, ended.Task))
+        {
+            return $"Failed to bind on {listener.Ip}:{listener.Port}: Address already in use";
+        }
+
+        try
+        {
+            var start = new Command.StartAgent(listener, flags.Settings, saved);
+            var reply = await services.Loop.PostAsync(start);
+            if (!reply.IsSuccess)
+            {
+                return reply.Status == StandInAgents.NoLeaderStatus ? null : reply.Body;
+            }
+
+            await FollowAsync(link, listener);
+            return null;
+        }
+        finally
+        {
+            _processes.TryRemove(listener, out _);
+            ended.SetResult();
+        }
+    }
+
+    /// <summary>With port 0, an agent that comes back gets the port that it had.</summary>
+    private async Task<AgentEndPoint> ChooseAddressAsync(StandInFlags flags, SavedAgentState saved)
+    {
+        var ip = flags.Ip ?? $"{services.Options.Address}";
+        if (flags.Port > 0)
+        {
+            return new AgentEndPoint(ip, flags.Port);
+        }
+
+        var former = await services.Loop.ReadAsync(cluster => cluster.Simulator.AgentTable.All
+            .FirstOrDefault(agent => agent.Id.Value == saved.Id)?.Listener);
+        return former ?? new AgentEndPoint(ip, AgentPorts.FindFree(IPAddress.Parse(ip), count: 1));
+    }
+
+    private async Task<bool> TryTakeAsync(AgentEndPoint listener, Task ended)
+    {
+        // A restarted agent may come before the end of its old connection has been read.
+        if (_processes.TryGetValue(listener, out var earlier))
+        {
+            await Task.WhenAny(earlier, Task.Delay(SilenceMax, services.Streams.Time));
+        }
+
+        var isOpenHere = await services.Loop.ReadAsync(cluster =>
+            new StandInAgents(cluster.Simulator).FindAt(listener) is { IsRunning: true });
+        var address = new IPEndPoint(IPAddress.Parse(listener.Ip), listener.Port);
+        return (isOpenHere || AgentPorts.IsFree(address)) && _processes.TryAdd(listener, ended);
+    }
+
+    /// <summary>Answers the agent until it ends, or until the master has removed it.</summary>
+    private async Task FollowAsync(StandInLink link, AgentEndPoint listener)
+    {
+        while (await services.Loop.ReadAsync(cluster => FindId(cluster, listener)) is { } id)
+        {
+            await link.SendAsync(new(StandInMessageKind.Registered, id));
+            var message = await ReceiveAsync(link, listener);
+            if (message is null)
+            {
+                await SignalAsync(listener, AgentSignal.Exit);
+                return;
+            }
+
+            if (message.Kind == StandInMessageKind.Shutdown)
+            {
+                await SignalAsync(listener, AgentSignal.Shutdown);
+                break;
+            }
+        }
+
+        await link.SendAsync(new(StandInMessageKind.Shutdown));
+    }
+
+    /// <summary>Reads the next message, and takes a long silence for SIGSTOP.</summary>
+    private async Task<StandInMessage?> ReceiveAsync(StandInLink link, AgentEndPoint listener)
+    {
+        var receiving = link.ReceiveAsync(services.Stopping);
+        await Task.WhenAny(receiving, Task.Delay(SilenceMax, services.Streams.Time));
+        if (receiving.IsCompleted)
+        {
+            return await receiving;
+        }
+
+        await SignalAsync(listener, AgentSignal.Pause);
+        var message = await receiving;
+        if (message is not null)
+        {
+            await SignalAsync(listener, AgentSignal.Resumption);
+        }
+
+        return message;
+    }
+
+    private async Task SignalAsync(AgentEndPoint listener, AgentSignal signal)
+    {
+        if (!services.Stopping.IsCancellationRequested)
+        {
+            await services.Loop.PostAsync(new Command.SignalAgent(listener, signal));
+        }
+    }
+
+    private static string? FindId(Cluster cluster, AgentEndPoint listener)
+    {
+        var agent = new StandInAgents(cluster.Simulator).FindAt(listener);
+        return agent is { IsPresent: true } ? agent.Id.Value : null;
+    }
+}

@@ -1,0 +1,149 @@
+namespace MesosMock.Simulation.Agents;
+
+/// <summary>
+/// Agents that start and end with a process named <c>mesos-agent</c> (src/slave/slave.cpp,
+/// Slave::recover and Slave::signaled).
+/// </summary>
+internal sealed class StandInAgents(Simulator simulator)
+{
+    /// <summary>The status of a start while no master leads. The agent tries again.</summary>
+    public const int NoLeaderStatus = 503;
+
+    /// <summary>The newest agent at an address; null if none has ever listened there.</summary>
+    public Agent? FindAt(AgentEndPoint listener) =>
+        simulator.AgentTable.All.LastOrDefault(agent => agent.Listener == listener);
+
+    public CallReply Start(Command.StartAgent command)
+    {
+        if (simulator.Masters.IsRecovering)
+        {
+            return new CallReply(NoLeaderStatus, "");
+        }
+
+        var former = FindAt(command.Listener);
+        var saved = command.Saved;
+        var hasOtherId = saved.Id is not null && saved.Id != former?.Id.Value;
+        var refusal = former is not null && saved.Exists && !hasOtherId
+            ? Recover(former, command)
+            : Add(former, command);
+        return refusal is null ? CallReply.Done : CallReply.Conflict(refusal);
+    }
+
+    public void Signal(Command.SignalAgent command)
+    {
+        if (FindAt(command.Listener) is not { IsPresent: true } agent)
+        {
+            return;
+        }
+
+        var draw = simulator.Random.Uniform("stand_in_detected", (ulong)agent.Index, 0);
+        var detection = simulator.AgentRatios.DelayAgentDetected.Sample(draw);
+        switch (command.Signal)
+        {
+            case AgentSignal.Shutdown when agent.IsReachable:
+                simulator.Agents.Unregister(agent);
+                break;
+            case AgentSignal.Shutdown:
+                simulator.AgentOutages.Kill(agent, detection);
+                break;
+            case AgentSignal.Exit:
+                simulator.AgentOutages.Stop(agent, detection);
+                break;
+            case AgentSignal.Pause when agent.IsReachable:
+                simulator.AgentOutages.Partition(agent, detection, returnAfter: null);
+                break;
+            case AgentSignal.Resumption
+                when agent.Outage is { Kind: AgentOutageKind.Partitioned, Return: null }:
+                simulator.Agents.Return(agent);
+                break;
+        }
+    }
+
+    /// <returns>Why the agent does not start; null if it does.</returns>
+    private string? Recover(Agent former, Command.StartAgent command)
+    {
+        var group = command.Settings.Group;
+        var resources = ResourceSetText.Parse(group.Resources, group.DefaultRole).Resources;
+        var start = new AgentStart
+        {
+            Resources = resources.ToWire(ResourceFormat.Unallocated),
+            Attributes = AttributesText.Parse(group.Attributes).Attributes,
+            Hostname = group.Hostname,
+            IsAdditive = command.Settings.IsAdditive,
+            ForgetsId = command.Saved.Id is null || !former.IsPresent,
+        };
+        var recovery = AgentRecovery.Of(former, start, simulator.Allocator);
+        if (recovery.Refusal is { } refusal)
+        {
+            return $"Failed to perform recovery: {refusal}; empty the work directory to start anew";
+        }
+
+        if (recovery.KeepsId)
+        {
+            simulator.AgentOutages.Reconfigure(former, start, down: TimeSpan.Zero);
+        }
+        else
+        {
+            simulator.AgentOutages.Forget(former);
+            simulator.Agents.Replace(former, recovery);
+        }
+
+        return null;
+    }
+
+    /// <returns>Why the agent does not start; null if it does.</returns>
+    private string? Add(Agent? former, Command.StartAgent command)
+    {
+        var group = command.Settings.Group;
+        if (former is not null)
+        {
+            simulator.AgentOutages.Forget(former);
+            simulator.Agents.Displace(former);
+            simulator.AgentAddresses.Release(command.Listener);
+        }
+        else if (simulator.AgentAddresses.RefuseMore(1) is { } refusal)
+        {
+            return refusal;
+        }
+        else
+        {
+            // An export describes the cluster by its groups, and "agents add" copies the first.
+            var options = simulator.Options;
+            simulator.Options = options with { Agents = [.. options.Agents, group] };
+        }
+
+        var (ip, port) = command.Listener;
+        var ownIp = ip == simulator.Options.AgentIp ? null : ip;
+        var atAddress = group with { Ip = ownIp, Port = port };
+        var number = simulator.AgentTable.Count;
+        var factory = new AgentFactory(simulator, atAddress, number) { KeepsPorts = true };
+        simulator.Agents.Arrive(factory.Make(number));
+        return null;
+    }
+}
+
+/// <summary>What the flags of a stand-in for <c>mesos-agent</c> say.</summary>
+/// <param name="Group">The agent, without its address.</param>
+/// <param name="IsAdditive">Whether <c>--reconfiguration_policy</c> is <c>additive</c>.</param>
+internal sealed record StandInSettings(AgentGroupOptions Group, bool IsAdditive);
+
+/// <summary>What an agent finds in its work directory.</summary>
+/// <param name="Exists">Whether an agent has used it, and left its reservations there.</param>
+/// <param name="Id">The id of that agent; null if the link to it is gone.</param>
+internal sealed record SavedAgentState(bool Exists, string? Id);
+
+/// <summary>What can happen to the process of an agent.</summary>
+internal enum AgentSignal
+{
+    /// <summary>It has ended, and its tasks run on: SIGTERM, SIGINT or SIGKILL.</summary>
+    Exit,
+
+    /// <summary>It ends its tasks, and unregisters: SIGUSR1.</summary>
+    Shutdown,
+
+    /// <summary>It has stopped answering: SIGSTOP.</summary>
+    Pause,
+
+    /// <summary>It answers again: SIGCONT.</summary>
+    Resumption,
+}

@@ -1,0 +1,141 @@
+using System.Net;
+using MesosMock.Server.ZooKeeper;
+
+namespace MesosMock.CommandLine;
+
+/// <summary>The flags and variables of a stand-in for <c>mesos-agent</c>.</summary>
+internal sealed class AgentStartFlags
+{
+    private const long Megabyte = 1024 * 1024;
+    private const long MegabytesPerGigabyte = 1024;
+    private const string Tls = "LIBPROCESS_SSL_";
+
+    // The agent's own process uses these.
+    private static readonly string[] LocalNames =
+        ["master", "work_dir", $"{Tls}ENABLED", $"{Tls}CERT_FILE", $"{Tls}KEY_FILE"];
+
+    private readonly Dictionary<string, string> _values = [];
+    private readonly ZooKeeperUrl? _zooKeeper;
+    private readonly Uri? _master;
+
+    /// <exception cref="IOException">A file or the work directory cannot be used.</exception>
+    public AgentStartFlags(IReadOnlyList<SavedFlag> flags)
+    {
+        foreach (var flag in flags)
+        {
+            _values[ImportedFlags.DisplayNameOf(flag)] = flag.Value;
+        }
+
+        WorkDirectory = ValueOf("work_dir") is { Length: > 0 } folder ? folder : null;
+        ForMaster = AgentFlags.Names.Where(_values.ContainsKey).ToDictionary(name => name, ValueOf);
+        ForMaster["resources"] = WithDetected(ValueOf("resources") ?? "");
+        Problems.AddRange(AgentFlags.Read(ForMaster).Problems);
+        Problems.AddRange(Access.FindProblems());
+
+        var master = ValueOf("master") ?? "";
+        if (!ZooKeeperUrl.TryParse(master, out _zooKeeper, out _))
+        {
+            _master = master.Contains(':') ? MockAddress.Read(master, Access) : null;
+        }
+
+        if (_zooKeeper is null && _master is null)
+        {
+            Problems.Add(
+                "--master: is missing or invalid; allowed: HOST:PORT, zk://HOST:PORT/PATH");
+        }
+    }
+
+    /// <summary>The user's mistakes, one line each.</summary>
+    public List<string> Problems { get; } = [];
+
+    /// <summary>The flags that describe the agent, with the content of the files they name.
+    /// </summary>
+    public Dictionary<string, string?> ForMaster { get; }
+
+    /// <summary>Null without the flag: each start then gives a new agent.</summary>
+    public string? WorkDirectory { get; }
+
+    /// <summary>Like an agent by default, it does not verify the master's certificate.</summary>
+    public ClientAccess Access => ValueOf($"{Tls}ENABLED") is "true" or "1"
+        ? new()
+        {
+            Insecure = true,
+            CertFile = ValueOf($"{Tls}CERT_FILE"),
+            KeyFile = ValueOf($"{Tls}KEY_FILE"),
+        }
+        : new();
+
+    /// <summary>The names of the flags that nothing honours.</summary>
+    public IEnumerable<string> FindIgnored()
+    {
+        string[] known = [.. LocalNames, .. AgentFlags.Names];
+        foreach (var name in _values.Keys.Except(known))
+        {
+            var nearest = NearestName.Find(name, known.Except(_values.Keys));
+            yield return nearest is null ? name : $"{name} (did you mean {nearest}?)";
+        }
+
+        if (IPAddress.TryParse(ValueOf("ip"), out var ip) && !IPAddress.IsLoopback(ip))
+        {
+            yield return "ip (the agent listens at the master's address)";
+        }
+    }
+
+    /// <returns>The master's URL; null while ZooKeeper names none.</returns>
+    public async Task<Uri?> FindMasterAsync(CancellationToken cancellationToken)
+    {
+        if (_zooKeeper is null)
+        {
+            return _master;
+        }
+
+        var leader = await LeaderDetector.FindAsync(_zooKeeper, cancellationToken);
+        return leader is null ? null : MockAddress.Read(leader, Access);
+    }
+
+    /// <summary>The value of a flag, or the content of the file that it names.</summary>
+    private string? ValueOf(string name)
+    {
+        var value = _values.GetValueOrDefault(name);
+        if (value is null || !value.StartsWith(NamedFile.Scheme, StringComparison.Ordinal))
+        {
+            return value;
+        }
+
+        var path = NamedFile.PathOf(value);
+        try
+        {
+            return TextFile.Decode(InputFile.Read(path)).Trim(TextFile.ByteOrderMark).Trim();
+        }
+        catch (Exception error) when (
+            error is IOException or UnauthorizedAccessException or FormatException)
+        {
+            var cause = InputFile.DescribeError(path, error);
+            throw new IOException($"--{name}: {path} {cause}", error);
+        }
+    }
+
+    /// <summary>src/slave/containerizer/containerizer.cpp, Containerizer::resources.</summary>
+    private string WithDetected(string resources)
+    {
+        var folder = Directory.CreateDirectory(WorkDirectory ?? Path.GetTempPath());
+        var memory = Offered(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes, spareGigabytes: 1);
+        var disk = Offered(new DriveInfo(folder.FullName).TotalSize, spareGigabytes: 5);
+        var detected =
+            $"cpus:{Environment.ProcessorCount};mem:{memory};disk:{disk};ports:[31000-32000]";
+        if (string.IsNullOrWhiteSpace(resources))
+        {
+            return detected;
+        }
+
+        var isValid = ResourceText.TryParse(resources, out _, out _);
+        return isValid ? ResourceText.Complete(resources, detected) : resources;
+    }
+
+    /// <returns>Megabytes: all but a spare part, and at least half.</returns>
+    private static long Offered(long bytes, long spareGigabytes)
+    {
+        var all = bytes / Megabyte;
+        return Math.Max(all - (spareGigabytes * MegabytesPerGigabyte), all / 2);
+    }
+}

@@ -1,0 +1,199 @@
+using System.CommandLine;
+using System.Text;
+
+namespace MesosMock.CommandLine;
+
+/// <summary>
+/// <c>stand-ins</c> writes scripts with the names of Mesos's programs. The script of the master
+/// repeats the options of this command, and so only a command line turns real tasks on.
+/// </summary>
+internal sealed class StandInsCommand
+{
+    private const string Head = "#!/bin/sh\n# Written by mesosmock stand-ins.\n";
+    private const UnixFileMode ExecutableMode = (UnixFileMode)0b111_101_101; // rwxr-xr-x
+
+    // A suite expects Mesos. Flags and a configuration file may replace each of them.
+    private static readonly (string Key, string Value)[] Defaults =
+    [
+        ("realistic", "true"),
+        ("master.agent_ping_timeout", "15s"),
+        ("emulation.task_state.delay_task_starting", "250ms"),
+        ("emulation.task_state.delay_task_next_state", "250ms"),
+    ];
+
+    private readonly Argument<string> _folder = new("DIR")
+    {
+        Description = "The folder for the three programs; it is made if it is missing.",
+    };
+
+    private readonly Option<string?> _config = new("--config", "-c")
+    {
+        Description = "Configuration file (TOML) for the master; the flags of Mesos override it.",
+        HelpName = "FILE",
+    };
+
+    private readonly RealTaskFlags _realTasks = new();
+
+    public static Command Create(CommandContext context)
+    {
+        var self = new StandInsCommand();
+        var command = self.CreateWithOptions(
+            "stand-ins", "Put mesos-master and mesos-agent into a folder, for an existing suite.");
+        command.Add(self._folder);
+        command.SetAction(line => self.Write(line, context));
+        return command;
+    }
+
+    public static Task<int> RunMasterAsync(
+        StandIn standIn, CommandContext context, CancellationToken cancellationToken)
+    {
+        var self = new StandInsCommand();
+        var line = self.CreateWithOptions(standIn.Name, description: "").Parse(standIn.Own);
+        if (line.Errors is [var error, ..])
+        {
+            context.Error.WriteLine($"{standIn.Name}: {error.Message}");
+            return Task.FromResult(ExitCodes.Usage);
+        }
+
+        var flags = new ImportedFlags(standIn.Name, standIn.ReadFlags(), isStandIn: true);
+        var loaded = self.Load(line, flags.Keys);
+        var notes = flags.Notes.Select(note => $"{standIn.Name}: {note}");
+        ConfigCommands.WriteLines(
+            context.Error, [.. loaded.Problems, .. loaded.Warnings, .. notes]);
+        return loaded.Settings is { } settings
+            ? context.Run(settings, cancellationToken)
+            : Task.FromResult(ExitCodes.Usage);
+    }
+
+    private Command CreateWithOptions(string name, string description)
+    {
+        var command = new Command(name, description) { _config };
+        _realTasks.AddTo(command);
+        return command;
+    }
+
+    private LoadedConfiguration Load(ParseResult line, IReadOnlyList<FlagValue> flags)
+    {
+        var listening = new FlagValue("agent_port", StandIn.MasterName, "0", IsNumber: true);
+        var defaults = Defaults.Select(pair =>
+            new FlagValue(pair.Key, StandIn.MasterName, pair.Value, IsNumber: false)
+            {
+                IsFallback = true,
+            });
+        var loaded = ConfigurationLoader.Load(
+            line.GetValue(_config), [listening, .. flags, .. defaults], agents: []);
+        if (loaded.Settings is not { } settings)
+        {
+            return loaded;
+        }
+
+        var server = settings.Server with
+        {
+            Cluster = settings.Cluster.KeepingTasksRunning(),
+            ControlToken = settings.Server.ControlToken ?? MockAddress.Token,
+            ReadAgentFlags = AgentFlags.Read,
+        };
+        var problems = _realTasks.FindProblems(line, server).ToList();
+        if (problems.Count > 0)
+        {
+            return loaded.WithProblems(problems);
+        }
+
+        settings = settings with
+        {
+            Server = _realTasks.Apply(line, server),
+            IsHeadless = true,
+            Rows = loaded.Rows,
+        };
+        return loaded with { Settings = settings };
+    }
+
+    private int Write(ParseResult line, CommandContext context)
+    {
+        var given = line.GetRequiredValue(_folder);
+        var folder = Path.GetFullPath(given.Length == 0 ? "." : given);
+        var loaded = Load(line, flags: []);
+        ConfigCommands.WriteLines(context.Error, [.. loaded.Problems, .. loaded.Warnings]);
+        if (loaded.Settings is null)
+        {
+            return ExitCodes.Usage;
+        }
+
+        try
+        {
+            WriteScripts(folder, OptionsOfMaster(line));
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            context.Error.WriteLine(SafeText.Of($"stand-ins: {error.Message}"));
+            return ExitCodes.Usage;
+        }
+
+        var tasks = _realTasks.RunsTasks(line)
+            ? Server.Processes.RealTaskSetup.WarningOf(_realTasks.IgnoresImages(line))
+            : "tasks are simulated, and run until they are killed; --run-tasks runs their commands";
+        context.Error.WriteLine($"wrote {string.Join(", ", StandIn.Names)}; {tasks}");
+        context.Output.WriteLine($"export PATH={TerminalLines.Join([folder])}:\"$PATH\"");
+        return ExitCodes.Good;
+    }
+
+    /// <summary>The options with full paths, since a suite may start the master anywhere.</summary>
+    private List<string> OptionsOfMaster(ParseResult line)
+    {
+        var words = _realTasks.ScriptArguments(line);
+        if (line.GetValue(_config) is { } file)
+        {
+            words.AddRange([_config.Name, Path.GetFullPath(file)]);
+        }
+
+        return words;
+    }
+
+    private static void WriteScripts(string folder, List<string> optionsOfMaster)
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            throw new IOException("the scripts need /bin/sh, which Windows does not have");
+        }
+
+        var paths = StandIn.Names.Select(name => Path.Combine(folder, name));
+        if (paths.FirstOrDefault(IsForeign) is { } foreign)
+        {
+            throw new IOException($"{foreign} is no stand-in, and is kept; name another folder");
+        }
+
+        Directory.CreateDirectory(folder);
+        foreach (var name in StandIn.Names)
+        {
+            var options = name == StandIn.MasterName ? optionsOfMaster : [];
+            string[] words = [.. OwnCommand(), name, .. options, "--"];
+            var script = $"{Head}exec {string.Join(' ', words.Select(Quote))} \"$@\"\n";
+            var path = Path.Combine(folder, name);
+            UserFile.Write(path, Encoding.UTF8.GetBytes(script));
+            File.SetUnixFileMode(path, ExecutableMode);
+        }
+    }
+
+    /// <summary>The folder may hold the real programs.</summary>
+    private static bool IsForeign(string path)
+    {
+        if (!Path.Exists(path))
+        {
+            return false;
+        }
+
+        using var reader = File.OpenText(path);
+        var head = new char[Head.Length];
+        return new string(head, 0, reader.ReadBlock(head)) != Head;
+    }
+
+    private static string[] OwnCommand()
+    {
+        var program = Environment.ProcessPath ?? CommandLineProgram.Name;
+        var assembly = Path.Combine(AppContext.BaseDirectory, $"{CommandLineProgram.Name}.dll");
+        return Path.GetFileName(program) == "dotnet" ? [program, assembly] : [program];
+    }
+
+    private static string Quote(string word) =>
+        $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+}
