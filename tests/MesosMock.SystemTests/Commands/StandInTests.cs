@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using MesosMock.SystemTests.Samples;
 
 namespace MesosMock.SystemTests.Commands;
 

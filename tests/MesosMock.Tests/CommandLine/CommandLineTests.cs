@@ -78,13 +78,13 @@ public sealed class CommandLineTests
     [InlineData(
         "rn",
         "unknown command \"rn\"; known: run, demo, config, replay, scenario, grade, explore, ctl, "
-            + "console, doctor, help, completion; did you mean \"run\"?")]
+            + "console, stand-ins, doctor, help, completion; did you mean \"run\"?")]
     [InlineData("decode", "unknown command \"decode\"; did you mean \"config decode\"?")]
     [InlineData("run x", "unexpected argument \"x\"", " run")]
     [InlineData(
         "@x",
         "unknown command \"@x\"; known: run, demo, config, replay, scenario, grade, explore, ctl, "
-            + "console, doctor, help, completion")]
+            + "console, stand-ins, doctor, help, completion")]
     [InlineData("--port", "option \"--port\" needs a value")]
     [InlineData("--port=", "option \"--port\" needs a value")]
     [InlineData("-c a -c b", "option \"--config\" is given more than once")]

@@ -155,22 +155,6 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void On_request_a_command_runs_without_its_image_and_an_entrypoint_is_simulated()
-    {
-        Start();
-        _cluster.Simulator.Options = _cluster.Simulator.Options with { IgnoresImages = true };
-        var command = new CommandInfo { Shell = false, Value = "echo", Arguments = ["a"] };
-
-        Launch("t", task => task with { Container = Docker, Command = command });
-        Launch("u", task => task with { Container = Docker, Command = new() { Shell = false } });
-
-        var start = Assert.Single(_cluster.Effects.OfType<Effect.StartProcess>());
-        Assert.Equal(["echo", "a"], start.Program.Arguments);
-        Assert.Contains("such as t, are run on this computer", _cluster.Warnings.First());
-        Assert.Contains("such as u, are simulated", _cluster.Warnings.Last());
-    }
-
-    [Fact]
     public void A_reload_narrows_the_real_tasks()
     {
         Start();

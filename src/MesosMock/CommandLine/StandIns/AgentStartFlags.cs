@@ -27,9 +27,11 @@ internal sealed class AgentStartFlags
         }
 
         WorkDirectory = ValueOf("work_dir") is { Length: > 0 } folder ? folder : null;
-        ForMaster = AgentFlags.Names.Where(_values.ContainsKey).ToDictionary(name => name, ValueOf);
+        ForMaster = AgentFlagsReader.Names
+            .Where(_values.ContainsKey)
+            .ToDictionary(name => name, ValueOf);
         ForMaster["resources"] = WithDetected(ValueOf("resources") ?? "");
-        Problems.AddRange(AgentFlags.Read(ForMaster).Problems);
+        Problems.AddRange(AgentFlagsReader.Read(ForMaster).Problems);
         Problems.AddRange(Access.FindProblems());
 
         var master = ValueOf("master") ?? "";
@@ -68,7 +70,7 @@ internal sealed class AgentStartFlags
     /// <summary>The names of the flags that nothing honours.</summary>
     public IEnumerable<string> FindIgnored()
     {
-        string[] known = [.. LocalNames, .. AgentFlags.Names];
+        string[] known = [.. LocalNames, .. AgentFlagsReader.Names];
         foreach (var name in _values.Keys.Except(known))
         {
             var nearest = NearestName.Find(name, known.Except(_values.Keys));

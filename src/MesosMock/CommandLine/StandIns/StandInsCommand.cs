@@ -91,7 +91,7 @@ internal sealed class StandInsCommand
         {
             Cluster = settings.Cluster.KeepingTasksRunning(),
             ControlToken = settings.Server.ControlToken ?? MockAddress.Token,
-            ReadAgentFlags = AgentFlags.Read,
+            ReadAgentFlags = AgentFlagsReader.Read,
         };
         var problems = _realTasks.FindProblems(line, server).ToList();
         if (problems.Count > 0)

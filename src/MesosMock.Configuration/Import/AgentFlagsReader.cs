@@ -1,7 +1,6 @@
 using System.Net;
 using MesosMock.Protocol.V1;
 using MesosMock.Server.Agents;
-using MesosMock.Simulation.Agents;
 
 namespace MesosMock.Configuration.Import;
 
@@ -9,7 +8,7 @@ namespace MesosMock.Configuration.Import;
 /// Reads the flags that describe an agent (src/slave/flags.cpp) with the reader of
 /// <c>[[agents]]</c>. They may come from another process, so no value is taken for a path.
 /// </summary>
-internal static class AgentFlags
+internal static class AgentFlagsReader
 {
     /// <summary>The flags that it reads.</summary>
     public static readonly IReadOnlyList<string> Names =
