@@ -17,6 +17,8 @@ internal static class InitProcess
         var arguments = File.ReadAllText("/proc/self/cmdline").Split('\0')[1..^1];
         using var mock = Process.Start(Environment.ProcessPath!, arguments); // Linux has the path
         var id = mock.Id;
+
+        // A terminal signals the child, too. That takes two signals at one moment for one.
         using var hangUp = Forward(PosixSignal.SIGHUP, Posix.SignalHangUp, id);
         using var interrupt = Forward(PosixSignal.SIGINT, Posix.SignalInterrupt, id);
         using var quit = Forward(PosixSignal.SIGQUIT, Posix.SignalQuit, id);

@@ -83,10 +83,11 @@ internal sealed class SandboxWriter(string sandbox, IReadOnlyList<string> volume
     private void Confine(string folder)
     {
         var existing = folder;
-        string? real;
-        while ((real = Posix.RealPath(existing)) is null)
+        var real = Posix.RealPath(existing);
+        while (real is null)
         {
             existing = Path.GetDirectoryName(existing)!; // "/" exists
+            real = Posix.RealPath(existing);
         }
 
         var isInside = volumes.Prepend(sandbox)

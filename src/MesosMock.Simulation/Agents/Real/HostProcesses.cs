@@ -60,6 +60,7 @@ internal sealed class HostProcesses(Simulator simulator)
         if (signal == ProcessSignal.Terminate && process.IsPaused)
         {
             simulator.Timers.Cancel(process.PauseEnd);
+            process.PauseEnd = null;
             process.IsPaused = false;
             process.Changed();
         }
