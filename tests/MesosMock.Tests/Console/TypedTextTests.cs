@@ -46,6 +46,19 @@ public sealed class TypedTextTests
         }
     }
 
+    [Fact]
+    public void An_entry_whose_key_is_a_digit_has_a_form()
+    {
+        using var console = DrivenConsole.ReadyFor("tasks crash").Press("4", "x");
+        var menu = Assert.IsType<Menu>(console.App.Context.Dialog);
+        var downs = menu.Entries.TakeWhile(entry => entry.Letter != '9').Select(_ => "Down");
+
+        console.Press([.. downs, "Right"]);
+
+        var form = Assert.IsType<Form>(console.App.Context.Dialog);
+        Assert.Equal("exit-status", Assert.Single(form.Fields).Name);
+    }
+
     private static void Submit(DrivenConsole console)
     {
         console.Press("Enter");

@@ -72,6 +72,17 @@ public sealed class EverydayTroubleTests
     }
 
     [Fact]
+    public void One_line_lets_a_slow_pull_time_out()
+    {
+        var story = Launch(label: "staging=1s");
+
+        story.Cluster.Act("tasks stick all --timeout 20s");
+
+        Assert.Empty(story.Advance(19).States);
+        Assert.Equal(TaskStatusReason.ExecutorRegistrationTimeout, story.Advance(3).Last.Reason);
+    }
+
+    [Fact]
     public void A_window_is_announced_loses_the_tasks_and_ends_with_a_new_agent()
     {
         var story = Launch().Advance(120);

@@ -182,10 +182,13 @@ internal static class ChaosMenus
         var defaults = info.Parameters
             .Where(parameter => parameter is { Default: not null, Type: not ParameterType.Mode })
             .Select(parameter => $"{parameter.Name} {parameter.Default}");
-        return new MenuEntry(info.Key ?? ' ', title, Run)
+        var letter = info.Key ?? ' ';
+        return new MenuEntry(letter, title, Run)
         {
             Help = info.Help,
-            Note = string.Join(' ', defaults.Take(2)),
+
+            // A digit has no capital with which to open its form.
+            Note = char.IsDigit(letter) ? "Right: form" : string.Join(' ', defaults.Take(2)),
             Check = kind == NoTargets ? info.Name : CheckLineOf(request),
             Tone = isFinal ? Tone.Danger : Tone.Text,
             Edit = info.Parameters.Count > 0 ? OpenForm : null,

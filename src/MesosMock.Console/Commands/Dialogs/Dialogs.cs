@@ -130,7 +130,7 @@ internal sealed class Menu(string title, string note, IReadOnlyList<MenuEntry> e
             return entries[Selected].Enter ?? entries[Selected].Run;
         }
 
-        return null;
+        return key == "Right" ? entries[Selected].Edit : null;
     }
 }
 

@@ -173,6 +173,7 @@ internal sealed class FaultShortcut(
     private const string For = "for";
     private const string Max = "max";
     private const string Next = "next";
+    private const string Timeout = "timeout";
 
     private static readonly Dictionary<string, string> FaultsByMessage = new(StringComparer.Ordinal)
     {
@@ -209,13 +210,18 @@ internal sealed class FaultShortcut(
         var id = FaultIdOf(context);
         var line = $"fault add {id} {WriteTargets(context)}";
 
-        // The fault's own duration and that of its rule end together.
-        if (context.Arguments.Text(For) is { } time && HasOwnDuration(id))
+        if (context.Arguments.Text(Timeout) is { } timeout)
         {
+            line += $" parameters.{For}={ActionLexer.Quote(timeout)} then=failed";
+        }
+        else if (context.Arguments.Text(For) is { } time && HasOwnDuration(id))
+        {
+            // The fault's own duration and that of its rule end together.
             line += $" parameters.{For}={ActionLexer.Quote(time)}";
         }
 
-        foreach (var name in Info.Parameters.Select(parameter => parameter.Name).Except([Next]))
+        var names = Info.Parameters.Select(parameter => parameter.Name);
+        foreach (var name in names.Except([Next, Timeout]))
         {
             if (context.Arguments.Text(name) is { } value)
             {
@@ -248,8 +254,16 @@ internal sealed class FaultShortcut(
     [
         Create("tasks duplicate", "duplicate updates", TargetKind.Task, 'u', "update.duplicate",
             "Sends the task's updates more than once."),
-        Create("tasks stick", "stuck in staging", TargetKind.Task, 's', "task.stuck-staging",
-            "Keeps the task in TASK_STAGING."),
+        new(
+            new ActionInfo(
+                "tasks stick", "stuck in staging", "Keeps the task in TASK_STAGING: a slow pull.")
+            {
+                Targets = TargetKind.Task,
+                Key = 's',
+            },
+            "task.stuck-staging",
+            new ActionParameter(
+                Timeout, ParameterType.Duration, "time until the registration timeout fails it")),
         new(
             new ActionInfo(
                 "tasks drop",

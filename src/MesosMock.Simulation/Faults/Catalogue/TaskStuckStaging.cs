@@ -11,7 +11,7 @@ internal sealed class TaskStuckStaging : Fault, ITaskStageFault
         "for", "10m", "How long the task is stuck.");
 
     private static readonly TypedParameter<ThenKind> Then = Parameter.Choice(
-        "then", ThenKind.Running, "The state that follows.");
+        "then", ThenKind.Running, "The state that follows; give its time as parameters.for.");
 
     private readonly SelfPruningSet<ClusterTask> _stuck =
         new(task => task.Stage == TaskStage.Ended);
