@@ -11,9 +11,6 @@ public sealed class RealTaskTests
     private static readonly ExecutorInfo Custom =
         new() { ExecutorId = new("x"), Command = new() { Value = "executor" } };
 
-    private static readonly ContainerInfo Docker =
-        new() { Type = ContainerInfoType.Docker, Docker = new() { Image = "nginx" } };
-
     private readonly KeptJournal _journal = new();
     private TestCluster _cluster = null!; // each test calls Start
     private TestFramework _framework = null!; // the same
@@ -137,21 +134,6 @@ public sealed class RealTaskTests
         Assert.Equal(1, Starts);
         Assert.Equal(
             "Failed to launch container: MesosMock runs at most 1 processes at once", Last.Message);
-    }
-
-    [Theory]
-    [InlineData(false, "simulated", "Starting Running Finished")]
-    [InlineData(true, "refused", "Failed")]
-    public void A_task_with_an_image_is_simulated_or_refused_and_the_user_is_told(
-        bool isRefused, string word, string states)
-    {
-        Start(new() { RefusesContainers = isRefused });
-
-        Launch("t", task => task with { Container = Docker });
-        _cluster.Advance(seconds: 20);
-
-        Assert.Equal((0, states), (Starts, States));
-        Assert.Contains($"such as t, are {word}", Assert.Single(_cluster.Warnings));
     }
 
     [Fact]
@@ -379,6 +361,20 @@ public sealed class RealTaskTests
         Send(StatusOf(TaskState.Finished));
 
         Assert.Equal("Running Failed Finished", States);
+    }
+
+    [Theory]
+    [InlineData(0, "Running Failed")]
+    [InlineData(1, "Running Failed Finished")]
+    public void A_second_end_is_dropped_if_it_follows_the_first_at_once(int seconds, string states)
+    {
+        RunExecutor();
+        Send(StatusOf(TaskState.Failed));
+        _cluster.Advance(seconds);
+
+        Send(StatusOf(TaskState.Finished));
+
+        Assert.Equal(states, States);
     }
 
     [Fact]

@@ -20,6 +20,13 @@ internal sealed class ExecutorConnection(
     /// <summary>The year 5138. Later timestamps cannot be shown as times.</summary>
     private const double TimestampMax = 1e11;
 
+    /// <summary>
+    /// An agent drops a second end of a task until the first is acknowledged
+    /// (Executor::updateTaskState). Its containerizer and disk make that take longer than here.
+    /// </summary>
+    private static readonly TimeSpan AcknowledgementTimeMin = TimeSpan.FromMilliseconds(250);
+
+    private readonly HashSet<TaskId> _justEnded = [];
     private readonly LinkedDictionary<TaskId, GivenTask> _tasks = new();
     private readonly HashSet<Bytes> _uuids = [];
     private readonly Queue<Bytes> _uuidOrder = new();
@@ -316,7 +323,8 @@ internal sealed class ExecutorConnection(
             return true;
         }
 
-        return Agent.Tasks.Contains((executor.Framework.Id, status.TaskId));
+        var isSecondEnd = status.State.IsTerminal() && _justEnded.Contains(status.TaskId);
+        return isSecondEnd || Agent.Tasks.Contains((executor.Framework.Id, status.TaskId));
     }
 
     /// <summary>
@@ -449,6 +457,11 @@ internal sealed class ExecutorConnection(
     private void Remove(GivenTask given)
     {
         _tasks.Remove(given.Task.Id);
+        if (given.HasEnded && _justEnded.Add(given.Task.Id))
+        {
+            real.Host.SetRealTimer(new EndForgotten(this, given.Task.Id), AcknowledgementTimeMin);
+        }
+
         if (given is { IsSent: true, HasEnded: false }
             && !given.Updates.Any(status => status.State.IsTerminal()))
         {
@@ -523,6 +536,11 @@ internal sealed class ExecutorConnection(
     private sealed class RegistrationTimeout(ExecutorConnection connection) : Timer
     {
         public override void Fire(Simulator simulator) => connection.OnRegistrationTimeout();
+    }
+
+    private sealed class EndForgotten(ExecutorConnection connection, TaskId task) : Timer
+    {
+        public override void Fire(Simulator simulator) => connection._justEnded.Remove(task);
     }
 
     private sealed class LastGrace(ExecutorConnection connection, RealProcess process) : Timer

@@ -2,8 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>Tasks that name an image, with <c>--ignore-images</c>.</summary>
-public sealed class IgnoredImageTests
+/// <summary>Tasks that name an image, without and with <c>--ignore-images</c>.</summary>
+public sealed class ImageTaskTests
 {
     private static readonly ContainerInfo Docker = new()
     {
@@ -15,7 +15,7 @@ public sealed class IgnoredImageTests
     [Fact]
     public void A_command_runs_with_the_arguments_of_Docker_and_without_mounts()
     {
-        var cluster = Launch(new() { Shell = false, Value = "echo", Arguments = ["a"] });
+        var cluster = Launch(new() { Shell = false, Value = "echo", Arguments = ["a"] }).Cluster;
 
         var start = Assert.Single(cluster.Effects.OfType<Effect.StartProcess>());
         Assert.Equal(["echo", "a"], start.Program.Arguments);
@@ -26,23 +26,38 @@ public sealed class IgnoredImageTests
     [Fact]
     public void A_task_that_relies_on_the_entrypoint_is_simulated()
     {
-        var cluster = Launch(new() { Shell = false });
+        var cluster = Launch(new() { Shell = false }).Cluster;
 
         Assert.Empty(cluster.Effects.OfType<Effect.StartProcess>());
         Assert.Contains("only their image knows", Assert.Single(cluster.Warnings));
     }
 
-    private static TestCluster Launch(CommandInfo command)
+    [Theory]
+    [InlineData(false, "simulated", "Starting Running Finished")]
+    [InlineData(true, "refused", "Failed")]
+    public void Without_the_flag_a_task_is_simulated_or_refused_and_the_user_is_told(
+        bool isRefused, string word, string states)
+    {
+        var story = Launch(new() { Value = "true" }, ignoresImages: false, isRefused).Advance(1000);
+
+        Assert.Empty(story.Cluster.Effects.OfType<Effect.StartProcess>());
+        Assert.Equal(states, string.Join(' ', story.States));
+        Assert.Contains($", are {word}", Assert.Single(story.Cluster.Warnings));
+    }
+
+    private static TaskStory Launch(
+        CommandInfo command, bool ignoresImages = true, bool isRefused = false)
     {
         var options = TaskStory.Options() with
         {
             RunsTasks = true,
-            IgnoresImages = true,
+            IgnoresImages = ignoresImages,
+            RealTasks = new() { RefusesContainers = isRefused },
             AgentPort = 5051,
             WorkDirectory = "/sandboxes",
         };
         var story = new TaskStory([], options: options)
             .Launch(task => task with { Container = Docker, Command = command });
-        return story.Advance(1).Cluster;
+        return story.Advance(1);
     }
 }
