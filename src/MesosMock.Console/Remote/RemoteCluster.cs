@@ -11,7 +11,9 @@ internal sealed class RemoteCluster : IClusterConsole, ITaskOutputs, IAsyncDispo
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan PauseMin = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(16);
+
+    // A suite may start a master for each test, which then lives for a few seconds.
+    private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(2);
 
     // An action may advance simulated time by a large amount.
     private static readonly TimeSpan ActionTimeout = TimeSpan.FromMinutes(2);

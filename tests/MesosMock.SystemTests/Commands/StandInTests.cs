@@ -123,6 +123,16 @@ public sealed class StandInTests : IAsyncLifetime, IDisposable
     }
 
     [FactWith("bash", "setsid")]
+    public async Task An_agent_reaches_a_master_whose_configuration_has_TLS()
+    {
+        File.WriteAllText(_folder.PathOf("tls.toml"), "[tls]\nenabled = true\n");
+        await WriteAsync("--config", _folder.PathOf("tls.toml"));
+        await StartMasterAsync();
+
+        Assert.EndsWith("-S0", await StartAgent().LineWithAsync("Registered"));
+    }
+
+    [FactWith("bash", "setsid")]
     public async Task The_files_of_a_real_Mesos_are_kept()
     {
         await WriteAsync();

@@ -20,7 +20,7 @@ internal sealed class AgentStandIn(string name, AgentStartFlags flags, TextWrite
     private readonly AgentWorkDirectory? _directory =
         flags.WorkDirectory is { } root ? new(root) : null;
 
-    private string? _lastLine;
+    private readonly HashSet<string> _linesSinceRegistration = [];
 
     public static async Task<int> RunAsync(StandIn standIn, TextWriter log)
     {
@@ -114,6 +114,12 @@ internal sealed class AgentStandIn(string name, AgentStartFlags flags, TextWrite
         }
         catch (HttpRequestException error)
         {
+            if (error is AccessException)
+            {
+                // The master's configuration file may turn TLS on, of which a suite knows nothing.
+                flags.TriesTls = !flags.TriesTls;
+            }
+
             // Suites start both programs at once.
             Log($"Waiting for the master at {master.Authority}: {error.Message}");
             return null;
@@ -140,9 +146,11 @@ internal sealed class AgentStandIn(string name, AgentStartFlags flags, TextWrite
 
             if (id != knownId)
             {
-                // Suites wait for these lines of src/slave/slave.cpp.
                 knownId = id;
                 _directory?.Save(id);
+                _linesSinceRegistration.Clear();
+
+                // Suites wait for these lines of src/slave/slave.cpp.
                 Log(id == savedId
                     ? $"Re-registered with master master@{master.Authority}"
                     : $"Registered with master master@{master.Authority}; given agent ID {id}");
@@ -166,12 +174,11 @@ internal sealed class AgentStandIn(string name, AgentStartFlags flags, TextWrite
         return ExitCodes.Good;
     }
 
-    /// <summary>Leaves out a line that only repeats the last one.</summary>
+    /// <summary>Leaves out the lines that each new attempt would repeat.</summary>
     private void Log(string line)
     {
-        if (line != _lastLine)
+        if (_linesSinceRegistration.Add(line))
         {
-            _lastLine = line;
             log.WriteLine(SafeText.Of($"{name}: {line}"));
         }
     }

@@ -16,7 +16,7 @@ internal sealed class AgentStartFlags
 
     private readonly Dictionary<string, string> _values = [];
     private readonly ZooKeeperUrl? _zooKeeper;
-    private readonly Uri? _master;
+    private readonly string _master;
 
     /// <exception cref="IOException">A file or the work directory cannot be used.</exception>
     public AgentStartFlags(IReadOnlyList<SavedFlag> flags)
@@ -34,13 +34,10 @@ internal sealed class AgentStartFlags
         Problems.AddRange(AgentFlagsReader.Read(ForMaster).Problems);
         Problems.AddRange(Access.FindProblems());
 
-        var master = ValueOf("master") ?? "";
-        if (!ZooKeeperUrl.TryParse(master, out _zooKeeper, out _))
-        {
-            _master = master.Contains(':') ? MockAddress.Read(master, Access) : null;
-        }
-
-        if (_zooKeeper is null && _master is null)
+        _master = ValueOf("master") ?? "";
+        var isZooKeeper = ZooKeeperUrl.TryParse(_master, out _zooKeeper, out _);
+        var isAddress = _master.Contains(':') && MockAddress.Read(_master, Access) is not null;
+        if (!isZooKeeper && !isAddress)
         {
             Problems.Add(
                 "--master: is missing or invalid; allowed: HOST:PORT, zk://HOST:PORT/PATH");
@@ -57,8 +54,11 @@ internal sealed class AgentStartFlags
     /// <summary>Null without the flag: each start then gives a new agent.</summary>
     public string? WorkDirectory { get; }
 
+    /// <summary>Whether the next attempt uses TLS although no variable asks for it.</summary>
+    public bool TriesTls { get; set; }
+
     /// <summary>Like an agent by default, it does not verify the master's certificate.</summary>
-    public ClientAccess Access => ValueOf($"{Tls}ENABLED") is "true" or "1"
+    public ClientAccess Access => TriesTls || ValueOf($"{Tls}ENABLED") is "true" or "1"
         ? new()
         {
             Insecure = true,
@@ -88,7 +88,7 @@ internal sealed class AgentStartFlags
     {
         if (_zooKeeper is null)
         {
-            return _master;
+            return MockAddress.Read(_master, Access);
         }
 
         var leader = await LeaderDetector.FindAsync(_zooKeeper, cancellationToken);
