@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.Logging;
@@ -18,32 +19,26 @@ internal static class KestrelFactory
     // then closes idle connections at its next heartbeat.
     private static readonly TimeSpan Forever = TimeSpan.FromDays(365);
 
-    public static KestrelServer Create(
-        MasterServerOptions options, Socket socket, TlsServer? tls, ILoggerFactory loggers)
+    public static PortListener CreateListener(
+        MasterServerOptions options, Socket socket, ILoggerFactory loggers)
     {
-        var transport = new SocketTransportOptions
+        var transport = new SocketConnectionFactoryOptions
         {
             // The limit for a slow stream; see EventStream.
             MaxWriteBufferSize = options.StreamBacklogBytesMax,
-            CreateBoundListenSocket = _ => socket,
 
             // No handler blocks its thread, and long work starts in the thread pool.
             UnsafePreferInlineScheduling = true,
         };
-        return new KestrelServer(
-            Options.Create(CreateOptions(options, (IPEndPoint)socket.LocalEndPoint!, tls)),
-            new SocketTransportFactory(Options.Create(transport), loggers),
-            loggers);
+        var logger = loggers.CreateLogger("Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets");
+        return new PortListener(socket, new SocketConnectionContextFactory(transport, logger));
     }
 
-    /// <summary>Creates the web server of all agents.</summary>
-    public static KestrelServer CreateForAgents(
-        MasterServerOptions options,
-        AgentListeners listeners,
-        TlsServer? tls,
-        ILoggerFactory loggers) => new(
-            Options.Create(CreateOptions(options, (IPEndPoint)listeners.EndPoint, tls)),
-            listeners,
+    public static KestrelServer Create<TListener>(
+        MasterServerOptions options, TListener listener, TlsServer? tls, ILoggerFactory loggers)
+        where TListener : IConnectionListenerFactory, IConnectionListener => new(
+            Options.Create(CreateOptions(options, (IPEndPoint)listener.EndPoint, tls)),
+            listener,
             loggers);
 
     private static KestrelServerOptions CreateOptions(

@@ -150,7 +150,7 @@ public sealed class MasterServer : IAsyncDisposable
             var own = services.OfMaster(index + 1, endPoints[index].Port);
             var gate = new MasterGate(own);
             var application = new MasterApplication(EndpointTable.Create(own), own.Pages, gate);
-            await web.StartAsync(socket, application).ConfigureAwait(false);
+            await web.StartMasterAsync(socket, application).ConfigureAwait(false);
         }
 
         // From here on the server owns what was opened, and a failed start disposes the server.
@@ -254,7 +254,7 @@ public sealed class MasterServer : IAsyncDisposable
 
     private static Socket[] BindMasters(MasterServerOptions options, StartupResources opened)
     {
-        var first = opened.Add(Bind(options.Address, options.Port));
+        var first = opened.Add(PortListener.Bind(options.Address, options.Port));
         List<Socket> sockets = [first];
         foreach (var port in options.Cluster.FollowerPorts)
         {
@@ -350,6 +350,7 @@ public sealed class MasterServer : IAsyncDisposable
     private void OnMastersChanged(IReadOnlyList<MasterStatus> masters, HttpFaults faults)
     {
         _web.Tls?.Certificates.Flaw = faults.Certificates.LastOrDefault();
+        _web.SetMastersRefusing(faults.PortOutages > 0);
         _relay?.SetAway(faults.ZooKeeperOutages > 0);
         if (_zooKeeper is not null)
         {
@@ -402,33 +403,12 @@ public sealed class MasterServer : IAsyncDisposable
     {
         try
         {
-            return Bind(endPoint.Address, endPoint.Port);
+            return PortListener.Bind(endPoint.Address, endPoint.Port);
         }
         catch (SocketException error)
         {
             throw new IOException(
                 $"{who} cannot listen on {endPoint}: {error.Message}; see {setting}", error);
-        }
-    }
-
-    // Bound here and not by Kestrel, since the cluster must know the port first.
-    private static Socket Bind(IPAddress address, int port)
-    {
-        var socket = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
-        try
-        {
-            if (address.Equals(IPAddress.IPv6Any))
-            {
-                socket.DualMode = true;
-            }
-
-            socket.Bind(new IPEndPoint(address, port));
-            return socket;
-        }
-        catch (SocketException)
-        {
-            socket.Dispose();
-            throw;
         }
     }
 }

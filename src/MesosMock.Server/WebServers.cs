@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.Logging;
 
@@ -13,6 +14,7 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
     private static readonly TimeSpan StopPause = TimeSpan.FromMilliseconds(50);
 
     private readonly List<KestrelServer> _servers = [];
+    private readonly List<PortListener> _masters = [];
 
     /// <summary>The TLS layer of all web servers; null without TLS.</summary>
     public TlsServer? Tls { get; } = services.Options.Tls.IsEnabled
@@ -21,12 +23,22 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
 
     /// <summary>Starts a web server that listens at a bound socket.</summary>
     public Task StartAsync(Socket socket, MasterApplication application) =>
-        StartAsync(KestrelFactory.Create(services.Options, socket, Tls, loggers), application);
+        ServeAsync(KestrelFactory.CreateListener(services.Options, socket, loggers), application);
+
+    /// <summary>Starts a web server whose port a fault can close.</summary>
+    public Task StartMasterAsync(Socket socket, MasterApplication application)
+    {
+        var listener = KestrelFactory.CreateListener(services.Options, socket, loggers);
+        _masters.Add(listener);
+        return ServeAsync(listener, application);
+    }
 
     /// <summary>Starts the web server that all agents share.</summary>
     public Task StartAsync(AgentListeners agents, MasterApplication application) =>
-        StartAsync(
-            KestrelFactory.CreateForAgents(services.Options, agents, Tls, loggers), application);
+        ServeAsync(agents, application);
+
+    public void SetMastersRefusing(bool isRefusing) =>
+        _masters.ForEach(listener => listener.SetRefusing(isRefusing));
 
     /// <summary>Closes all connections.</summary>
     public async Task StopAsync()
@@ -44,8 +56,10 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
 
     public void Dispose() => _servers.ForEach(server => server.Dispose());
 
-    private Task StartAsync(KestrelServer server, MasterApplication application)
+    private Task ServeAsync<TListener>(TListener listener, MasterApplication application)
+        where TListener : IConnectionListenerFactory, IConnectionListener
     {
+        var server = KestrelFactory.Create(services.Options, listener, Tls, loggers);
         _servers.Add(server);
         return server.StartAsync(application, CancellationToken.None);
     }

@@ -23,7 +23,8 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
         var self = services.OwnStatus;
         var faults = services.Loop.Masters.Faults;
         var path = endpoint.Row.Path;
-        if (self.State == MasterState.Down && !IsMockPath(path))
+        var isAway = self.State == MasterState.Down || faults.PortOutages > 0;
+        if (isAway && !IsMockPath(path))
         {
             // Differs from Mesos, whose port is closed: the control API is at this port, too.
             context.Abort();

@@ -94,7 +94,8 @@ internal sealed class LeaderElection(Simulator simulator)
     {
         var hasBadCertificate = HttpFaults.Certificates is not [];
         var hasRedirectLoop = HttpFaults.Redirects is [.., { Location: BadLocation.Loop }];
-        if (Group.OutagesOfElection > 0 || hasBadCertificate || hasRedirectLoop)
+        var hasOutage = Group.OutagesOfElection > 0 || HttpFaults.PortOutages > 0;
+        if (hasOutage || hasBadCertificate || hasRedirectLoop)
         {
             return true;
         }

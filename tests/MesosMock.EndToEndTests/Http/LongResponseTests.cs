@@ -20,7 +20,8 @@ public sealed class LongResponseTests : IAsyncLifetime, IDisposable
     public LongResponseTests()
     {
         _socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        _server = KestrelFactory.Create(new(), _socket, null, NullLoggerFactory.Instance);
+        var listener = KestrelFactory.CreateListener(new(), _socket, NullLoggerFactory.Instance);
+        _server = KestrelFactory.Create(new(), listener, null, NullLoggerFactory.Instance);
     }
 
     public Task InitializeAsync() => _server.StartAsync(_response, default);

@@ -30,7 +30,9 @@ public sealed class CertificateFlawTests
         using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, default);
         socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
         var port = ((IPEndPoint)socket.LocalEndPoint!).Port;
-        using var server = KestrelFactory.Create(options, socket, tls, NullLoggerFactory.Instance);
+        var listener = KestrelFactory.CreateListener(options, socket, NullLoggerFactory.Instance);
+        using var server =
+            KestrelFactory.Create(options, listener, tls, NullLoggerFactory.Instance);
         await server.StartAsync(new EmptyAnswers(), CancellationToken.None);
         using var open = new RawConnection(port);
         await open.StartTlsAsync(TlsMaster.Trusting(authority, "localhost"));

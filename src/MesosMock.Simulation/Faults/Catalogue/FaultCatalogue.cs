@@ -30,6 +30,7 @@ public static class FaultCatalogue
             Define<OfferHoardPressure>(),
             Define<UpdateRareStates>(),
             Define<ConnReset>(),
+            Define<ConnRefused>(),
             Define<ConnOneWay>(),
             Define<UpdateSparse>(),
             Define<WireFragment>(),

@@ -23,6 +23,9 @@ public sealed record HttpFaults
 
     /// <summary>How many faults keep frameworks from ZooKeeper.</summary>
     internal int ZooKeeperOutages { get; init; }
+
+    /// <summary>How many faults keep the ports of the masters closed.</summary>
+    internal int PortOutages { get; init; }
 }
 
 /// <summary>A redirect that no master should give.</summary>

@@ -19,6 +19,8 @@ internal abstract class MasterFault : Fault, IActiveFault
         set => Simulator.Masters.HttpFaults = value;
     }
 
+    protected virtual TypedParameter<DurationDistribution?> Duration => DurationParameter;
+
     protected virtual bool CanBegin => true;
 
     private bool MeetsRequirements =>
@@ -32,7 +34,7 @@ internal abstract class MasterFault : Fault, IActiveFault
     {
         _undo = Begin(target);
         Simulator.Masters.Show();
-        After(DrawOrNever(DurationParameter, target), End);
+        After(DrawOrNever(Duration, target), End);
     }
 
     protected static string? NeedsFollowers(ClusterOptions options) =>

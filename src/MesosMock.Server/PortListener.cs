@@ -1,0 +1,157 @@
+using System.Net;
+using System.Net.Sockets;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
+
+namespace MesosMock.Server;
+
+/// <summary>The port of a web server. Unlike Kestrel's own listener, it can refuse connections for
+/// a while, and keep the open ones.</summary>
+/// <param name="bound">A socket from <see cref="Bind"/>, which it owns.</param>
+/// <param name="connections">Wraps accepted sockets; it owns that, too.</param>
+internal sealed class PortListener(Socket bound, SocketConnectionContextFactory connections)
+    : IConnectionListenerFactory, IConnectionListener
+{
+    // As in Kestrel.
+    private const int Backlog = 512;
+
+    private static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(20);
+
+    private readonly Lock _lock = new();
+    private readonly IPEndPoint _endPoint = (IPEndPoint)bound.LocalEndPoint!; // it is bound
+    private Socket? _socket = bound;
+    private bool _isListening;
+    private bool _isRefusing;
+    private volatile bool _isUnbound;
+
+    public EndPoint EndPoint => _endPoint;
+
+    /// <summary>Takes a port without listening, since the cluster must know the port first.
+    /// </summary>
+    public static Socket Bind(IPAddress address, int port)
+    {
+        var socket = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+        try
+        {
+            if (address.Equals(IPAddress.IPv6Any))
+            {
+                socket.DualMode = true;
+            }
+
+            socket.Bind(new IPEndPoint(address, port));
+            return socket;
+        }
+        catch (SocketException)
+        {
+            socket.Dispose();
+            throw;
+        }
+    }
+
+    public void SetRefusing(bool isRefusing)
+    {
+        lock (_lock)
+        {
+            _isRefusing = isRefusing;
+            if (isRefusing && _isListening)
+            {
+                Close();
+            }
+
+            TryListen();
+        }
+    }
+
+    public ValueTask<IConnectionListener> BindAsync(
+        EndPoint endpoint, CancellationToken cancellationToken = default)
+    {
+        Listen();
+        return ValueTask.FromResult<IConnectionListener>(this);
+    }
+
+    public async ValueTask<ConnectionContext?> AcceptAsync(
+        CancellationToken cancellationToken = default)
+    {
+        while (!_isUnbound)
+        {
+            if (TryListen() is not { } listener)
+            {
+                await Task.Delay(RetryPause, cancellationToken).ConfigureAwait(false);
+                continue;
+            }
+
+            try
+            {
+                var socket = await listener.AcceptAsync(cancellationToken).ConfigureAwait(false);
+                socket.NoDelay = true;
+                return connections.Create(socket);
+            }
+            catch (Exception error) when (error is SocketException or ObjectDisposedException)
+            {
+                // The client is gone already, or the port was closed.
+            }
+        }
+
+        return null;
+    }
+
+    public ValueTask UnbindAsync(CancellationToken cancellationToken = default)
+    {
+        lock (_lock)
+        {
+            _isUnbound = true;
+            Close();
+        }
+
+        return default;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await UnbindAsync().ConfigureAwait(false);
+        connections.Dispose();
+    }
+
+    /// <returns>The socket if it listens; else null.</returns>
+    private Socket? TryListen()
+    {
+        try
+        {
+            return Listen();
+        }
+        catch (SocketException)
+        {
+            // A child process that is starting may still hold the old socket. The loop tries again.
+            return null;
+        }
+    }
+
+    /// <summary>While it refuses, a socket that is only bound keeps the port from other programs.
+    /// Not on macOS, which would drop connections to it instead of refusing them.</summary>
+    private Socket? Listen()
+    {
+        lock (_lock)
+        {
+            if (_isUnbound || (_isRefusing && OperatingSystem.IsMacOS()))
+            {
+                return null;
+            }
+
+            _socket ??= Bind(_endPoint.Address, _endPoint.Port);
+            if (!_isRefusing && !_isListening)
+            {
+                _socket.Listen(Backlog);
+                _isListening = true;
+            }
+
+            return _isListening ? _socket : null;
+        }
+    }
+
+    private void Close()
+    {
+        _isListening = false;
+        _socket?.Dispose();
+        _socket = null;
+    }
+}

@@ -1,0 +1,36 @@
+namespace MesosMock.Simulation.Faults;
+
+internal sealed class ConnRefused : MasterFault
+{
+    // It ends by itself, since it may lock out the client that would heal it.
+    private static readonly TypedParameter<DurationDistribution?> Lasts =
+        Parameter.DurationOrNever("lasts", "5s", "Time until the ports open again.");
+
+    public override FaultDefinition Definition => new()
+    {
+        Id = "conn.refused",
+        Rank = 75,
+        Title = "Connections are refused",
+        Target = FaultTargetKind.Master,
+        Does = "The ports of all masters refuse new connections, and a request on an old one gets "
+            + "a reset. Open streams stay open. New connections of ctl are refused, too, so give "
+            + "the control API a port of its own if time is paused.",
+        Must = "Retry with backoff. A call whose connection was refused was not carried out.",
+        Heals = FaultCatalogue.OnlyStops,
+        Evidence = ["docs/scheduler-http-api.md, Disconnections"],
+        Parameters = [Lasts],
+    };
+
+    protected override TypedParameter<DurationDistribution?> Duration => Lasts;
+
+    public override Blocks BlocksNow(Framework framework) =>
+        IsActing ? Blocks.All : Blocks.Nothing;
+
+    protected override Action Begin(in FaultSubject target)
+    {
+        HttpFaults = HttpFaults with { PortOutages = HttpFaults.PortOutages + 1 };
+        return Undo;
+
+        void Undo() => HttpFaults = HttpFaults with { PortOutages = HttpFaults.PortOutages - 1 };
+    }
+}
