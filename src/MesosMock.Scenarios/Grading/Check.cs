@@ -16,6 +16,9 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
 
     public Needs Needs { get; init; } = Needs.Tasks;
 
+    /// <summary>Whether its cluster must have several masters.</summary>
+    public bool NeedsFollowers { get; init; }
+
     /// <summary>Whether it begins with the framework's start, and not when that is steady.
     /// </summary>
     public bool IsFromStart => Needs == Needs.Start;
@@ -67,7 +70,12 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
     public bool CausesBackoff { get; init; }
 
     /// <summary>Roughly how long it takes with a correct framework, with its start.</summary>
-    public TimeSpan Estimate => Overhead + Durations.Max(Lasts, Grace);
+    public TimeSpan Estimate =>
+        Steps.Aggregate(Overhead + RecoveryEstimate, (sum, step) => sum + step.Estimate);
+
+    /// <summary>Roughly how long a correct framework takes to recover after the last step.
+    /// </summary>
+    public TimeSpan RecoveryEstimate => Durations.Max(Lasts, Grace);
 }
 
 internal enum Profile
@@ -125,6 +133,9 @@ internal sealed record CheckStep(string Text, Damage Damage = Damage.Wrong)
     /// <summary>Its <c>because</c>, if that has <see cref="CountPlaceholder"/>; else null. It must
     /// have no other variable.</summary>
     public string? BecauseWithCount { get; init; }
+
+    /// <summary>Roughly how long it takes. Only steps from a file have this.</summary>
+    public TimeSpan Estimate { get; init; }
 
     /// <summary>Whether its verb is <c>crash</c>. Only steps from a file have this.</summary>
     public bool IsCrash { get; init; }

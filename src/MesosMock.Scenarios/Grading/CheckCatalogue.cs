@@ -7,9 +7,9 @@ internal static class CheckCatalogue
     private static readonly string[] Files =
     [
         "peace", "stream-closed", "stream-flaps", "stream-silent", "stream-one-way",
-        "master-failover", "master-learns", "master-refuses", "scheduler-restart", "agent-returns",
-        "agent-dies", "agent-gone", "agent-restarts", "agent-new-id", "agent-drained",
-        "agent-maintenance",
+        "master-failover", "master-learns", "master-refuses", "master-down", "master-redirects",
+        "scheduler-restart", "agent-returns", "agent-dies", "agent-gone", "agent-restarts",
+        "agent-new-id", "agent-drained", "agent-maintenance",
         "agent-black-hole", "half-the-agents", "task-failed", "task-lost", "task-rare-ends",
         "crash-loop", "launch-lost", "kill-lost", "update-twice", "update-lost", "update-sparse",
         "update-late", "update-storm", "unknown-event", "split-records", "offer-rescinded",
@@ -19,17 +19,33 @@ internal static class CheckCatalogue
         "pending-acknowledge", "pending-duplicate", "pending-backoff", "pending-loss",
         "pending-return", "pending-kill", "pending-killing", "pending-agents", "pending-two",
         "pending-all", "pending-same-agent", "pending-replacement", "pending-flap", "pending-cut",
-        "pending-gone", "refused-call", "refused-kill", "twice",
+        "pending-gone", "refused-call", "refused-kill", "refused-connection", "twice",
         "down-task-failed", "down-new-task", "down-agent-gone", "down-agent-returns",
         "down-task-returns", "down-failover", "down-refused", "down-paused", "down-paused-agent",
         "away-handshake", "away-mute", "away-task-failed", "away-task-returns", "away-agent-gone",
-        "away-agent-missing", "away-reconcile",
+        "away-agent-missing", "away-reconcile", "away-record",
 
         // After these the framework may be gone.
         "down-new-id", "takeover", "id-removed",
     ];
 
     public static IReadOnlyList<Check> All { get; } = [.. Files.SelectMany(CheckReader.Read)];
+
+    /// <summary>Checks that run only when they are chosen by id, each with the one that profiles
+    /// run in its place. Both have the same situation, and fail the same test frameworks.</summary>
+    public static IReadOnlyDictionary<string, string> MergedInto { get; } =
+        new Dictionary<string, string>
+        {
+            ["crash-starting"] = "crash-running",
+            ["pending-staging-reconnect"] = "pending-staging-failover",
+            ["pending-update-reconnect"] = "pending-update-failover",
+            ["pending-duplicate-reconnect"] = "pending-duplicate-failover",
+            ["pending-loss-reconnect"] = "pending-loss-failover",
+            ["pending-return-reconnect"] = "pending-return-failover",
+            ["pending-killing-reconnect"] = "pending-killing-failover",
+        };
+
+    private static Dictionary<string, Check> ById { get; } = All.ToDictionary(check => check.Id);
 
     /// <summary>It always runs first. Its findings are not held against other checks.</summary>
     public static Check Baseline { get; } = Find("peace");
@@ -40,5 +56,9 @@ internal static class CheckCatalogue
     /// <summary>It shows whether a framework survives a crash at all.</summary>
     public static Check Restart { get; } = Find("scheduler-restart");
 
-    public static Check Find(string id) => All.Single(check => check.Id == id);
+    /// <summary>The checks that a profile runs.</summary>
+    public static IEnumerable<Check> Of(Profile profile) =>
+        All.Where(check => check.Profile <= profile && !MergedInto.ContainsKey(check.Id));
+
+    public static Check Find(string id) => ById[id];
 }

@@ -5,6 +5,7 @@ namespace MesosMock.Scenarios.Grading;
 /// <see cref="Check"/>, and the steps of a scenario. A step may also have <c>damage</c> and
 /// <c>only_for</c>. Each <c>[[variant]]</c> is a check of its own, whose <c>values</c> replace
 /// names in braces. A file with <c>interrupts</c> has a variant for each <c>{interruption}</c>.
+/// With <c>twice</c>, the steps are played again after the recovery.
 /// <see cref="CheckFile"/> adds the steps that wait for <c>steady</c>, and the values of variables
 /// such as <c>{patience}</c>.
 /// </summary>
@@ -94,6 +95,7 @@ internal static class CheckReader
         {
             BecauseWithCount = hasCount ? because : null,
             Fits = step.TryRead(OnlyForKey, OnlyFor, out var fits) ? fits : _ => true,
+            Estimate = EstimateOf(step),
             IsCrash = step.Find("crash") is not null,
             Actions = ReadActions(step.Find("do") ?? step.Find("trigger")),
         };
@@ -108,6 +110,14 @@ internal static class CheckReader
             var items = array.Items.Select(item => $"    {TextOf(item)},\n");
             return $"[\n{string.Concat(items)}  ]";
         }
+    }
+
+    private static TimeSpan EstimateOf(TableReader step)
+    {
+        var text = (step.Find("after") as TomlString)?.Value ?? "";
+        var pause = DurationText.TryParse(text, out TimeSpan after, out _) ? after : TimeSpan.Zero;
+        var awaitsSteady = step.Find("expect") is TomlString { Value: "steady" };
+        return awaitsSteady ? pause + Steadiness.CalmTime : pause;
     }
 
     /// <summary>Parses the lines on demand, since few are ever asked for.</summary>
@@ -134,6 +144,7 @@ internal static class CheckReader
             [.. root.Sections("step").Select(step => ReadStep(step, document))])
         {
             Needs = table.Read("needs", Needs.Tasks, EnumChoice<Needs>()),
+            NeedsFollowers = table.Read("needs_followers", false, OptionTypes.Boolean),
             Requires = table.Read("requires", [], Ids),
             Lasts = table.Read("lasts", TimeSpan.Zero, OptionTypes.Duration),
             Grace = table.Read("grace", TimeSpan.Zero, OptionTypes.Duration),
@@ -146,6 +157,11 @@ internal static class CheckReader
             CausesBackoff = table.Read("causes_backoff", false, OptionTypes.Boolean),
             PassSentence = table.Read("if_passed", null, OptionalText),
         };
+        if (table.Read("twice", false, OptionTypes.Boolean))
+        {
+            check = WithSecondTime(check);
+        }
+
         var situation = table.Read("interrupts", null, OptionalText);
         table.Finish();
         root.RefuseOthersThan(["check", "step", "variant"]);
@@ -156,6 +172,23 @@ internal static class CheckReader
         }
 
         return variants.Length == 0 ? [check] : variants;
+    }
+
+    /// <summary>Only a service gets a second time. A batch job is steady only at its end, and an
+    /// idle framework may have a new id by then.</summary>
+    private static Check WithSecondTime(Check check)
+    {
+        var recovery = new CheckStep(
+            $"after = '{DurationText.Format(check.Lasts)}', "
+                + "expect = 'steady', within = '{prompt}', late = '{patience}'")
+        {
+            Estimate = check.RecoveryEstimate + Steadiness.CalmTime,
+        };
+        var secondTime = check.Steps.Prepend(recovery).Select(step => step with
+        {
+            Fits = facts => facts.Kind == FrameworkKind.Service && step.Fits(facts),
+        });
+        return check with { Steps = [.. check.Steps, .. secondTime] };
     }
 
     private static IEnumerable<Check> VaryInterruption(Check check, string situation)

@@ -6,6 +6,8 @@ namespace MesosMock.Scenarios.Grading;
 /// </summary>
 internal static class GradeCluster
 {
+    public const string NoFollowers = "the check needs several masters: [master] count = 3";
+
     private const string Competitors = "emulation.resources.competitors";
 
     private static readonly TimeSpan JobTaskTime = TimeSpan.FromSeconds(3);
@@ -141,6 +143,13 @@ internal static class GradeCluster
                 [new() { Match = "task(*)", RunFor = DurationDistribution.Constant(JobTaskTime) }],
         },
     };
+
+    public static bool LacksFollowers(MasterServerOptions server, Check check) =>
+        check.NeedsFollowers && server.Cluster.FollowerPorts.Count == 0;
+
+    /// <summary>The same mock with two more masters, on free ports.</summary>
+    public static MasterServerOptions WithFollowers(MasterServerOptions server) =>
+        server with { Cluster = server.Cluster with { FollowerPorts = [0, 0] } };
 
     /// <returns>The pattern that drops a key; null for a key that is kept.</returns>
     private static string? FindDropped(ConfigurationRow row) =>

@@ -41,4 +41,9 @@ internal sealed record GradePlan(MasterServerOptions Server, IReadOnlyList<Check
 
     /// <summary>Whether somebody else starts the framework.</summary>
     public bool IsByHand { get; init; }
+
+    /// <summary>The same plan with the cluster that a check needs.</summary>
+    public GradePlan For(Check check) => GradeCluster.LacksFollowers(Server, check)
+        ? this with { Server = GradeCluster.WithFollowers(Server) }
+        : this;
 }

@@ -18,7 +18,9 @@ internal static class GradeText
     public static IEnumerable<string> List(IEnumerable<Check> checks) => checks.SelectMany(check =>
         Wrap(
             $"{check.Id.PadRight(IdWidth)}{TextTypes.WordOf(check.Profile),-9}",
-            check.Description));
+            CheckCatalogue.MergedInto.TryGetValue(check.Id, out var other)
+                ? $"{check.Description} The profile runs {other} in its place."
+                : check.Description));
 
     /// <summary>The line of a check as soon as it has a verdict.</summary>
     public static IEnumerable<string> Progress(CheckResult result) =>

@@ -184,6 +184,12 @@ internal sealed class Grader(
             return Task.FromResult(Report(new CheckResult(check, Verdict.NotApplicable, lack)));
         }
 
+        if (player is not FreshPlayer && GradeCluster.LacksFollowers(plan.Server, check))
+        {
+            var result = new CheckResult(check, Verdict.NotApplicable, GradeCluster.NoFollowers);
+            return Task.FromResult(Report(result));
+        }
+
         var required = check.Requires.Select(CheckCatalogue.Find).ToList();
         if (check.Needs == Needs.Retry)
         {

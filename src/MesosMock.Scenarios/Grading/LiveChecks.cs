@@ -26,8 +26,13 @@ internal sealed record LiveChecks(
         check.Ending == Ending.Open && check != CheckCatalogue.Baseline;
 
     /// <summary>Why a check does not apply; null if it does.</summary>
-    public static string? FindObstacle(Check check, LiveFramework framework)
+    public string? FindObstacle(Check check, LiveFramework framework)
     {
+        if (GradeCluster.LacksFollowers(Options, check))
+        {
+            return GradeCluster.NoFollowers;
+        }
+
         if (NeedsProcess(check) && !framework.Facts.HasProcess)
         {
             return "it stops the framework's process; start that with mesosmock -- COMMAND";

@@ -125,7 +125,7 @@ internal sealed class LivePlay(
         }
 
         await _framework.RefreshAsync(Server);
-        if (LiveChecks.FindObstacle(check, _framework) is { } obstacle)
+        if (live.FindObstacle(check, _framework) is { } obstacle)
         {
             return new(check, Verdict.NotApplicable, obstacle);
         }

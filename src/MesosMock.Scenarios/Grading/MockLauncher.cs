@@ -20,7 +20,7 @@ internal sealed class MockLauncher(
 
     private int _zooKeeperNodes;
     private int _port;
-    private IReadOnlyList<int>? _followerPorts;
+    private int[] _followerPorts = [];
     private ScenarioRunner? _newestRunner;
 
     /// <inheritdoc cref="GradePlan.HasStatePerMock"/>
@@ -88,10 +88,12 @@ internal sealed class MockLauncher(
                 _port = options.Port;
             }
 
-            var cluster = options.Cluster with
+            var cluster = options.Cluster;
+            if (cluster.FollowerPorts.Count == _followerPorts.Length)
             {
-                FollowerPorts = _followerPorts ?? options.Cluster.FollowerPorts,
-            };
+                cluster = cluster with { FollowerPorts = _followerPorts };
+            }
+
             runner = await ScenarioRunner.StartAsync(
                 options with { Port = _port, Cluster = cluster }, own, time, cancellationToken);
         }

@@ -233,7 +233,7 @@ internal sealed class GradeOptions(string name)
         var skipped = MatchChecks(line, _skip, problems);
         var wanted = only.Count > 0
             ? CheckCatalogue.All.Where(only.Contains)
-            : CheckCatalogue.All.Where(check => check.Profile <= profile);
+            : CheckCatalogue.Of(profile);
         var checks = wanted.Except(skipped).ToArray();
         var arePatternsValid = problems.Count == problemsBefore;
         if (checks.Length == 0 && arePatternsValid)

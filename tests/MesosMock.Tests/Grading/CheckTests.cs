@@ -9,17 +9,19 @@ public sealed class CheckTests
     private static readonly Dictionary<Bug, string> OfServices = new()
     {
         [Bug.NeverResubscribes] = "stream-closed dead, stream-flaps dead, stream-silent dead, "
-            + "stream-one-way dead, master-failover dead, master-learns dead, id-removed dead",
+            + "stream-one-way dead, master-failover dead, master-learns dead, master-down dead, "
+            + "master-redirects dead, id-removed dead",
         [Bug.RelaunchesWhenSubscribed] = "stream-closed twice, stream-flaps twice, "
             + "stream-silent twice, stream-one-way twice, master-failover twice, "
-            + "master-learns twice, master-refuses twice, scheduler-restart twice",
+            + "master-learns twice, master-refuses twice, master-down twice, "
+            + "master-redirects twice, scheduler-restart twice",
         [Bug.HasNoFailoverTimeout] = "stream-closed lost, stream-flaps lost, stream-silent lost, "
             + "stream-one-way lost, master-refuses lost",
         [Bug.NeverReconciles] = "master-failover weak",
         [Bug.QuitsAtThirdBreak] = "stream-flaps dead",
         [Bug.IgnoresHeartbeats] = "stream-silent dead",
         [Bug.QuitsAtForbidden] = "stream-one-way dead",
-        [Bug.ReplacesWhatIsUnanswered] = "master-learns twice",
+        [Bug.ReplacesWhatIsUnanswered] = "master-learns twice, master-redirects wrong",
         [Bug.QuitsAtFifthRefusal] = "master-refuses dead",
         [Bug.ResubscribesWithoutPause] = "master-refuses weak",
         [Bug.ForgetsItsId] = "scheduler-restart lost",
@@ -125,7 +127,7 @@ public sealed class CheckTests
     {
         var grade = await RunAsync(new() { Name = name, TaskName = name }, Plain());
 
-        Assert.Equal(("", 37), (Problems(grade), grade.Count(Verdict.Pass)));
+        Assert.Equal(("", 39), (Problems(grade), grade.Count(Verdict.Pass)));
     }
 
     [Fact]
@@ -188,6 +190,18 @@ public sealed class CheckTests
             new CheckFile(check, FrameworkFacts.Typical, plan).Show().Split("\n\n")[0] + "\n");
 
         Golden.Verify("grade-show.txt", string.Concat(texts.Select(text => $"{text}\n")));
+    }
+
+    [Fact]
+    public void Full_runs_another_check_in_the_place_of_a_merged_one()
+    {
+        var full = Full().Checks;
+
+        foreach (var (merged, other) in CheckCatalogue.MergedInto)
+        {
+            Assert.DoesNotContain(CheckCatalogue.Find(merged), full);
+            Assert.Contains(CheckCatalogue.Find(other), full);
+        }
     }
 
     [Fact]

@@ -11,9 +11,12 @@ internal abstract class FlawedClient(
     protected const double Never = double.MaxValue;
 
     private readonly List<double> _breaks = [];
+    private readonly Queue<Call> _owedDeclines = [];
+    private readonly HashSet<int> _mishaps = [];
     private readonly bool _foundOpenLaunch = store.Saved.HasOpenLaunch;
     private bool _hasStream;
     private bool _isSubscribed;
+    private int _acceptedCalls;
     private int _refusals;
     private int _unhandled;
     private double _subscribeAt;
@@ -45,6 +48,7 @@ internal abstract class FlawedClient(
         else if (_hasStream && Now - _heardAt > 15 && !Has(Bug.IgnoresHeartbeats)
             && (_isSubscribed || !Has(Bug.HasNoHandshakeTimeout)))
         {
+            Meet(Mishap.Silence);
             if (Has(Bug.DropsIdAtSilence))
             {
                 // Its old stream stays open, as one does whose end is lost, too.
@@ -57,6 +61,11 @@ internal abstract class FlawedClient(
         }
         else if (_isSubscribed)
         {
+            while (!master.RefusesConnections && _owedDeclines.TryDequeue(out var decline))
+            {
+                Send(CallType.Decline, _ => decline);
+            }
+
             OnTick();
         }
     }
@@ -93,10 +102,17 @@ internal abstract class FlawedClient(
         _hasStream = false;
         _isSubscribed = false;
         _subscribeAt = Has(Bug.NeverResubscribes) ? Never : Now + 0.5;
+        _owedDeclines.Clear();
         _breaks.Add(Now);
         OnDisconnected();
         ExitIf(traits.NeedsSupervisor);
         ExitIf(Has(Bug.QuitsAtThirdBreak) && _breaks.Count(at => Now - at < 8) == 3);
+    }
+
+    public void DisconnectInsideRecord()
+    {
+        Disconnect();
+        Meet(Mishap.CutRecord);
     }
 
     protected abstract void OnTick();
@@ -134,14 +150,55 @@ internal abstract class FlawedClient(
     protected bool Send(CallType type, Func<Call, Call>? fill = null)
     {
         var call = new Call { Type = type, FrameworkId = Id };
-        var status = _isSubscribed ? master.Call(fill?.Invoke(call) ?? call) : 0;
+        call = fill?.Invoke(call) ?? call;
+        if (_isSubscribed && master.RefusesConnections)
+        {
+            if (type == CallType.Decline)
+            {
+                _owedDeclines.Enqueue(call);
+            }
+
+            Meet(Mishap.RefusedCall);
+            return false;
+        }
+
+        var status = _isSubscribed ? master.Call(call) : 0;
         if (status == 403)
         {
             ExitIf(Has(Bug.QuitsAtForbidden));
             Disconnect();
         }
 
+        _acceptedCalls += status == 202 ? 1 : 0;
         return status == 202;
+    }
+
+    /// <summary>Mishaps without an accepted call between them count as one.</summary>
+    private void Meet(Mishap mishap)
+    {
+        if (traits.DiesAt is { } death && death.Mishap == mishap)
+        {
+            _mishaps.Add(_acceptedCalls);
+            ExitIf(_mishaps.Count == death.Time);
+        }
+    }
+
+    /// <summary>It knows only the first master.</summary>
+    private bool TryReachLeader()
+    {
+        if (master.RefusesConnections)
+        {
+            Meet(Mishap.RefusedSubscribe);
+            return false;
+        }
+
+        var first = master.Cluster.Master.All[0];
+        if (first.Leader > first.Number)
+        {
+            Meet(Mishap.Redirect);
+        }
+
+        return first.Leader is not null && ExitCode is null;
     }
 
     private void Subscribe()
@@ -161,7 +218,7 @@ internal abstract class FlawedClient(
             Checkpoint = !Has(Bug.IgnoresLossByRestart),
         };
         _heardAt = Now;
-        _hasStream = master.Subscribe(new()
+        _hasStream = TryReachLeader() && master.Subscribe(new()
         {
             Type = CallType.Subscribe,
             FrameworkId = Id,

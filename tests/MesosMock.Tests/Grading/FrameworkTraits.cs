@@ -21,6 +21,9 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// <summary>Whether it exits when its stream ends.</summary>
     public bool NeedsSupervisor { get; init; }
 
+    /// <summary>What makes it exit, and at which occurrence; null for nothing.</summary>
+    public (Mishap Mishap, int Time)? DiesAt { get; init; }
+
     /// <summary>Whether it exits if another copy of it runs.</summary>
     public bool HasFixedPort { get; init; }
 
@@ -64,6 +67,16 @@ public enum Purpose
 
     /// <summary>Nobody ever asks it.</summary>
     Idle,
+}
+
+/// <summary>What every HTTP client meets.</summary>
+public enum Mishap
+{
+    Redirect,
+    RefusedSubscribe,
+    RefusedCall,
+    CutRecord,
+    Silence,
 }
 
 /// <summary>What the framework launches for a piece of work.</summary>

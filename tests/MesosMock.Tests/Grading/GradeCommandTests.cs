@@ -65,7 +65,10 @@ public sealed class GradeCommandTests
     }
 
     [Theory]
-    [InlineData("--list", 124)]
+    [InlineData("--list", 128)]
+    [InlineData("--list --profile full", 121)]
+    [InlineData("--list --profile full --skip crash-starting", 121)]
+    [InlineData("--list --only crash-starting", 1)]
     [InlineData("--list --profile quick", 11)]
     [InlineData("--list --only stream-* --skip *-way", 3)]
     public async Task The_list_has_the_checks_that_are_chosen(string line, int count)
@@ -81,6 +84,16 @@ public sealed class GradeCommandTests
         var answer = await InvokeAsync("--show task-lost --patience 40s");
 
         Assert.Contains("variables.prompt = '15s'\nvariables.patience = '45s'", answer.Output);
+    }
+
+    [Theory]
+    [InlineData("master-redirects", true)]
+    [InlineData("master-failover", false)]
+    public async Task A_check_is_shown_with_the_masters_that_it_needs(string id, bool hasThree)
+    {
+        var answer = await InvokeAsync($"--show {id}");
+
+        Assert.Equal(hasThree, answer.Output.Contains("\ncount = 3"));
     }
 
     private static Task<CommandLineAnswer> InvokeAsync(string line) =>

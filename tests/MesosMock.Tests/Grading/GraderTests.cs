@@ -6,11 +6,11 @@ namespace MesosMock.Tests.Grading;
 public sealed class GraderTests
 {
     [Theory]
-    [InlineData(Purpose.Service, 37, "a service: keeps 3 tasks running (work-0 ran again after")]
-    [InlineData(Purpose.Queue, 37, "a service: keeps 3 tasks running (its work did not end")]
-    [InlineData(Purpose.Batch, 35, "a batch job: finishes 6 tasks in 6.5 s and exits with 0")]
-    [InlineData(Purpose.OnDemand, 36, "a batch job: finishes 6 tasks in 6.8 s and stays")]
-    [InlineData(Purpose.Idle, 11, "idle: runs no task")]
+    [InlineData(Purpose.Service, 39, "a service: keeps 3 tasks running (work-0 ran again after")]
+    [InlineData(Purpose.Queue, 39, "a service: keeps 3 tasks running (its work did not end")]
+    [InlineData(Purpose.Batch, 37, "a batch job: finishes 6 tasks in 6.5 s and exits with 0")]
+    [InlineData(Purpose.OnDemand, 38, "a batch job: finishes 6 tasks in 6.8 s and stays")]
+    [InlineData(Purpose.Idle, 13, "idle: runs no task")]
     [Trait(Tier.Name, Tier.Verdicts)]
     public async Task Each_kind_is_told_apart_and_passes_all_that_applies(
         Purpose purpose, int passed, string expected)
@@ -128,7 +128,7 @@ public sealed class GraderTests
     {
         var grade = await RunAsync(new(Bug.HasNoFailoverTimeout, Purpose.Idle), Plain());
 
-        Assert.Equal(("", 11), (Problems(grade), grade.Count(Verdict.Pass)));
+        Assert.Equal(("", 13), (Problems(grade), grade.Count(Verdict.Pass)));
     }
 
     [Theory]
@@ -202,10 +202,10 @@ public sealed class GraderTests
     }
 
     [Theory]
-    [InlineData(Bug.None, "", 35)]
-    [InlineData(Bug.HoldsOffers, "offer-share wrong", 35)]
+    [InlineData(Bug.None, "", 36)]
+    [InlineData(Bug.HoldsOffers, "offer-share wrong", 36)]
     [InlineData(Bug.DropsWorkWithoutOffers, "offer-drought lost, offer-share unclear, "
-        + "offer-held unclear, call-ambiguous unclear, takeover unclear, id-removed unclear", 31)]
+        + "offer-held unclear, call-ambiguous unclear, takeover unclear, id-removed unclear", 32)]
     [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_framework_that_is_started_by_hand_goes_on_if_it_gets_well_again(
         Bug bug, string expected, int passed)

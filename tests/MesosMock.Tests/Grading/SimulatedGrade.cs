@@ -12,7 +12,7 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
     /// <summary>The profile <c>full</c> on the usual cluster.</summary>
     public static GradePlan Full(int seed = 1) =>
         new(GradeCluster.Calm(GradeCluster.Load(null, $"{seed}").Settings!.Server),
-            CheckCatalogue.All)
+            [.. CheckCatalogue.Of(Profile.Full)])
         {
             Profile = Profile.Full,
         };

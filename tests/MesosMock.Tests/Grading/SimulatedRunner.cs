@@ -59,6 +59,8 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     /// <summary>Whether the framework stands still, and the mock does not know that.</summary>
     public bool IsInDebugger { get; set; }
 
+    public bool RefusesConnections => _cluster.HttpFaults.PortOutages > 0;
+
     public bool IsStarted => _framework is not null && !_traits.IsByHand;
 
     public int? ExitCode => IsStarted && !_isKilled ? _framework!.ExitCode : null;
@@ -278,6 +280,12 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
                     break;
                 case Effect.Send send when send.StreamId == _streamId && !_shape.Discards:
                     _unread.Enqueue(() => Receive(send.Event, null));
+                    break;
+                case Effect.SendDamaged { Damage.Kind: RecordDamageKind.Truncated } part
+                    when part.StreamId == _streamId:
+                case Effect.Cut(var id, StreamCut.MidRecord) when id == _streamId:
+                    _shape = StreamShape.Usual;
+                    _unread.Enqueue(() => _framework!.DisconnectInsideRecord());
                     break;
                 case Effect.SendDamaged send when send.StreamId == _streamId:
                     _unread.Enqueue(() => Receive(send.Event, send.Damage.Kind));

@@ -1,0 +1,40 @@
+using static MesosMock.Tests.Grading.SimulatedGrade;
+
+namespace MesosMock.Tests.Grading;
+
+/// <summary>Redirects, refused connections and cut records, the first time and the second.
+/// </summary>
+public sealed class ConnectionCheckTests
+{
+    [Theory]
+    [InlineData(Mishap.Redirect, "master-redirects")]
+    [InlineData(Mishap.RefusedSubscribe, "master-down")]
+    [InlineData(Mishap.RefusedCall, "refused-connection")]
+    [InlineData(Mishap.CutRecord, "stream-flaps")]
+    [InlineData(Mishap.CutRecord, "away-record")]
+    [InlineData(Mishap.Silence, "stream-silent")]
+    public async Task A_service_must_survive_a_mishap_twice(Mishap mishap, string id)
+    {
+        var words = new List<string>();
+        for (var time = 1; time <= 3; time++)
+        {
+            var grade = await RunAsync(new() { DiesAt = (mishap, time) }, Only(id));
+            words.Add(grade.Checks[0].Word);
+        }
+
+        Assert.Equal(["dead", "dead", "pass"], words);
+    }
+
+    [Theory]
+    [InlineData(false, "n/a")]
+    [InlineData(true, "pass")]
+    public async Task A_shared_mock_redirects_only_if_it_has_followers(bool hasThem, string word)
+    {
+        var plan = Only("master-redirects");
+
+        var grade = await RunAsync(
+            new() { IsByHand = true }, hasThem ? plan.For(plan.Checks[0]) : plan);
+
+        Assert.Equal(word, grade.Checks[0].Word);
+    }
+}
