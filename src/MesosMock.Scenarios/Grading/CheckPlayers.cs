@@ -67,7 +67,7 @@ internal sealed class FreshPlayer(
         try
         {
             listener.OnBegin(check);
-            await using var bed = new TestBed(plan, start, check.Id, _stop.Token);
+            await using var bed = new TestBed(plan.For(check), start, check.Id, _stop.Token);
             return await use(bed);
         }
         catch (Exception error) when (error is not OperationCanceledException)
