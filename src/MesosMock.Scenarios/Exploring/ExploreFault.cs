@@ -12,7 +12,7 @@ internal sealed record ExploreFault(string Name, CheckStep Step, TimeSpan Lasts,
     private static readonly string[] GroupNames = ["pending", "interruption", "other"];
 
     private static readonly string[] OwnKeys =
-        ["name", "lasts", "patience", "not_with", "requires", "causes_backoff"];
+        ["name", "lasts", "patience", "not_with", "requires", "causes_backoff", "needs_followers"];
 
     /// <summary>The faults with which even a correct framework would need too long.</summary>
     public IReadOnlyList<string> NotWith { get; init; } = [];
@@ -32,6 +32,9 @@ internal sealed record ExploreFault(string Name, CheckStep Step, TimeSpan Lasts,
 
     /// <summary>Whether it fails so many tasks that a long backoff afterwards is right.</summary>
     public bool CausesBackoff { get; init; }
+
+    /// <inheritdoc cref="Check.NeedsFollowers"/>
+    public bool NeedsFollowers { get; init; }
 
     public static IReadOnlyList<ExploreFault[]> Groups { get; } =
         CheckReader.ReadFile("troubles.toml", ReadGroups);
@@ -61,6 +64,7 @@ internal sealed record ExploreFault(string Name, CheckStep Step, TimeSpan Lasts,
     {
         NotWith = table.Read("not_with", [], CheckReader.Ids),
         Requires = table.Read("requires", null, CheckReader.OptionalText),
+        NeedsFollowers = table.Read("needs_followers", false, OptionTypes.Boolean),
         CausesBackoff = table.Read("causes_backoff", false, OptionTypes.Boolean),
     };
 }

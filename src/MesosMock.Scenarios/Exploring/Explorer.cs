@@ -186,7 +186,7 @@ internal sealed class Explorer(
         var repeats = new List<Task<ScenarioResult>>();
         for (var i = 0; i < RepeatsMax; i++)
         {
-            var check = first.Check with { Id = NextId() };
+            var check = finding.Result.Check with { Id = NextId() };
             repeats.Add(player.UseAsync(check, PlayFileAsync));
         }
 

@@ -41,6 +41,7 @@ internal sealed record FaultSequence(IReadOnlyList<(TimeSpan After, ExploreFault
             Delay = Steadiness.LearningTime - Steadiness.StartTime,
             MayGiveUp = failsOften,
             CausesBackoff = failsOften,
+            NeedsFollowers = Faults.Any(fault => fault.NeedsFollowers),
             Lasts = remaining,
             TimeoutOfFull = Faults.Max(fault => fault.Timeout),
         };

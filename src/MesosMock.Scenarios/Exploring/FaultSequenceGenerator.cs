@@ -9,12 +9,16 @@ internal sealed class FaultSequenceGenerator(
 {
     private const double ExtraFaultRatio = 0.6;
     private const double InOrderRatio = 0.6;
+    private const double SecondTimeRatio = 0.4;
     private const double PauseScaleMin = 0.3;
 
     private static readonly double[] PauseSeconds = [0, 0.5, 1, 2, 3, 5, 8];
 
     // A shorter job gets shorter pauses, or it would be over before most faults.
     private static readonly TimeSpan JobTimeOfPauses = TimeSpan.FromSeconds(20);
+
+    // Most frameworks have recovered so long after the end of a fault.
+    private static readonly TimeSpan RecoveryTime = TimeSpan.FromSeconds(10);
 
     private readonly DeterministicRandom _random = new(seed);
 
@@ -30,7 +34,8 @@ internal sealed class FaultSequenceGenerator(
 
     public FaultSequence Next()
     {
-        var faults = DrawFaults().Index();
+        var drawn = DrawFaults();
+        var faults = drawn.Index();
 
         // Unshuffled, the first fault leaves something pending, and the second one interrupts it.
         var isInOrder = Uniform("order") < InOrderRatio;
@@ -40,6 +45,11 @@ internal sealed class FaultSequenceGenerator(
         }
 
         var parts = faults.Select(fault => (DrawPause(fault.Index), fault.Item)).ToList();
+        if (IsService && Uniform("again") < SecondTimeRatio)
+        {
+            parts.AddRange(DrawSecondTime(drawn));
+        }
+
         _drawn++;
         return new FaultSequence(parts);
     }
@@ -48,7 +58,7 @@ internal sealed class FaultSequenceGenerator(
     {
         var faults = _groups.Select(NextOfGroup).ToList();
 
-        // Two interruptions, or the same fault twice, come only in this way.
+        // Two interruptions that overlap come only in this way.
         if (Uniform("more") < ExtraFaultRatio)
         {
             // The first two groups take turns.
@@ -69,6 +79,13 @@ internal sealed class FaultSequenceGenerator(
         var shuffled = group.OrderBy(
             fault => _random.Uniform("deck", DeterministicRandom.Subject(fault.Name), round));
         return shuffled.ElementAt(position);
+    }
+
+    /// <summary>The first two faults come again when all are over.</summary>
+    private IEnumerable<(TimeSpan, ExploreFault)> DrawSecondTime(List<ExploreFault> faults)
+    {
+        var pause = faults.Max(fault => fault.Lasts) + RecoveryTime;
+        return faults.Take(2).Select((fault, i) => (i == 0 ? pause : DrawPause(i), fault));
     }
 
     private TimeSpan DrawPause(int index)

@@ -8,7 +8,7 @@ internal static class FindingFile
     {
         var file = new CheckFile(result.Check, facts, plan) { IsSteady = true };
         var steps = SelectSteps(result, facts, file);
-        var server = plan.Server;
+        var server = plan.For(result.Check).Server;
         var tables = new List<string>();
         if (facts.Kind == FrameworkKind.Batch)
         {

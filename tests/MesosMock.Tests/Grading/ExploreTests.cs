@@ -30,13 +30,47 @@ public sealed class ExploreTests
 
         var finding = Assert.Single(result.Findings);
         Assert.Equal((0, finding.Text), (saved[0].Runs, saved[^1].Text));
-        Assert.DoesNotContain($"{finding.Sequence}", result.Unreached);
-        Assert.StartsWith("crash-", $"{finding.Sequence}");
-        Assert.Equal((1, 3, 1), (finding.Sequence.Parts.Count, finding.Failures, result.ExitCode));
+        Assert.DoesNotContain(finding.Sequence.Parts[^1].Fault.Name, result.Unreached);
+        Assert.Contains("crash-", $"{finding.Sequence}");
+        Assert.Equal((2, 3, 1), (finding.Sequence.Parts.Count, finding.Failures, result.ExitCode));
         Assert.True(finding.Sequences > 1);
-        Assert.Equal(3, finding.File.Split("\n  { ").Length - 1);
+        Assert.Equal(4, finding.File.Split("\n  { ").Length - 1);
         Assert.Equal(Verdict.Fail, await PlayAsync(finding, traits));
         Assert.Equal(Verdict.Pass, await PlayAsync(finding, new()));
+    }
+
+    [Theory]
+    [InlineData(Mishap.Redirect, "master-redirects")]
+    [InlineData(Mishap.RefusedSubscribe, "master-down|conn.refused")]
+    [InlineData(Mishap.RefusedCall, "conn.refused")]
+    [InlineData(Mishap.CutRecord, "wire.corrupt")]
+    [Trait(Tier.Name, Tier.Verdicts)]
+    public async Task A_client_that_dies_of_a_mishap_gets_a_file_that_shows_it(
+        Mishap mishap, string troubles)
+    {
+        var traits = new FrameworkTraits { DiesAt = (mishap, 1) };
+
+        var finding = Assert.Single((await ExploreAsync(traits, minutes: 2, Plan)).Findings);
+
+        Assert.Matches(troubles, $"{finding.Sequence}");
+        Assert.Equal(Verdict.Fail, await PlayAsync(finding, traits));
+        Assert.Equal(Verdict.Pass, await PlayAsync(finding, new()));
+    }
+
+    [Theory]
+    [InlineData("master-redirects")]
+    [InlineData("master-down")]
+    [InlineData("conn.refused")]
+    [InlineData("wire.corrupt")]
+    public void A_trouble_comes_again_after_the_recovery(string name)
+    {
+        var generator = new FaultSequenceGenerator(1, _ => true, jobTime: TimeSpan.Zero);
+
+        var bursts = Enumerable.Range(0, 150).Select(_ => generator.Next());
+
+        var secondTimes = bursts.SelectMany(
+            burst => burst.Parts.SkipWhile(part => part.After.TotalSeconds < 10));
+        Assert.Contains(secondTimes, part => part.Fault.Name == name);
     }
 
     [Fact]
