@@ -11,6 +11,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     // A check that is overdue is expected to take this long yet.
     private const double SecondsLeftMin = 5;
 
+    private static readonly TimeSpan ObservingTime = TimeSpan.FromSeconds(40);
     private static readonly TimeSpan LivenessTime = TimeSpan.FromSeconds(7);
 
     // Where the status cannot be redrawn, it is printed after so long a silence.
@@ -24,6 +25,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     private readonly ITimer _timer;
     private readonly List<(Check Check, long Start)> _running = [];
     private HashSet<Check> _pending;
+    private TimeSpan _jobTime;
     private int _jobs;
     private int _statusLength;
     private long _printedAt;
@@ -34,7 +36,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
         _output = output;
         _isTerminal = isTerminal;
         _time = time;
-        _pending = [.. plan.Checks];
+        _pending = ChecksToRun();
         _jobs = plan.Jobs;
         _printedAt = time.GetTimestamp();
         _timer = time.CreateTimer(
@@ -61,24 +63,20 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     /// <summary>Prints a line that scripts read, and so without a break.</summary>
     public void OnLine(string line) => Show([line]);
 
+    /// <summary>Says how long the whole run will take, before the framework is known.</summary>
+    public void OnStart() => OnNote(
+        $"{Counts.Of(_plan.Checks.Count, "check")} will take {DescribeTime(ObservingTime)}");
+
     public void OnProbed(FrameworkFacts facts)
     {
         OnNote(GradeText.DescribeFramework(facts));
-        _pending.RemoveWhere(check => facts.FindUnmetNeed(check.Needs) is not null);
-        if (facts.AbortReason is not null || _pending.Count <= 1)
+        _jobTime = facts.JobTime;
+        var leftOut = _pending.RemoveWhere(check => facts.FindUnmetNeed(check.Needs) is not null);
+        var hasChanged = leftOut > 0 || _jobTime > TimeSpan.Zero;
+        if (hasChanged && facts.AbortReason is null && _pending.Count > 1)
         {
-            return;
+            OnNote($"the checks that apply to it will take {DescribeTime(TimeSpan.Zero)}");
         }
-
-        var note =
-            $"{Counts.Of(_pending.Count, "check")} will take about {Text(Estimate(_jobs))}";
-        if (_jobs <= 1 && !_plan.IsByHand)
-        {
-            note += $", or {Text(Estimate(_pending.Count))} with --jobs {_pending.Count} if "
-                + "the framework has no fixed port and keeps its state in {state_dir}";
-        }
-
-        OnNote(note);
     }
 
     public void OnBegin(Check check)
@@ -99,6 +97,12 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
         lock (_lock)
         {
             _running.RemoveAt(IndexOfRunning(check));
+            if (!_plan.Checks.Contains(check))
+            {
+                // Only chosen checks report a result.
+                _pending.Remove(check);
+            }
+
             Redraw();
         }
     }
@@ -116,7 +120,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     {
         lock (_lock)
         {
-            _pending = [.. _plan.Checks];
+            _pending = ChecksToRun();
             _jobs = 1;
             Show(Wrap("", $"starting again with --jobs 1, since {why}"));
         }
@@ -134,17 +138,68 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
 
     private int IndexOfRunning(Check check) => _running.FindIndex(other => other.Check == check);
 
-    private TimeSpan Estimate(int jobs)
+    /// <summary>The chosen checks, and those that they build on.</summary>
+    private HashSet<Check> ChecksToRun()
     {
-        double[] secondsLeft = [.. _pending.Select(check => EstimateSecondsLeft(check, jobs))];
-        var longest = secondsLeft.DefaultIfEmpty().Max();
-        return TimeSpan.FromSeconds(Math.Max(secondsLeft.Sum() / jobs, longest));
+        return [.. _plan.Checks.SelectMany(WithEarlier)];
+
+        IEnumerable<Check> WithEarlier(Check check) =>
+            AwaitedBy(check).SelectMany(WithEarlier).Append(check);
     }
 
-    private double EstimateSecondsLeft(Check check, int jobs)
+    private IEnumerable<Check> AwaitedBy(Check check)
     {
-        var left = check.Estimate;
-        if (_plan.Profile == Profile.Full)
+        var awaited = check.Requires.Select(CheckCatalogue.Find);
+        var isFull = _plan.Profile == Profile.Full;
+        var isBasic = check == CheckCatalogue.TaskFailed || check == CheckCatalogue.Baseline;
+        if (!isBasic && (isFull || check.Needs == Needs.Retry))
+        {
+            awaited = awaited.Append(CheckCatalogue.TaskFailed);
+        }
+
+        return isFull && check.IsDeep ? awaited.Append(CheckCatalogue.Restart) : awaited;
+    }
+
+    private string DescribeTime(TimeSpan before)
+    {
+        var jobsMax = Math.Max(_jobs, _pending.Count);
+        var time = Text(before + Estimate(_jobs));
+        var shortest = Text(before + Estimate(jobsMax));
+        if (_plan.IsByHand || _plan.Server.Port != 0 || shortest == time)
+        {
+            return $"about {time}";
+        }
+
+        var both = $"about {time}, or {shortest} with --jobs {jobsMax}";
+        return _jobs > 1
+            ? both
+            : both + " if the framework has no fixed port and keeps its state in {state_dir}";
+    }
+
+    private TimeSpan Estimate(int jobs)
+    {
+        var shared = _pending.Sum(EstimateSecondsLeft) / jobs;
+        var longest = _pending.Select(EstimateSecondsToEnd).DefaultIfEmpty().Max();
+        return TimeSpan.FromSeconds(Math.Max(shared, longest));
+    }
+
+    /// <summary>Even with a job of its own, a check waits for those that it builds on.</summary>
+    private double EstimateSecondsToEnd(Check check)
+    {
+        var waits = AwaitedBy(check).Where(_pending.Contains).Select(EstimateSecondsToEnd);
+        return waits.DefaultIfEmpty().Max() + EstimateSecondsLeft(check);
+    }
+
+    private double EstimateSecondsLeft(Check check)
+    {
+        if (check == CheckCatalogue.Baseline)
+        {
+            // It is a part of the observation.
+            return 0;
+        }
+
+        var left = Durations.Max(check.Estimate, _jobTime);
+        if (_plan.Profile == Profile.Full && _jobTime == TimeSpan.Zero)
         {
             var livenessProbes = check.IsDeep ? 2 : 1;
             left += LivenessTime * livenessProbes;
@@ -155,26 +210,16 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
         {
             left -= _time.GetElapsedTime(_running[index].Start);
         }
-        else if (jobs > 1)
-        {
-            left += EstimateWait(check);
-        }
 
         return Math.Max(SecondsLeftMin, left.TotalSeconds);
-    }
-
-    /// <summary>In a parallel run, a check waits for the checks that it requires.</summary>
-    private TimeSpan EstimateWait(Check check)
-    {
-        var awaited = check.Requires.Select(CheckCatalogue.Find).Where(_pending.Contains);
-        return awaited.Select(other => other.Estimate).DefaultIfEmpty().Max();
     }
 
     private string DescribeRunning()
     {
         var total = _plan.Checks.Count;
+        var done = total - _plan.Checks.Count(_pending.Contains);
         var progress = Status?.Invoke()
-            ?? $"{total - _pending.Count} of {total} done, about {Text(Estimate(_jobs))} left";
+            ?? $"{done} of {total} done, about {Text(Estimate(_jobs))} left";
         var ids = string.Join(", ", _running.Select(other => other.Check.Id));
         var line = $"{progress}; running: {ids}";
         var rest = $"… ({_running.Count})";

@@ -101,7 +101,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
 
         if (shown is not null)
         {
-            var file = new CheckFile(shown, FrameworkFacts.Typical, plan);
+            var file = new CheckFile(shown, FrameworkFacts.Typical, plan.For(shown));
             await context.Output.WriteAsync(file.Show());
             return ExitCodes.Good;
         }
@@ -174,6 +174,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
                 }
             },
         };
+        progress.OnStart();
         progress.OnNote(GradeText.Observing);
         var launcher = _options.CreateLauncher(line, plan, run, context.Error);
         plan = plan with { HasStatePerMock = launcher.HasStatePerMock };

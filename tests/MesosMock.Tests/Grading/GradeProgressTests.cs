@@ -9,14 +9,40 @@ public sealed class GradeProgressTests : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _output.Dispose();
 
+    [Theory]
+    [InlineData(1, false, "11 checks will take about 3 min, or 70 s with --jobs 11 if the")]
+    [InlineData(2, false, "11 checks will take about 2 min, or 70 s with --jobs 11\n")]
+    [InlineData(11, false, "11 checks will take about 70 s\n")]
+    [InlineData(1, true, "11 checks will take about 3 min\n")]
+    public void The_wait_is_told_before_the_start(int jobs, bool isByHand, string expected)
+    {
+        var plan = SimulatedGrade.Quick() with { Jobs = jobs, IsByHand = isByHand };
+        using var progress = new GradeProgress(plan, _output, isTerminal: false, _time);
+
+        progress.OnStart();
+
+        Assert.StartsWith(expected, $"{_output}");
+    }
+
     [Fact]
-    public void One_job_is_told_how_to_be_faster()
+    public void The_wait_includes_the_checks_that_a_chosen_one_builds_on()
+    {
+        var plan = SimulatedGrade.Only("pending-kill-failover");
+        using var progress = new GradeProgress(plan, _output, isTerminal: false, _time);
+
+        progress.OnStart();
+
+        Assert.Equal("1 check will take about 3 min\n", $"{_output}");
+    }
+
+    [Fact]
+    public void The_wait_is_told_again_for_a_long_batch_job()
     {
         using var progress = new GradeProgress(_plan, _output, isTerminal: false, _time);
 
-        progress.OnProbed(FrameworkFacts.Typical);
+        progress.OnProbed(FrameworkFacts.Typical with { JobTime = TimeSpan.FromMinutes(2) });
 
-        Assert.Contains("2 checks will take about 2 min, or 50 s with --jobs 2", $"{_output}");
+        Assert.Contains("the checks that apply to it will take about 6 min", $"{_output}");
     }
 
     [Theory]
