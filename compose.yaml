@@ -5,7 +5,7 @@ services:
   mesos:
     # A checkout of MesosMock, or a git URL.
     build: ${MESOSMOCK_SOURCE:-.}
-    command: ["--hostname", "mesos", "--keep-tasks-running"]
+    command: ["--hostname", "mesos", "--like-mesos"]
     ports: ["127.0.0.1:5050:5050"]
 
   framework:

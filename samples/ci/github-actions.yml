@@ -23,7 +23,7 @@ jobs:
       - name: Start the mock
         run: |
           cd "$RUNNER_TEMP"
-          mesosmock --headless --keep-tasks-running --port 0 --port-file port > mock.log 2>&1 &
+          mesosmock --headless --like-mesos --port 0 --port-file port > mock.log 2>&1 &
           until [ -s port ]; do kill -0 $! || { cat mock.log; exit 1; }; sleep 0.1; done
           echo "MESOSMOCK_URL=http://127.0.0.1:$(cat port)" >> "$GITHUB_ENV"
       - name: The framework survives a failover

@@ -20,7 +20,7 @@ chaos:
   services:
     - name: $CI_REGISTRY_IMAGE/mesosmock
       alias: mesos
-      command: ["--hostname", "mesos", "--keep-tasks-running"]
+      command: ["--hostname", "mesos", "--like-mesos"]
   script:
     - |
       post() {

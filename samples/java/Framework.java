@@ -254,7 +254,7 @@ public class Framework {
         }
         if (state.equals("TASK_FINISHED") && !hinted) {
             hinted = true;
-            log("hint: tasks run on with `mesosmock --keep-tasks-running`");
+            log("hint: tasks run on with `mesosmock --like-mesos`");
         }
     }
 

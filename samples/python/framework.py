@@ -203,7 +203,7 @@ class Framework:
             self.call("ACKNOWLEDGE", {key: status[key] for key in ("agent_id", "task_id", "uuid")})
         if state == "TASK_FINISHED" and not self.hinted:
             self.hinted = True
-            log("hint: tasks run on with `mesosmock --keep-tasks-running`")
+            log("hint: tasks run on with `mesosmock --like-mesos`")
 
     def on_error(self, message):
         if message == "Framework failed over":

@@ -15,7 +15,7 @@ internal static class MockContainer
 
     public static Dictionary<string, string> Variables => new() { ["MESOSMOCK_TOKEN"] = Token };
 
-    public static string[] Arguments => ["--headless", "--keep-tasks-running", "--seed", "7"];
+    public static string[] Arguments => ["--headless", "--like-mesos", "--seed", "7"];
 
     public static string[] HealthCheck => ["mesosmock", "ctl", "state", "--only", "clock"];
 

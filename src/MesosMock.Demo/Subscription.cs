@@ -165,7 +165,7 @@ internal sealed class Subscription : IDisposable
         }
 
         // Keep the ID before any launch, to re-register under it.
-        FrameworkId = frameworkId;
+        FrameworkId = _options.Bug == DemoBug.ForgetsId ? null : frameworkId;
         connection.IsSubscribed = true;
         var seconds = subscribed.Number("heartbeat_interval_seconds");
         _heartbeatInterval = seconds > 0

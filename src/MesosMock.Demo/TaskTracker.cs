@@ -339,7 +339,7 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
     /// <summary>Frees the job of a lost task, so that the next suitable offer runs it.</summary>
     private void Replace(TrackedTask task, string state)
     {
-        if (task.Job.Current == task)
+        if (task.Job.Current == task && options.Bug != DemoBug.NoRelaunch)
         {
             log($"{task.Id} is {state}: it is replaced");
             task.Job.Current = null;

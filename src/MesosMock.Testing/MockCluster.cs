@@ -11,7 +11,7 @@ namespace MesosMock.Testing;
 /// </summary>
 /// <example>
 /// <code>
-/// await using var cluster = await MockCluster.StartAsync(new() { KeepTasksRunning = true });
+/// await using var cluster = await MockCluster.StartAsync(new() { LikeMesos = true });
 /// cluster.StartDemoFramework();
 /// await cluster.Tasks("web-*").ExpectAsync(TaskState.Running, count: 3);
 /// await cluster.Agents("S0").KillAsync();

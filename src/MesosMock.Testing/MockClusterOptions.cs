@@ -1,4 +1,5 @@
 using System.Collections.ObjectModel;
+using System.ComponentModel;
 using MesosMock.Demo;
 using Microsoft.Extensions.Logging;
 
@@ -51,10 +52,18 @@ public sealed record MockClusterOptions
     public double Speed { get; init; } = 1;
 
     /// <summary>
+    /// Whether the cluster behaves like a real one: resources run out, host names resolve, and
+    /// tasks start in half a second, send the states that Mesos sends, and keep running.
+    /// </summary>
+    /// <value>Default false. <see cref="Configure"/> can change each of these again.</value>
+    public bool LikeMesos { get; init; }
+
+    /// <summary>
     /// Whether tasks run until something breaks or kills them, as services do. Task rules of
     /// <see cref="Configure"/> come first.
     /// </summary>
     /// <value>Default false: a task finishes after 5 s.</value>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public bool KeepTasksRunning { get; init; }
 
     /// <summary>
@@ -62,6 +71,7 @@ public sealed record MockClusterOptions
     /// TASK_STAGING, states by the framework's capabilities, and host names that resolve.
     /// </summary>
     /// <value>Default false. <see cref="Configure"/> can change each of these again.</value>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public bool Realistic { get; init; }
 
     /// <summary>

@@ -107,11 +107,12 @@ internal static class ServerOptions
             cluster = cluster with { Agents = [agents] };
         }
 
-        if (options.Realistic)
+        if (options.LikeMesos || options.Realistic)
         {
             cluster = cluster.AsRealistic();
         }
 
+        cluster = options.LikeMesos ? cluster.StartingTasksQuickly() : cluster;
         cluster = options.Configure?.Invoke(cluster) ?? cluster;
         foreach (var group in cluster.Agents)
         {
@@ -132,7 +133,8 @@ internal static class ServerOptions
         }
 
         cluster = cluster with { Seed = TestRun.Seed ?? cluster.Seed };
-        return options.KeepTasksRunning ? cluster.KeepingTasksRunning() : cluster;
+        var keepsTasks = options.LikeMesos || options.KeepTasksRunning;
+        return keepsTasks ? cluster.KeepingTasksRunning() : cluster;
     }
 
     private static void Check(AgentGroupOptions group)

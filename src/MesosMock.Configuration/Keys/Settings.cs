@@ -58,6 +58,10 @@ internal sealed record Settings
     public LogSettings Log { get; init; } = new();
 
     public ConsoleSettings Console { get; init; } = new();
+
+    /// <summary>Whether the file or a flag sets a key.</summary>
+    public bool IsGiven(string path) =>
+        Rows.Any(row => row.Path == path && row.Source != ConfigurationRow.DefaultSource);
 }
 
 /// <summary>The console: the tables <c>[console]</c> and <c>[keys]</c> with their flags.</summary>

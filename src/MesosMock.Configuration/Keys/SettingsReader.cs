@@ -9,6 +9,9 @@ internal static class SettingsReader
     /// <summary>The word for a value that another key has.</summary>
     public const string Same = "same";
 
+    public const string LikeMesosKey = "like_mesos";
+    public const string AgentCountKey = "mesos.agent_count";
+
     private const long Gibibyte = 1024 * 1024 * 1024;
     private const string AgentPortKey = "agent_port";
 
@@ -91,7 +94,8 @@ internal static class SettingsReader
         MasterServerOptions? defaults = null)
     {
         var root = new SectionReader(report, "", table);
-        var server = ReadRoot(root, defaults ?? new MasterServerOptions());
+        var isLikeMesos = root.Read(LikeMesosKey, fallback: false, OptionTypes.Boolean);
+        var server = ReadRoot(root, defaults ?? new MasterServerOptions(), isLikeMesos);
         var log = ReadLog(root.Section("log"));
         var master = root.Section("master");
         server = ReadMaster(master, server);
@@ -135,6 +139,7 @@ internal static class SettingsReader
                 [.. root.Sections("executor_rule").Select(ExecutorRuleReader.Read)],
             RealTasks = RealTaskReader.Read(root.Section("run_tasks")),
         };
+        cluster = isLikeMesos ? KeepTasksRunning(root, cluster) : cluster;
         CheckCounts(root, cluster);
         server = ReadControl(root.Section("control"), server with { Cluster = cluster });
         server = ReadJournal(root.Section("journal"), server);
@@ -142,6 +147,21 @@ internal static class SettingsReader
         var console = ReadConsole(root.Section("console"), root.Section("keys"));
         root.Finish();
         return new() { Server = server, Log = log, Console = console };
+    }
+
+    private static ClusterOptions KeepTasksRunning(SectionReader root, ClusterOptions cluster)
+    {
+        // A task is dropped before it starts. The other ratios apply when its run time is over.
+        var hasEndRatios = cluster.TaskState.EndRatioSum > cluster.TaskState.RatioTaskDropped;
+        if (hasEndRatios && cluster.TaskRules.Count == 0)
+        {
+            root.Warning(
+                LikeMesosKey,
+                "tasks keep running, so ratios such as ratio_task_failed have no effect; "
+                    + "add a [[task_rule]] with run_for");
+        }
+
+        return cluster.KeepingTasksRunning();
     }
 
     private static string? FindIgnoredRuleProblem(string ruleAtFramework)
@@ -162,15 +182,17 @@ internal static class SettingsReader
         return isValid ? null : $"unknown theme \"{name}\"";
     }
 
-    private static MasterServerOptions ReadRoot(SectionReader root, MasterServerOptions server)
+    private static MasterServerOptions ReadRoot(
+        SectionReader root, MasterServerOptions server, bool isLikeMesos)
     {
         // A short random seed is easier to type than one with 19 digits.
         var seed = root.Read("seed", fallback: null, Seed) ?? Random.Shared.Next();
         var address = root.Read("ip", server.Address, OptionTypes.IpAddress);
         root.WarnOfOverriddenVariable("ip", $"{address}");
         var port = root.Read("port", server.Port, OptionTypes.Port);
-        var isRealistic = root.Read("realistic", fallback: false, OptionTypes.Boolean);
+        var isRealistic = root.Read("realistic", fallback: isLikeMesos, OptionTypes.Boolean);
         var cluster = isRealistic ? server.Cluster.AsRealistic() : server.Cluster;
+        cluster = isLikeMesos ? cluster.StartingTasksQuickly() : cluster;
         return server with
         {
             Address = address,

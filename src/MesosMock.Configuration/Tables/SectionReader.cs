@@ -147,12 +147,17 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
         }
     }
 
-    /// <summary>Removes keys that have no effect, with a warning if they are set.</summary>
+    /// <summary>Removes keys that have no effect, and reports those that are set.</summary>
     public void Ignore(IEnumerable<string> keys, string reason)
     {
         foreach (var key in keys)
         {
             report.Remove(PathOf(key));
+            if (FlagOf(key) is { IsFallback: false } flag)
+            {
+                report.Problem(flag, $"cannot be used because {reason}");
+            }
+
             if (EntryOf(key) is { } entry)
             {
                 report.Warning(entry.KeySpan, $"{PathOf(key)} is ignored because {reason}");

@@ -11,7 +11,8 @@ internal static class ChangedKeys
 
     // They concern the user's terminal, or have a place of their own in a scenario, or only set the
     // defaults of other keys.
-    private static readonly string[] Unrelated = ["seed", "log.", "console.", "keys.", "realistic"];
+    private static readonly string[] Unrelated =
+        ["seed", "log.", "console.", "keys.", "realistic", SettingsReader.LikeMesosKey];
 
     private static readonly string[] Secrets = ["master.credentials", "master.jwt_secret_key"];
 

@@ -28,7 +28,7 @@ internal static class ClusterTables
 
         lines.AddRange(options.Faults.SelectMany(TableOf));
 
-        // Each scenario has the rule of --keep-tasks-running anyway.
+        // Each scenario has the rule that keeps tasks running anyway.
         var keepRunning = TableOf(new ClusterOptions().KeepingTasksRunning().TaskRules[0]);
         foreach (var table in options.TaskRules.Select(TableOf))
         {
@@ -90,7 +90,7 @@ internal static class ClusterTables
     /// <summary>Whether the agents differ from the default ones at most in their number.</summary>
     private static bool HasUsualAgents(ClusterOptions options)
     {
-        // The scenario will not have the key realistic, which changes the default host names.
+        // The scenario will not have the key like_mesos, which changes the default host names.
         var report = new ConfigurationReport(fileName: null, document: null, flags: []);
         var emptySection = new SectionReader(report, "mesos", table: null);
         var usual = AgentGroupReader.ReadSingle(emptySection, options with { Agents = [] });

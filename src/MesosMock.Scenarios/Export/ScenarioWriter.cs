@@ -7,6 +7,10 @@ namespace MesosMock.Scenarios.Export;
 /// <summary>Writes what was done by hand as a scenario file.</summary>
 internal static class ScenarioWriter
 {
+    /// <summary>A mock that runs the demo framework has a task rule with this selector.</summary>
+    public const string DemoBatchTasks = $"task(batch-*,framework={DemoName})";
+
+    private const string DemoName = "demo";
     private const string Within = "60s";
     private const int SeenMax = 8;
     private const string Connected = "count(framework(state=connected)) > 0";
@@ -115,7 +119,7 @@ internal static class ScenarioWriter
             flags += "--ignore-images ";
         }
 
-        var command = source.View.Scheduler?.Command ?? "YOUR-FRAMEWORK '{url}'";
+        var command = source.View.Scheduler?.Command ?? $"{ProgramOf(source.View)} '{{url}}'";
         var runLine = $"mesosmock scenario run {ShellWord(source.Path)} {flags}-- {command}";
         string[] parts =
         [
@@ -124,6 +128,13 @@ internal static class ScenarioWriter
             body,
         ];
         return new ScenarioText(string.Join('\n', parts), what, runLine) { Body = body };
+    }
+
+    private static string ProgramOf(ClusterView view)
+    {
+        var isDemo = view.Options.TaskRules.Any(rule => rule.Match == DemoBatchTasks)
+            && view.Frameworks.All(framework => framework.Info.Name == DemoName);
+        return isDemo ? "mesosmock demo-framework" : "YOUR-FRAMEWORK";
     }
 
     private static string EscapeIfInvisible(Rune rune)

@@ -8,8 +8,11 @@ namespace MesosMock.Scenarios.Processes;
 internal static partial class ProgramStart
 {
     /// <summary>A program with its arguments.</summary>
-    public static ProcessStartInfo Of(IReadOnlyList<string> words) =>
-        new(ProgramFinder.Complete(words[0]), words.Skip(1));
+    public static ProcessStartInfo Of(IReadOnlyList<string> words)
+    {
+        var command = OwnProgram.Resolve(words);
+        return new(ProgramFinder.Complete(command[0]), command.Skip(1));
+    }
 
     /// <summary>A line for the system's shell.</summary>
     /// <param name="line">The line, with places such as <c>{ca_file}</c>.</param>

@@ -329,6 +329,14 @@ public sealed record ClusterOptions
         TaskState = TaskState with { SendTaskStaging = false, FollowCapabilities = true },
         Agents = [.. Agents.Select(group => group with { Hostname = AgentTexts.Loopback })],
     };
+
+    /// <summary>The same cluster, in which tasks start in half a second.</summary>
+    internal ClusterOptions StartingTasksQuickly()
+    {
+        var step = DurationDistribution.Constant(TimeSpan.FromMilliseconds(250));
+        var tasks = TaskState with { DelayTaskStarting = step, DelayTaskNextState = step };
+        return this with { TaskState = tasks };
+    }
 }
 
 /// <summary>The options that may change while a cluster runs.</summary>

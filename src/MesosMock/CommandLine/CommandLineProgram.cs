@@ -100,7 +100,8 @@ internal static class CommandLineProgram
             ? $"{Name} --help"
             : $"{Name} {UsageError.FullNameOf(command)} --help";
 
-    private static RootCommand CreateRoot(CommandContext context, string[]? framework)
+    /// <summary>Creates all commands, with their options.</summary>
+    internal static RootCommand CreateRoot(CommandContext context, string[]? framework)
     {
         var options = new RunOptions();
         var root = new RootCommand("A mock Apache Mesos master for people who write frameworks.");
@@ -120,6 +121,7 @@ internal static class CommandLineProgram
 
         root.Add(run);
         root.Add(CreateDemo(context, options));
+        root.Add(DemoFrameworkCommand.Create(context));
         root.Add(ConfigCommands.Create(context, options));
         root.Add(ReplayCommand.Create(context));
         root.Add(ScenarioCommand.Create(context, framework));
@@ -131,7 +133,7 @@ internal static class CommandLineProgram
         root.Add(DoctorCommand.Create(context, options));
         root.Add(HelpCommand.Create(context));
         root.Add(CompletionCommand.Create(context));
-        HelpWithExamples.AddTo(root);
+        HelpWriter.AddTo(root);
         return root;
     }
 
@@ -203,7 +205,8 @@ internal static class CommandLineProgram
             var current = options.Load(result);
             if (prepare is not null && current.Settings is not null)
             {
-                return current with { Settings = prepare(current.Settings) };
+                var withRows = current.Settings with { Rows = current.Rows };
+                return current with { Settings = prepare(withRows) };
             }
 
             return current;

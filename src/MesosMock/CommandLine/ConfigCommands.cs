@@ -181,7 +181,10 @@ internal static class ConfigCommands
     private static Command CreateDecode(CommandContext context)
     {
         var command = new Command(
-            "decode", "Read TOML on standard input and write it as JSON with types.");
+            "decode", "Read TOML on standard input and write it as JSON with types.")
+        {
+            Hidden = true,
+        };
         command.SetAction(_ =>
         {
             using var input = context.OpenInput();

@@ -30,7 +30,7 @@ internal sealed class ConsoleCommand
         HelpName = "THEME",
     };
 
-    private readonly Option<string?> _config = new("--config")
+    private readonly Option<string?> _config = new("--config", "-c")
     {
         Description = "Configuration file (TOML), for its [console] and [keys].",
         HelpName = "FILE",
@@ -150,6 +150,7 @@ internal sealed class ConsoleFlags
     private readonly Option<bool> _noGuard = new("--no-guard")
     {
         Description = "Do not start the process that restores the terminal after kill -9.",
+        Hidden = true,
     };
 
     /// <summary>The options that only say how the terminal is used.</summary>

@@ -51,7 +51,7 @@ internal static class FrameworkCommand
             return problem;
         }
 
-        var program = framework[0];
+        var program = OwnProgram.Resolve(framework)[0];
         return ProgramCheck.FindProblem(program) is { } reason
             ? SafeText.Of($"cannot start {program}: {reason}")
             : null;

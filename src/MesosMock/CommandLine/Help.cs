@@ -1,6 +1,4 @@
 using System.CommandLine;
-using System.CommandLine.Help;
-using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
 
 namespace MesosMock.CommandLine;
@@ -25,11 +23,14 @@ internal static class HelpPages
         [CommandLineProgram.Name] = new(
             CommandLine,
             [
-                ("mesosmock", "a mock master on 127.0.0.1:5050, with the console in a terminal"),
+                ("mesosmock --like-mesos",
+                    "a mock master on 127.0.0.1:5050, with the console in a terminal"),
                 ("mesosmock demo", "the same with a framework whose tasks you can break"),
-                ("mesosmock -- ./scheduler '{url}'", "the same with your own framework"),
-                ("mesosmock --headless --port 0 --seed 7", "for tests: a free port, a fixed seed"),
-                ("mesosmock ctl ratio set task_failed=0.5 for 30s", "break a running mock"),
+                ("mesosmock --like-mesos -- ./scheduler '{url}'",
+                    "the same with your own framework; {url} becomes the master's URL"),
+                ("mesosmock --like-mesos --headless --port 0 --seed 7",
+                    "for tests: a free port, a fixed seed"),
+                ("mesosmock ctl agents partition agent:S0", "break a running mock"),
                 ("mesosmock help", "the pages of the manual"),
             ]),
         ["run"] = new(
@@ -52,6 +53,14 @@ internal static class HelpPages
                 ("mesosmock demo --production",
                     "three masters, TLS, credentials and ACLs; :log shows how to connect"),
             ]),
+        ["demo-framework"] = new(
+            CommandLine,
+            [
+                ("mesosmock -- mesosmock demo-framework '{url}' --bug no-relaunch",
+                    "in the console: fail a task, and see that nothing replaces it"),
+                ("mesosmock grade --profile quick --jobs 11 -- mesosmock demo-framework '{url}'",
+                    "passes; with --bug it fails"),
+            ]),
         ["doctor"] = new(
             CommandLine,
             [
@@ -67,7 +76,7 @@ internal static class HelpPages
                 ("mesosmock config init - | less", "prints the file instead"),
             ]),
         ["config import"] = new(
-            CommandLine,
+            Configuration,
             [
                 ("mesosmock config import state.json config.toml", "copies a saved cluster"),
                 ("curl http://master:5050/state | mesosmock config import -", "prints the result"),
@@ -82,7 +91,7 @@ internal static class HelpPages
                 ("mesosmock config explain --seed 7", "with flags, too"),
             ]),
         ["config decode"] = new(
-            CommandLine,
+            Configuration,
             [("mesosmock config decode < config.toml", "prints TOML as typed JSON")]),
         ["replay"] = new(
             CommandLine,
@@ -123,7 +132,7 @@ internal static class HelpPages
                 ("mesosmock explore --for 1h --seed 7 -- ./scheduler '{url}'", "other bursts"),
             ]),
         ["console"] = new(
-            Control,
+            "mesosmock help console",
             [
                 ("mesosmock console --url http://host:5050", "for a mock in a container"),
                 ("mesosmock console --port 5051 --read-only", "without actions"),
@@ -168,40 +177,6 @@ internal static class HelpPages
     /// <summary>Returns the help page of a command.</summary>
     /// <param name="command">Its full name, such as <c>config init</c>.</param>
     public static HelpPage Of(string command) => ByCommand[command];
-}
-
-/// <summary>The default help of a command, followed by examples.</summary>
-internal sealed class HelpWithExamples(HelpAction defaultHelp) : SynchronousCommandLineAction
-{
-    public override bool ClearsParseErrors => true;
-
-    public static void AddTo(RootCommand root)
-    {
-        foreach (var option in root.Options.OfType<HelpOption>())
-        {
-            if (option.Action is HelpAction defaultHelp)
-            {
-                option.Action = new HelpWithExamples(defaultHelp);
-            }
-        }
-    }
-
-    public override int Invoke(ParseResult parseResult)
-    {
-        var code = defaultHelp.Invoke(parseResult);
-        var output = parseResult.InvocationConfiguration.Output;
-        var page = HelpPages.Of(UsageError.FullNameOf(parseResult.CommandResult.Command));
-        output.WriteLine("Examples:");
-        foreach (var (line, purpose) in page.Examples)
-        {
-            output.WriteLine($"  {line}");
-            output.WriteLine($"      {purpose}");
-        }
-
-        output.WriteLine();
-        output.WriteLine($"More: {page.Document}");
-        return code;
-    }
 }
 
 /// <summary>A mistake in the command line.</summary>
@@ -294,7 +269,7 @@ internal sealed record UsageError(string Problem, string Question = "")
                 NearestName.Suggest(name, NamesOf(command)));
         }
 
-        var commands = command.Subcommands.Select(child => child.Name).ToArray();
+        var commands = HelpWriter.CommandsOf(command).Select(child => child.Name).ToArray();
         var elsewhere = command.Subcommands.FirstOrDefault(child => HasSubcommand(child, token));
         if (elsewhere is not null)
         {
@@ -325,7 +300,7 @@ internal sealed record UsageError(string Problem, string Question = "")
                 $"\"{FullNameOf(command)}\" needs {argument.Argument.Name}",
             _ when command.Subcommands.Count > 0 =>
                 $"\"{FullNameOf(command)}\" needs one of: "
-                    + string.Join(", ", command.Subcommands.Select(child => child.Name)),
+                    + string.Join(", ", HelpWriter.CommandsOf(command).Select(child => child.Name)),
             _ => error.Message.ReplaceLineEndings(" "),
         };
     }

@@ -13,7 +13,7 @@ internal sealed class RunOptions
     // The original tool uses the spellings with one dash.
     private readonly Option<string?> _config = new("--config", "-config", "-c")
     {
-        Description = "Configuration file (TOML). The long form is --config.",
+        Description = "Configuration file (TOML).",
         HelpName = "FILE",
     };
 
@@ -22,19 +22,15 @@ internal sealed class RunOptions
         Description = "Do not open the console; log to standard error.",
     };
 
-    private readonly Option<bool> _keepsTasks = new("--keep-tasks-running")
+    private readonly Option<bool> _likeMesos = new("--like-mesos")
     {
-        Description = "Let tasks run until something ends them, unless a [[task_rule]] says "
-            + "otherwise. Without it they finish after a few seconds.",
+        Description = "Behave like a real cluster: resources run out, and tasks start in half a "
+            + "second and keep running.",
     };
 
-    private readonly Option<bool> _realistic = new("--realistic")
-    {
-        Description = "Behave as Mesos does where the defaults differ: finite capacity, no "
-            + "TASK_STAGING, task states that follow the framework's capabilities, and host names "
-            + "that resolve (with "
-            + "--agent-port they end in .localhost).",
-    };
+    // Released scripts use these two parts of --like-mesos.
+    private readonly Option<bool> _keepsTasks = new("--keep-tasks-running") { Hidden = true };
+    private readonly Option<bool> _realistic = new("--realistic") { Hidden = true };
 
     private readonly Option<string?> _record = new("--record")
     {
@@ -91,6 +87,10 @@ internal sealed class RunOptions
             Key: "seed",
             IsNumber: true),
         new KeyOption(
+            TextOptions.Create("--agents", "N", "Number of agents."),
+            Key: SettingsReader.AgentCountKey,
+            IsNumber: true),
+        new KeyOption(
             TextOptions.Create(
                 "--ip", "IP", $"Address to listen on. Default ${IpVariable}, else 127.0.0.1."),
             Key: IpKey,
@@ -138,8 +138,7 @@ internal sealed class RunOptions
             command.Add(option);
         }
 
-        command.Add(_realistic);
-        command.Add(_keepsTasks);
+        command.AddOptions(_likeMesos, _realistic, _keepsTasks);
         _realTasks.AddTo(command);
         command.Add(_headless);
         command.Add(_portFile);
@@ -212,6 +211,11 @@ internal sealed class RunOptions
             {
                 flags.Add(new FlagValue(key, option.Name, text, isNumber));
             }
+        }
+
+        if (result.GetValue(_likeMesos))
+        {
+            flags.Add(new(SettingsReader.LikeMesosKey, _likeMesos.Name, "true", IsNumber: false));
         }
 
         if (result.GetValue(_realistic))

@@ -20,6 +20,28 @@ internal sealed class Announcement(
 
     private string? CertFile => settings.Server.Tls.ClientFile is null ? null : setup.CertFile;
 
+    /// <summary>One line with what would surprise a user of Mesos most; none if nothing would.
+    /// </summary>
+    public static IEnumerable<string> DescribeDifferences(Settings settings)
+    {
+        List<string> differences = [];
+        if (settings.Cluster.Capacity == CapacityMode.Infinite)
+        {
+            differences.Add("resources never run out");
+        }
+
+        if (settings.Cluster is { TaskRules: [], RunsTasks: false })
+        {
+            differences.Add("all tasks finish by themselves");
+        }
+
+        if (differences.Count > 0 && !settings.IsGiven(SettingsReader.LikeMesosKey))
+        {
+            yield return $"unlike in Mesos, {string.Join(" and ", differences)}; "
+                + "--like-mesos changes that";
+        }
+    }
+
     /// <summary>The first lines of a headless run.</summary>
     public IEnumerable<string> Lines()
     {
@@ -31,7 +53,7 @@ internal sealed class Announcement(
         }
 
         yield return $"frameworks subscribe at {Url}/api/v1/scheduler; a browser shows {Url}/";
-        foreach (var line in AccessLines())
+        foreach (var line in AccessLines().Concat(DescribeDifferences(settings)))
         {
             yield return line;
         }
@@ -40,7 +62,7 @@ internal sealed class Announcement(
     /// <summary>Logs what the header of the console has no room for.</summary>
     public void LogAccess(ILogger logger)
     {
-        foreach (var line in AccessLines())
+        foreach (var line in AccessLines().Concat(DescribeDifferences(settings)))
         {
             logger.Announce(line);
         }

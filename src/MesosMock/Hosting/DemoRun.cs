@@ -104,6 +104,11 @@ internal static class DemoCluster
         if (settings.File is null && !settings.IsCopy)
         {
             var agents = SmallAgents;
+            if (settings.IsGiven(SettingsReader.AgentCountKey))
+            {
+                agents = agents with { Count = cluster.Agents[0].Count };
+            }
+
             if (cluster.Agents is [{ Hostname: AgentTexts.Loopback }])
             {
                 agents = agents with { Hostname = AgentTexts.Loopback };
@@ -132,7 +137,7 @@ internal static class DemoCluster
         };
         yield return new()
         {
-            Match = $"task(batch-*,framework={DemoOptions.NameDefault})",
+            Match = ScenarioWriter.DemoBatchTasks,
             RunFor = DurationDistribution.Uniform(BatchLifeMin, BatchLifeMax),
         };
     }

@@ -14,10 +14,8 @@ internal static class Topics
         ["web-page"] = "console",
     };
 
-    /// <summary>The names of all pages, such as <c>command-line</c>, in alphabetical order.
-    /// </summary>
-    public static IReadOnlyList<string> Names { get; } =
-        [.. Resources.Select(NameOf).Order(StringComparer.Ordinal)];
+    /// <summary>The names of all pages, such as <c>command-line</c>, in reading order.</summary>
+    public static IReadOnlyList<string> Names { get; } = ListInReadingOrder();
 
     private static IEnumerable<string> Resources =>
         typeof(Topics).Assembly.GetManifestResourceNames()
@@ -46,5 +44,14 @@ internal static class Topics
         var page = Read(name) ?? "";
         var heading = page.Split('\n', 2)[0];
         return heading.TrimStart('#').Trim().Replace("`", "");
+    }
+
+    /// <summary>The README, the pages as docs/README.md links to them, and then the rest.</summary>
+    private static string[] ListInReadingOrder()
+    {
+        var contents = Encoding.UTF8.GetString(EmbeddedFiles.Read("contents.md"));
+        var linked = contents.Split("](").Skip(1).Select(rest => NameOf(rest.Split(')', '#')[0]));
+        string[] all = [.. Resources.Select(NameOf).Order(StringComparer.Ordinal)];
+        return [.. linked.Prepend("readme").Intersect(all).Union(all)];
     }
 }

@@ -24,7 +24,7 @@ public sealed class ReadmeScriptTests
     private static async Task<(int ExitCode, string Output)> BreakAsync(
         RecipeRun run, string timeoutThatExpires)
     {
-        string[] options = ["--realistic", "--keep-tasks-running"];
+        string[] options = ["--like-mesos"];
         Assert.Contains($"`mesosmock {string.Join(' ', options)}`", Recipe.TextOf("README.md"));
         await using var mock = await MockProcess.StartAsync(options);
         var script = $"""

@@ -77,21 +77,22 @@ public sealed class CommandLineTests
     [InlineData("-x", "unknown option \"-x\"")]
     [InlineData(
         "rn",
-        "unknown command \"rn\"; known: run, demo, config, replay, scenario, grade, explore, ctl, "
-            + "console, stand-ins, doctor, help, completion; did you mean \"run\"?")]
+        "unknown command \"rn\"; known: run, demo, demo-framework, config, replay, scenario, "
+            + "grade, explore, ctl, console, stand-ins, doctor, help, completion; "
+            + "did you mean \"run\"?")]
     [InlineData("decode", "unknown command \"decode\"; did you mean \"config decode\"?")]
     [InlineData("run x", "unexpected argument \"x\"", " run")]
     [InlineData(
         "@x",
-        "unknown command \"@x\"; known: run, demo, config, replay, scenario, grade, explore, ctl, "
-            + "console, stand-ins, doctor, help, completion")]
+        "unknown command \"@x\"; known: run, demo, demo-framework, config, replay, scenario, "
+            + "grade, explore, ctl, console, stand-ins, doctor, help, completion")]
     [InlineData("--port", "option \"--port\" needs a value")]
     [InlineData("--port=", "option \"--port\" needs a value")]
     [InlineData("-c a -c b", "option \"--config\" is given more than once")]
-    [InlineData("config", "\"config\" needs one of: init, import, validate, explain, decode",
+    [InlineData("config", "\"config\" needs one of: init, import, validate, explain",
         " config")]
-    [InlineData("config int", "unknown command \"int\"; known: init, import, validate, explain, "
-        + "decode; did you mean \"init\"?", " config")]
+    [InlineData("config int", "unknown command \"int\"; known: init, import, validate, explain; "
+        + "did you mean \"init\"?", " config")]
     [InlineData("config validate", "\"config validate\" needs FILE", " config validate")]
     [InlineData("config init a b", "unexpected argument \"b\"", " config init")]
     [InlineData("config init --headless", "unknown option \"--headless\"", " config init")]
@@ -138,7 +139,7 @@ public sealed class CommandLineTests
         Assert.Equal(
             (2, $"{file.Path}:1:2: not TOML: a line is KEY = VALUE, [TABLE] or # COMMENT\n"
                 + $"{file.Path}:2:1: b: is unknown; allowed: "),
-            (answer.Code, answer.Error[..answer.Error.IndexOf("seed")]));
+            (answer.Code, answer.Error[..answer.Error.IndexOf("like_mesos")]));
         Assert.Null(answer.Started);
     }
 
@@ -271,7 +272,7 @@ public sealed class CommandLineTests
 
         var list = help[start..help.IndexOf("\n\n", start, StringComparison.Ordinal)];
         var all = new List<string> { command };
-        foreach (var line in list.Split('\n').Skip(1).Where(line => line.StartsWith("  ")))
+        foreach (var line in list.Split('\n').Skip(1).Where(line => line[2] != ' '))
         {
             var name = line.Trim().Split(' ')[0];
             all.AddRange(await CommandsBelowAsync($"{command} {name}".Trim()));

@@ -183,7 +183,7 @@ public sealed class ConfigurationLoaderTests
         Assert.Equal((2, 7UL), (loaded.Settings?.Server.Port, loaded.Settings?.Cluster.Seed));
         Assert.Equal(
             ["--seed", "f.toml:2", "--port", "default"],
-            loaded.Rows.Take(4).Select(row => row.Source));
+            loaded.Rows.SkipWhile(row => row.Key != "seed").Take(4).Select(row => row.Source));
     }
 
     [Fact]

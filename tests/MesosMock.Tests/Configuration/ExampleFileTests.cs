@@ -24,23 +24,33 @@ public sealed partial class ExampleFileTests
     private static string Example => Encoding.UTF8.GetString(ConfigCommands.ReadExample());
 
     [Fact]
-    public void As_it_stands_it_sets_the_original_tools_keys_to_the_defaults()
+    public void As_it_stands_it_is_like_Mesos_and_sets_the_original_tools_keys()
     {
         var loaded = Read(Example);
 
         Assert.Empty(loaded.Problems.Concat(loaded.Warnings));
-        Assert.Equal(DefaultValues(), loaded.Rows.Select(row => (row.Path, row.Value)));
-
-        // A file ranks above MESOSMOCK_IP, by which an image listens on all addresses.
         Assert.Equal(
-            OriginalToolsKeys.Except(["ip"]).Order(StringComparer.Ordinal),
+            Read("like_mesos = true").Rows.Select(row => (row.Path, row.Value)),
+            loaded.Rows.Select(row => (row.Path, row.Value)));
+
+        // A file ranks above MESOSMOCK_IP, by which an image listens on all addresses. The two
+        // delays would override like_mesos.
+        string[] unset =
+        [
+            "ip", "emulation.task_state.delay_task_starting",
+            "emulation.task_state.delay_task_next_state",
+        ];
+        Assert.Equal(
+            OriginalToolsKeys.Except(unset).Append("like_mesos").Order(StringComparer.Ordinal),
             loaded.Rows.Where(IsFromFile).Select(row => row.Path).Order(StringComparer.Ordinal));
     }
 
     [Fact]
     public void With_all_comments_taken_away_it_sets_every_key_to_its_default()
     {
-        var loaded = Read(WithoutComments(WithoutArrays(Example)));
+        var plain = Example.Replace("like_mesos = true", "like_mesos = false");
+
+        var loaded = Read(WithoutComments(WithoutArrays(plain)));
 
         Assert.Empty(loaded.Problems);
         Assert.Equal(DefaultValues(), loaded.Rows.Select(row => (row.Path, row.Value)));

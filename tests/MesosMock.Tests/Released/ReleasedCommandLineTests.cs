@@ -1,3 +1,4 @@
+using System.CommandLine;
 using System.Text.RegularExpressions;
 
 namespace MesosMock.Tests.Released;
@@ -26,7 +27,31 @@ public sealed partial class ReleasedCommandLineTests
 
         Assert.Equal(0, answer.Code);
         Assert.NotEmpty(released);
-        Assert.Empty(released.Except(WordsOf(answer.Output)));
+        Assert.Empty(released.Except(AcceptedWordsOf(command)));
+    }
+
+    /// <summary>What the parser takes, also where the help hides it.</summary>
+    private static IEnumerable<string> AcceptedWordsOf(string name)
+    {
+        var root = CommandLineHarness.CreateRoot();
+        var command = root.Parse(name).CommandResult.Command;
+        var options = command.Options.Union(root.Options.Where(option => option.Recursive));
+        return
+        [
+            .. options.SelectMany(SpellingsOf),
+            .. ArgumentsOf(command),
+            .. command.Subcommands.Select(
+                child => string.Join(' ', ArgumentsOf(child).Prepend(child.Name))),
+        ];
+    }
+
+    private static IEnumerable<string> ArgumentsOf(System.CommandLine.Command command) =>
+        command.Arguments.Select(argument => $"<{argument.Name}>");
+
+    private static IEnumerable<string> SpellingsOf(Option option)
+    {
+        var value = option.HelpName is null ? "" : $" <{option.HelpName}>";
+        return option.Aliases.Append(option.Name).Select(name => name + value);
     }
 
     /// <summary>

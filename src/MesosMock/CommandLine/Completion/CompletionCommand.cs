@@ -113,7 +113,7 @@ internal static class CompletionCommand
         {
             Name => Shells,
             HelpCommand.Name => Topics.Names,
-            _ => command.Subcommands.Select(child => child.Name),
+            _ => HelpWriter.CommandsOf(command).Select(child => child.Name),
         };
     }
 

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text;
+using MesosMock.Scenarios.Processes;
 
 namespace MesosMock.CommandLine;
 
@@ -15,10 +16,8 @@ internal sealed class StandInsCommand
     // A suite expects Mesos. Flags and a configuration file may replace each of them.
     private static readonly (string Key, string Value)[] Defaults =
     [
-        ("realistic", "true"),
+        (SettingsReader.LikeMesosKey, "true"),
         ("master.agent_ping_timeout", "15s"),
-        ("emulation.task_state.delay_task_starting", "250ms"),
-        ("emulation.task_state.delay_task_next_state", "250ms"),
     ];
 
     private readonly Argument<string> _folder = new("DIR")
@@ -89,7 +88,6 @@ internal sealed class StandInsCommand
 
         var server = settings.Server with
         {
-            Cluster = settings.Cluster.KeepingTasksRunning(),
             ControlToken = settings.Server.ControlToken ?? MockAddress.Token,
             ReadAgentFlags = AgentFlagsReader.Read,
         };
@@ -166,7 +164,7 @@ internal sealed class StandInsCommand
         foreach (var name in StandIn.Names)
         {
             var options = name == StandIn.MasterName ? optionsOfMaster : [];
-            string[] words = [.. OwnCommand(), name, .. options, "--"];
+            string[] words = [.. OwnProgram.Command, name, .. options, "--"];
             var script = $"{Head}exec {string.Join(' ', words.Select(Quote))} \"$@\"\n";
             var path = Path.Combine(folder, name);
             UserFile.Write(path, Encoding.UTF8.GetBytes(script));
@@ -185,13 +183,6 @@ internal sealed class StandInsCommand
         using var reader = File.OpenText(path);
         var head = new char[Head.Length];
         return new string(head, 0, reader.ReadBlock(head)) != Head;
-    }
-
-    private static string[] OwnCommand()
-    {
-        var program = Environment.ProcessPath ?? CommandLineProgram.Name;
-        var assembly = Path.Combine(AppContext.BaseDirectory, $"{CommandLineProgram.Name}.dll");
-        return Path.GetFileName(program) == "dotnet" ? [program, assembly] : [program];
     }
 
     private static string Quote(string word) =>

@@ -1,0 +1,25 @@
+using System.Diagnostics;
+
+namespace MesosMock.SystemTests.Commands;
+
+/// <summary>The demo framework after <c>--</c>, while the program is not on the PATH.</summary>
+public sealed class DemoFrameworkCommandTests
+{
+    [Theory]
+    [InlineData("--profile quick --jobs 11", "", ExitCodes.Good)]
+    [InlineData("--only task-failed --patience 10s", "--bug no-relaunch", ExitCodes.Refused)]
+    [InlineData("--only stream-closed --patience 10s", "--bug forgets-id", ExitCodes.Refused)]
+    public async Task Its_grade_fails_only_with_a_bug(string checks, string bug, int expected)
+    {
+        using var folder = new TemporaryFolder();
+        var line = $"grade {checks} --kind service -- mesosmock demo-framework {{url}} {bug}";
+        var start = new ProcessStartInfo(MockProgram.Path, line)
+        {
+            WorkingDirectory = folder.Path,
+        };
+
+        var run = await Programs.RunAsync(start, timeMax: TimeSpan.FromMinutes(3));
+
+        Assert.True(run.ExitCode == expected, run.Output + run.Errors);
+    }
+}

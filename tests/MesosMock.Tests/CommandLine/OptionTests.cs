@@ -1,0 +1,68 @@
+namespace MesosMock.Tests.CommandLine;
+
+/// <summary>The options of all commands, and how the help shows them.</summary>
+public sealed class OptionTests
+{
+    [Fact]
+    public async Task Help_shows_the_commands_first_and_hides_older_spellings()
+    {
+        var help = (await CommandLineHarness.InvokeAsync(["--help"])).Output;
+
+        Assert.Matches("(?s)Commands:.*The cluster:.*--like-mesos.*-c, --config FILE", help);
+        Assert.DoesNotMatch("--realistic|--keep-tasks|--no-guard|-logLevel| -config", help);
+    }
+
+    [Theory]
+    [InlineData("run")]
+    [InlineData("grade")]
+    [InlineData("explore")]
+    [InlineData("console")]
+    [InlineData("scenario run")]
+    public async Task Every_option_of_a_long_list_has_a_group(string command)
+    {
+        var answer = await CommandLineHarness.InvokeAsync([.. command.Split(' '), "--help"]);
+
+        Assert.Contains("The cluster:", answer.Output);
+        Assert.DoesNotContain("Other options:", answer.Output);
+    }
+
+    [Fact]
+    public async Task The_pages_are_listed_in_reading_order()
+    {
+        var answer = await CommandLineHarness.InvokeAsync(["help"]);
+
+        Assert.Matches("(?s)  readme .*  install .*  grade .*  architecture ", answer.Output);
+    }
+
+    [Theory]
+    [InlineData("run --agents 7", 7)]
+    [InlineData("demo --agents 2", 2)]
+    [InlineData("demo", 5)]
+    public async Task The_number_of_agents_is_a_flag(string line, int count)
+    {
+        var answer = await CommandLineHarness.InvokeAsync(line.Split(' '));
+
+        Assert.Equal(count, answer.Started!.Cluster.Agents.Single().Count);
+    }
+
+    [Fact]
+    public async Task The_number_of_agents_is_refused_with_groups_of_agents()
+    {
+        using var file = new TemporaryFile("[[agents]]");
+
+        var answer = await CommandLineHarness.InvokeAsync(["-c", file.Path, "--agents", "3"]);
+
+        Assert.Equal(
+            (2, "--agents: cannot be used because there are [[agents]] groups\n"),
+            (answer.Code, answer.Error));
+    }
+
+    [Fact]
+    public async Task The_demo_framework_names_all_mistakes_of_its_line()
+    {
+        var answer = await CommandLineHarness.InvokeAsync(["demo-framework", "{url}", "--bug=x"]);
+
+        Assert.Equal(2, answer.Code);
+        Assert.Matches("--bug: .*no-relaunch.*\ninvalid URL", answer.Error);
+    }
+}
