@@ -12,6 +12,7 @@ internal sealed class KillReconnected : FrameworkRule
     private readonly Dictionary<string, (TaskInfo Info, TimeSpan Age, long Entry)> _killed = [];
     private Dictionary<string, int>? _taskCountsByName;
     private int _runningBefore;
+    private bool _followsLoss;
     private Suspicion? _suspicion;
 
     // The age of the youngest task that it killed without a reconnection; null before the first.
@@ -27,7 +28,7 @@ internal sealed class KillReconnected : FrameworkRule
         Spares = "The tasks were duplicates or unhealthy; the framework launches nothing, as in a "
             + "shutdown, or another command, container or executor, as in an upgrade; it has "
             + "killed tasks of about that age or younger without a reconnection, as at a time "
-            + "limit.",
+            + "limit; another task has just failed or was lost, as when a gang restarts.",
         Remedy = "Tasks keep running while you are disconnected: reconcile and adopt them.",
         Source = HighAvailability,
     };
@@ -65,7 +66,7 @@ internal sealed class KillReconnected : FrameworkRule
             var message = $"{Name} killed {_killed.Count} of {_runningBefore} healthy tasks "
                 + "after it reconnected, and launches them anew";
             var claim = new Claim(NoSubject, message, stream.SubscribedEntry, entry, seen.Entry);
-            _suspicion = new Suspicion(relaunch.TaskId, age, claim);
+            _suspicion = _followsLoss ? null : new Suspicion(relaunch.TaskId, age, claim);
 
             // One reconnection raises at most one suspicion.
             _runningBefore = 0;
@@ -166,8 +167,20 @@ internal sealed class KillReconnected : FrameworkRule
         var record = Framework.Record.Tasks.Find(task.Id);
         if (ranBefore && isOnlyCopy && record is { Healthy: true or null })
         {
+            if (_killed.Count == 0)
+            {
+                _followsLoss = HasUnreplacedLoss();
+            }
+
             _killed[name] = (record.Info, age, entry);
         }
+    }
+
+    private bool HasUnreplacedLoss()
+    {
+        var lastLaunch = Framework.Tasks.All.Max(task => task.LaunchedAt);
+        return Framework.Tasks.All.Any(task => !task.IsLive && !task.IsKillAsked
+            && task.State != TaskState.Finished && task.StateSince > lastLaunch);
     }
 
     /// <param name="Replacement">The first task that was launched anew.</param>

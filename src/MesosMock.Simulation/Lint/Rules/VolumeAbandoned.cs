@@ -32,7 +32,9 @@ internal sealed class VolumeAbandoned : FrameworkRule
             + "that finished or that the framework killed; a shared volume; a new volume that "
             + "another task has used.",
         Remedy = "Wait for the offer that has the volume, and launch there. To give the data up, "
-            + "DESTROY the volume, or have an operator mark its agent gone.",
+            + "DESTROY the volume, or have an operator mark its agent gone. If the data is "
+            + "replicated and the move is meant, put lint.ignore = [\"VOLUME-ABANDONED\"] into "
+            + "the file of --config.",
         Source = "docs/persistent-volume.md",
     };
 
