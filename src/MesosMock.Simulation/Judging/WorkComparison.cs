@@ -13,6 +13,9 @@ internal sealed class WorkComparison
     private readonly Presence _presence;
     private readonly bool _jobsAreReplicas;
     private readonly HashSet<string>? _steadyPieces;
+
+    // The number of agents, if each had one service; else null.
+    private readonly int? _agentsCovered;
     private Instant _steadyAt;
     private long? _comparedFingerprint;
     private Problem? _cachedProblem;
@@ -32,6 +35,7 @@ internal sealed class WorkComparison
         _steadyAt = simulator.Now;
         Replicas =
             tasks.Services.Count(task => !task.IsKillAsked && task.State != TaskState.Killing);
+        _agentsCovered = Replicas > 1 && RunsOnEachAgent(tasks) ? Replicas : null;
         if (learnsWork)
         {
             var census = TakeCensus(ofServices: true);
@@ -109,7 +113,9 @@ internal sealed class WorkComparison
     {
         var census = TakesCensus ? TakeCensus(ofServices: true) : null;
         var hasNameless = census is { HasNameless: true };
-        Copies = census is null ? [] : FindCopies(census);
+        var followsAgents = tasks.Running > _agentsCovered && RunsOnEachAgent(tasks);
+        var mayGrow = MayGrow || followsAgents;
+        Copies = census is null ? [] : FindCopies(census, mayGrow);
         var problem = new Problem(ProblemKind.WorkMissing, Framework.Info.Name)
         {
             Found = tasks.Running,
@@ -125,7 +131,7 @@ internal sealed class WorkComparison
             return problem with { Kind = ProblemKind.WorkTwice, Tasks = Copies };
         }
 
-        if (tasks.Running > Replicas && !MayGrow)
+        if (tasks.Running > Replicas && !mayGrow)
         {
             return problem with { Kind = ProblemKind.TooManyTasks };
         }
@@ -153,9 +159,19 @@ internal sealed class WorkComparison
         return null;
     }
 
-    private IReadOnlyList<string> FindCopies(WorkCensus census)
+    /// <summary>Whether each active agent has exactly one service, as those of a daemon do.
+    /// </summary>
+    private bool RunsOnEachAgent(TaskSurvey tasks)
     {
-        var surplusMayBeNewWork = MayGrow && census.HasNameless;
+        var agents = _simulator.AgentTable.All
+            .Where(agent => agent is { IsReachable: true, IsDeactivated: false });
+        return agents.Count() == tasks.Services.Count
+            && !agents.Except(tasks.Services.Select(task => task.Agent)).Any();
+    }
+
+    private static IReadOnlyList<string> FindCopies(WorkCensus census, bool mayGrow)
+    {
+        var surplusMayBeNewWork = mayGrow && census.HasNameless;
         if (surplusMayBeNewWork)
         {
             return [];
