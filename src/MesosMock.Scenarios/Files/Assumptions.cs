@@ -14,6 +14,12 @@ internal sealed record Assumptions : Expectation
     /// <summary>Whether <c>steady</c> forgets what an earlier scenario has learned.</summary>
     public bool LearnsAnew { get; init; }
 
+    /// <summary>Whether it restarts all its tasks when one fails.</summary>
+    public bool IsGang { get; init; }
+
+    /// <summary>How long it may take to subscribe, if that is more than the host allows.</summary>
+    public TimeSpan SubscribeTimeout { get; init; }
+
     /// <summary>Whether its process is started again when it exits.</summary>
     public bool IsSupervised { get; init; }
 

@@ -12,6 +12,9 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     // docs/scheduler-http-api.md, Network partitions: five heartbeats may be missed.
     private const int HeartbeatsMissed = 5;
 
+    // How often a framework may try an agent on which all launches fail.
+    private const int AttemptsMax = 10;
+
     // A framework that does not read heartbeat_interval_seconds waits for 5 times 15 s.
     private static readonly TimeSpan FixedHeartbeatTimeout = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan Margin = TimeSpan.FromSeconds(5);
@@ -29,7 +32,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         IsGuard = true,
     };
 
-    private static CheckStep NoCopy { get; } = new(
+    public static CheckStep NoCopy { get; } = new(
         "never = 'copies(task(framework={framework})) > 1', "
             + "because = 'it launched work again that still ran'",
         Damage.Twice)
@@ -43,7 +46,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     /// <summary>The steps before the fault.</summary>
     public IReadOnlyList<CheckStep> Opening => facts.Kind switch
     {
-        FrameworkKind.Batch => OpeningOfJob(facts.NeedsWork),
+        FrameworkKind.Batch => OpeningOfJob(facts.NeedsWork, FirstTaskTimeout),
         _ when check.Delay > TimeSpan.Zero => [Pause(check.Delay)],
         _ when check == CheckCatalogue.Baseline || check.IsFromStart || IsSteady => [],
         _ => [new("wait = 'steady', within = '60s', hold = '1s'")],
@@ -106,14 +109,18 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         {
             var noticed = (HeartbeatsMissed * plan.Server.Cluster.HeartbeatInterval) + Margin;
             var deaf = Durations.Max(noticed + Margin, FixedHeartbeatTimeout);
+            var tasks = facts.Seen.Replicas ?? facts.Seen.Job.Finished.Count;
+            var tasksOfAttempt = facts.IsGang ? tasks : 1;
             return
             [
                 ("prompt", DurationText.Format(Prompt + Steadiness.CalmTime)),
                 ("patience", DurationText.Format(Timeout + Steadiness.CalmTime)),
+                ("replaced", DurationText.Format(facts.KeepsWaiting ? Margin : plan.Timeout)),
                 ("noticed", DurationText.Format(noticed)),
                 ("deaf", DurationText.Format(deaf)),
                 ("silence", DurationText.Format(deaf + (2 * Margin))),
                 ("end", IsJob ? "FINISHED" : "FAILED"),
+                ("launches", $"{AttemptsMax * tasksOfAttempt}"),
                 ("tasks", $"{facts.Seen.Replicas}"),
             ];
         }
@@ -124,6 +131,13 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
 
     /// <summary>Whether it is only weak to be still waiting at the end.</summary>
     public bool MayWait => check.Ending == Ending.SteadyOrWaiting || IsTimeoutTooShort || LosesData;
+
+    /// <summary>Whether it fails one task of a gang, which may then restart all tasks once.
+    /// </summary>
+    public bool RestartsGang => facts is { IsGang: true, Kind: FrameworkKind.Service }
+        && check.KeepsTasks && check.Needs.HasFlag(Needs.Retry);
+
+    private TimeSpan FirstTaskTimeout => TimeSpan.FromMinutes(1) + (2 * facts.FirstTaskTime);
 
     private bool LosesData => check.LosesVolumes && facts.Seen.HasVolumes;
 
@@ -136,8 +150,22 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     /// <summary>The time that is added to each limit. A job may end before the fault does, so its
     /// limits count from the start of the fault.</summary>
     private TimeSpan Allowance => IsJob
-        ? check.Grace + check.Lasts + Durations.RoundUpToSeconds(facts.JobTime)
-        : check.Grace;
+        ? check.Grace + OwnWaits + check.Lasts + Durations.RoundUpToSeconds(facts.JobTime)
+        : check.Grace + OwnWaits;
+
+    /// <summary>What the framework is known to take by design.</summary>
+    private TimeSpan OwnWaits
+    {
+        get
+        {
+            var waits = facts.FirstTaskTime + facts.RolloutTime;
+            var mayRestart = plan.IsSupervised || check.Needs == Needs.Restart || check.IsDeep
+                || !CheckCatalogue.All.Contains(check); // a burst of explore
+
+            // An agent doubles its pauses, so it may repeat a missed update as much later again.
+            return mayRestart ? waits + (2 * facts.SubscribeTime) : waits;
+        }
+    }
 
     /// <summary>The steps that forbid to kill or to copy a healthy task. Only a service gets them,
     /// since other frameworks may have reasons of their own to launch or kill.</summary>
@@ -147,7 +175,9 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         {
             var mustKeepTasks =
                 check.KeepsTasks && facts.Kind == FrameworkKind.Service && !facts.HasTimeLimit;
-            if (!mustKeepTasks)
+
+            // Only the judge knows whether the end of a task has given a gang a reason to kill.
+            if (!mustKeepTasks || facts.IsGang)
             {
                 return [];
             }
@@ -193,10 +223,11 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
 
     /// <summary>The steps up to the first running task of a job that has just been started.
     /// </summary>
-    public static IReadOnlyList<CheckStep> OpeningOfJob(bool needsWork)
+    public static IReadOnlyList<CheckStep> OpeningOfJob(bool needsWork, TimeSpan timeout)
     {
-        var waitForTask =
-            new CheckStep($"wait = '{Runs}', within = '60s', because = 'no task ran in 60 s'");
+        var limit = DurationText.Format(timeout);
+        var waitForTask = new CheckStep(
+            $"wait = '{Runs}', within = '{limit}', because = 'no task ran in {limit}'");
         return needsWork ? [Work, waitForTask] : [waitForTask];
     }
 

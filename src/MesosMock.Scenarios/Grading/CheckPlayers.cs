@@ -51,10 +51,10 @@ internal sealed class FreshPlayer(
             // One failed start may be the fault of a busy computer.
             result = await UseAsync(check, bed => StartAndPlayAsync(bed, check, facts));
             var reason = CheckVerdict.WhyStopped(result.Played!); // it was played
+            var guess = result.ExitCode is null ? "" : ", as if it had a fixed port";
             await StopIfAsync(
                 result.HasFailedToStart,
-                "a copy of it does not start beside the others, as if it had a fixed port: "
-                    + reason);
+                $"a copy of it does not start beside the others{guess}: {reason}");
         }
 
         return result;
@@ -92,6 +92,7 @@ internal sealed class FreshPlayer(
     private async Task<CheckResult> StartAndPlayAsync(
         TestBed bed, Check check, FrameworkFacts facts)
     {
+        bed.StartTime = facts.SubscribeTime + facts.FirstTaskTime;
         if (facts.Kind == FrameworkKind.Batch || check.IsFromStart)
         {
             await bed.StartAsync(facts.Kind);

@@ -20,6 +20,9 @@ internal sealed class CheckVerdict(
 
     private bool HasDied => Framework.HasExited && !check.MayExit && !HasExitedAsUsual;
 
+    private Moment? FirstFailure =>
+        result.Timeline.Marks.FirstOrDefault(mark => mark.Text != Step.Work);
+
     private bool HasExitedAsUsual => IsJob && Framework.ExitCode == facts.Seen.ExitCode;
 
     /// <summary>The findings about the framework under test that fail something.</summary>
@@ -103,6 +106,11 @@ internal sealed class CheckVerdict(
             return JudgeFailedStart(check, result);
         }
 
+        if (IsJob && plain.HasRecovered && FirstFailure is null)
+        {
+            return JudgeEarlyEnd(plain);
+        }
+
         var candidates = new List<CheckResult?>();
         if (HasDied)
         {
@@ -118,6 +126,7 @@ internal sealed class CheckVerdict(
             if (plain.HasRecovered)
             {
                 candidates.Add(JudgeLiveness(plain));
+                candidates.Add(JudgeGang(plain));
             }
         }
 
@@ -184,6 +193,27 @@ internal sealed class CheckVerdict(
         return step.Verdict == Verdict.Fail
             ? Failed(plain, problem.Damage, sentence)
             : Weak(plain, WeakReason.Other, $"{sentence}; that may be its backoff");
+    }
+
+    /// <returns>Null unless a gang has restarted more than once for one failure.</returns>
+    private CheckResult? JudgeGang(CheckResult plain)
+    {
+        if (!file.RestartsGang || facts.HasTimeLimit)
+        {
+            return null;
+        }
+
+        // The liveness probe fails one more task.
+        var failures = file.Liveness.Count > 0 ? 2 : 1;
+        var launches = result.Timeline.Launches.Count();
+        if (launches <= failures * facts.Seen.Replicas)
+        {
+            return null;
+        }
+
+        const string Claim = "it restarted its tasks more than once for one failure";
+        plain = plain with { DecidingClaim = Claim, HasReplacedHealthyTask = true };
+        return Failed(plain, Damage.Wrong, Claim);
     }
 
     private static CheckResult CreateResult(
@@ -341,7 +371,7 @@ internal sealed class CheckVerdict(
         };
     }
 
-    private CheckResult JudgeWeakStep(CheckResult plain, StepResult step, CheckStep source)
+    private CheckResult? JudgeWeakStep(CheckResult plain, StepResult step, CheckStep source)
     {
         if (step.Step.Late is null)
         {
@@ -353,9 +383,22 @@ internal sealed class CheckVerdict(
             return Weak(plain, WeakReason.Slow, Explain(step, source));
         }
 
+        if (result.Timeline.Lanes.Any(StayedUnreachable))
+        {
+            // How long it waits for such a task is its policy.
+            return null;
+        }
+
         var limit = DurationText.Format(file.Prompt);
         var sentence = $"{DescribeRecoveryTime(step)}; the limit for a pass is {limit}";
         return Weak(plain, WeakReason.Slow, sentence);
+    }
+
+    private bool StayedUnreachable(Lane lane)
+    {
+        // The TEARDOWN of a job ends such a task.
+        var last = lane.Stretches.FindLast(stretch => !IsJob || stretch.Phase != Phase.Ended);
+        return lane.WasLost && last is { Phase: Phase.Away };
     }
 
     /// <summary>Where a check allows waiting, a database may wait for the agent of its volume.
@@ -495,7 +538,7 @@ internal sealed class CheckVerdict(
         var calm = Framework.HasExited ? TimeSpan.Zero : Steadiness.CalmTime;
         if (IsJob)
         {
-            var began = result.Timeline.Marks.First(mark => mark.Text != Step.Work).At;
+            var began = FirstFailure?.At ?? 0;
             var secondsOfWork = result.Timeline.Seconds - began - calm.TotalSeconds;
             var workTime = TimeSpan.FromSeconds(Math.Max(0, secondsOfWork));
             return $"its work was done {Watch.Text(workTime)} after the failure began";

@@ -8,6 +8,9 @@ namespace MesosMock.Scenarios.Grading;
 /// <param name="How">How that was found out.</param>
 internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
 {
+    // The usual limits have room for a shorter wait.
+    private static readonly TimeSpan LongWaitMin = TimeSpan.FromSeconds(10);
+
     /// <summary>The one for which <c>--show</c> writes a check: all steps fit it.</summary>
     public static FrameworkFacts Typical { get; } = new(FrameworkKind.Service, "")
     {
@@ -60,6 +63,22 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     /// time limit does.</summary>
     public bool HasTimeLimit { get; init; }
 
+    /// <summary>How long a rolling update may keep it from being steady.</summary>
+    public TimeSpan RolloutTime { get; init; }
+
+    /// <summary>Whether it is known to restart other tasks when one fails.</summary>
+    public bool IsGang { get; init; }
+
+    /// <summary>Whether it is known not to replace an unreachable task in time.</summary>
+    public bool KeepsWaiting { get; init; }
+
+    /// <summary>How long a new process takes to subscribe, as when it waits for a lease; zero if
+    /// it is quick.</summary>
+    public TimeSpan SubscribeTime { get; init; }
+
+    /// <summary>How long it then takes to its first task; zero if it is quick.</summary>
+    public TimeSpan FirstTaskTime { get; init; }
+
     /// <summary>Whether a job is known to leave out work that it did on another mock.</summary>
     public bool SharesCheckpoint { get; init; }
 
@@ -83,6 +102,36 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
         findings
             .GroupBy(finding => finding.Rule, finding => finding.Severity)
             .ToDictionary(severities => severities.Key, severities => severities.Max());
+
+    /// <summary>A measured wait in whole seconds; zero if it is too short to matter.</summary>
+    public static TimeSpan KeepIfLong(TimeSpan wait) =>
+        wait < LongWaitMin ? TimeSpan.Zero : Durations.RoundUpToSeconds(wait);
+
+    /// <summary>Adds what a plain check has shown of the framework's design.</summary>
+    public FrameworkFacts LearnDesign(CheckResult result)
+    {
+        if (result is not { HasRecovered: true, Played: { } played })
+        {
+            return this;
+        }
+
+        if (result.Check == CheckCatalogue.TaskFailed)
+        {
+            // The rest of a pod is killed in any case.
+            var killed = played.Timeline.Lanes.Count(lane => lane.WasKilled && !lane.IsLaunch);
+            var killedByJob = Kind == FrameworkKind.Batch && played.Timeline.Count("KILL") > 0;
+            var killedMin = Seen.HasPods ? Math.Max(1, (Seen.Replicas ?? 0) - 1) : 1;
+            return this with { IsGang = killed >= killedMin || killedByJob };
+        }
+
+        if (result.Check == CheckCatalogue.Restart)
+        {
+            var wait = played.Steps.First(step => step.Step.AwaitedEvent == "SUBSCRIBED").Duration;
+            return this with { SubscribeTime = Durations.Max(SubscribeTime, KeepIfLong(wait)) };
+        }
+
+        return this;
+    }
 
     /// <summary>Why a check does not apply; null if it does, or if only trying can tell.</summary>
     public string? FindUnmetNeed(Needs needs) => needs switch

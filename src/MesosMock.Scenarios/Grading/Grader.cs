@@ -9,6 +9,7 @@ internal sealed class Grader(
     GradePlan plan, MockStarter start, IGradeListener listener, CancellationToken cancellationToken)
 {
     private const string Interrupted = "the run was interrupted";
+    private const string KillLost = "kill-lost";
 
     private static readonly TimeSpan ControlMargin = TimeSpan.FromSeconds(10);
 
@@ -16,6 +17,9 @@ internal sealed class Grader(
     private readonly Dictionary<Check, CheckResult> _reported = [];
     private FrameworkFacts _facts = FrameworkFacts.Unknown;
     private CheckResult? _baseline;
+
+    // Only saves time: the checks that begin later do not wait for a replacement again.
+    private volatile bool _keepsWaiting;
 
     /// <summary>Gets the results so far after each failed or weak check, one call at a time.
     /// </summary>
@@ -208,7 +212,9 @@ internal sealed class Grader(
             && check != CheckCatalogue.TaskFailed;
         if (!mayProbeLiveness)
         {
-            return _facts;
+            return DependsOnGang(check)
+                ? _facts.LearnDesign(await RunOnceAsync(CheckCatalogue.TaskFailed, player))
+                : _facts;
         }
 
         // Both checks start before the first await, and so on the caller's thread.
@@ -216,11 +222,30 @@ internal sealed class Grader(
         var restartRun = check.IsDeep ? RunOnceAsync(CheckCatalogue.Restart, player) : null;
         var afterFailure = await failureRun;
         var afterRestart = restartRun is null ? null : await restartRun;
-        return _facts with
+        var facts = _facts.LearnDesign(afterFailure);
+        if (afterRestart is not null)
+        {
+            facts = facts.LearnDesign(afterRestart);
+        }
+
+        return facts with
         {
             ReplacesTasks = afterFailure.HasRecovered,
             SurvivesRestart = afterRestart is { Verdict: Verdict.Pass },
         };
+    }
+
+    /// <summary>Whether a check may end a task, and then forbids what a gang does.</summary>
+    private bool DependsOnGang(Check check)
+    {
+        if (check == CheckCatalogue.TaskFailed || check.Needs == Needs.Nothing || plan.IsByHand)
+        {
+            return false;
+        }
+
+        // Without checkpointing, the restart of an agent ends its tasks.
+        var mayLoseTask = check.KeepsTasks && _facts.Seen.Info is not { Checkpoint: true };
+        return _facts.Kind == FrameworkKind.Batch || mayLoseTask;
     }
 
     private async Task<CheckResult> JudgeAsync(
@@ -236,13 +261,35 @@ internal sealed class Grader(
         }
 
         var facts = await learnedFacts;
+        facts = required.Aggregate(facts, (known, earlier) => known.LearnDesign(earlier));
+        facts = facts with { KeepsWaiting = _keepsWaiting };
         var result = await player.PlayAsync(check, facts);
-        if (result.HasReplacedHealthyTask && await KillsWithoutFaultAsync(result, player))
+        if (MayShowOwnKills(result) && await KillsWithoutFaultAsync(result, player))
         {
-            result = await player.PlayAsync(check, facts with { HasTimeLimit = true });
+            facts = facts with { HasTimeLimit = true, RolloutTime = plan.Timeout / 2 };
+            result = await player.PlayAsync(check, facts);
+        }
+
+        if (check.Id == KillLost)
+        {
+            _keepsWaiting = HasKeptWaiting(result.Timeline);
         }
 
         return Report(result);
+    }
+
+    private static bool MayShowOwnKills(CheckResult result)
+    {
+        var hasKilled = result.Timeline.Lanes.Any(lane => lane.WasKilled && !lane.WasLost);
+        return result.HasReplacedHealthyTask || (result.WeakReason == WeakReason.Slow && hasKilled);
+    }
+
+    private bool HasKeptWaiting(Timeline timeline)
+    {
+        var limit = plan.Timeout.TotalSeconds;
+        var launchTimes = timeline.Launches.Select(lane => lane.Stretches[0].From);
+        var healedAt = timeline.Marks.FirstOrDefault(mark => mark.At > limit)?.At;
+        return healedAt is not null && launchTimes.All(time => time >= healedAt);
     }
 
     /// <summary>Why a check does not apply after those that it requires; null if it does. One bug
@@ -288,7 +335,7 @@ internal sealed class Grader(
         }
 
         var time = Durations.RoundUpToSeconds(result.Duration) + ControlMargin;
-        CheckStep[] steps = [CheckFile.NoKill, CheckFile.Pause(time)];
+        CheckStep[] steps = [CheckFile.NoKill, CheckFile.NoCopy, CheckFile.Pause(time)];
         var control = new Check(result.Check.Id, Profile.Quick, Description: "", steps)
         {
             Ending = Ending.Open,

@@ -25,10 +25,13 @@ internal sealed class LiveRunner(ScenarioRunner runner, LiveFramework framework)
 
     public ValueTask DisposeAsync() => runner.DisposeAsync();
 
-    /// <summary>A line must hit neither a job, nor another framework's task with the same id.
+    /// <summary>A step must select neither a job, nor another framework's task with the same id.
     /// </summary>
-    private Step RestrictToServices(Step step) =>
-        step with { Lines = [.. step.Lines.Select(NarrowTaskSelectors)] };
+    private Step RestrictToServices(Step step) => step with
+    {
+        Lines = [.. step.Lines.Select(NarrowTaskSelectors)],
+        Expression = step.Expression is { } text ? NarrowTaskSelectors(text) : null,
+    };
 
     private string NarrowTaskSelectors(string line)
     {

@@ -15,6 +15,9 @@ internal sealed class MockLauncher(
     // Frameworks that all start at once would take too long to subscribe.
     private static readonly SemaphoreSlim Starts = new(Environment.ProcessorCount);
 
+    // A framework that waits before it subscribes must not hold up the other starts.
+    private static readonly TimeSpan StartTurnMax = TimeSpan.FromSeconds(5);
+
     private static readonly EnumerationOptions AllEntries =
         new() { AttributesToSkip = FileAttributes.None };
 
@@ -58,9 +61,10 @@ internal sealed class MockLauncher(
         }
     }
 
-    private static async Task AllowNextStartAsync(Task subscribed)
+    private async Task AllowNextStartAsync(Task subscribed)
     {
-        await subscribed;
+        await subscribed.WaitAsync(StartTurnMax, time)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         Starts.Release();
     }
 

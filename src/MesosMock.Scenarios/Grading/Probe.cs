@@ -69,6 +69,8 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             Seen = LastRun.Framework,
             Calls = [.. messages.Select(call => call.Text).Distinct()],
             NeedsWork = _needsWork,
+            SubscribeTime = plan.IsByHand ? TimeSpan.Zero : FindSubscribeTime(),
+            FirstTaskTime = FindFirstTaskTime(),
             BaselineRules = FrameworkFacts.WorstSeverityByRule(findings),
         };
         if (plan.Jobs > 1 && MayHaveCheckpoint(facts))
@@ -78,6 +80,17 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         }
 
         return facts;
+    }
+
+    private TimeSpan FindSubscribeTime() =>
+        FrameworkFacts.KeepIfLong(_results.Max(result => result.SubscribeTime));
+
+    private TimeSpan FindFirstTaskTime()
+    {
+        var waits = _results.SelectMany(result => result.Steps)
+            .Where(step => step is { Verdict: Verdict.Pass, Step.Expression: CheckFile.Runs })
+            .Select(step => step.Duration);
+        return FrameworkFacts.KeepIfLong(waits.DefaultIfEmpty().Max());
     }
 
     /// <summary>The last occurrence of each finding in all scenarios, the oldest first.</summary>
@@ -102,13 +115,13 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             return await LearnReplicasAsync(new FrameworkFacts(FrameworkKind.Idle, Given));
         }
 
-        var hasTasks = await TryWaitForTaskAsync(plan.HasWork ? "15s" : "60s");
+        var hasTasks = await TryWaitForTaskAsync(plan.HasWork ? "15s" : "{patience}");
         if (!hasTasks && plan.HasWork && IsNeedUnmet)
         {
             _needsWork = true;
             if (await TryStepsAsync(new Assumptions(), CheckFile.Work))
             {
-                hasTasks = await TryWaitForTaskAsync("60s");
+                hasTasks = await TryWaitForTaskAsync("{patience}");
             }
         }
 
@@ -117,7 +130,9 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             var mayBeIdle = plan.Kind is null && plan.Replicas is null;
             if (mayBeIdle && IsNeedUnmet && !LastRun.Framework.HasExited)
             {
-                var idle = new FrameworkFacts(FrameworkKind.Idle, "no task ran in 60 s");
+                var limit = DurationText.Format(bed.LearningTime);
+                var idle = new FrameworkFacts(
+                    FrameworkKind.Idle, $"no task ran in {limit}; --patience allows more");
                 return await LearnReplicasAsync(idle);
             }
 
@@ -176,10 +191,11 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     /// <summary>Lets one task finish, and sees what comes after it.</summary>
     private async Task<FrameworkFacts> FindKindByFinishingTaskAsync()
     {
+        var limit = DurationText.Format(Steadiness.JobEndTime + FindFirstTaskTime());
         var isAsBefore = await TryStepsAsync(
             new Assumptions(),
             new CheckStep("do = 'tasks force task({task}) FINISHED'"),
-            new CheckStep("need = 'steady', within = '35s'"));
+            new CheckStep($"need = 'steady', within = '{limit}'"));
         var endedTask = LastRun.Timeline.Lanes.FirstOrDefault(
             lane => lane.Kind == LaneKind.Task && lane.HasEnded);
         var finished = endedTask?.Work;
@@ -237,7 +253,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         await bed.StartAsync(FrameworkKind.Batch);
         var isOver = await TryStepsAsync(
             new Assumptions { Kind = FrameworkKind.Batch },
-            [.. CheckFile.OpeningOfJob(_needsWork), EndOfJob]);
+            [.. CheckFile.OpeningOfJob(_needsWork, bed.LearningTime), EndOfJob]);
         var job = LastRun.Framework.Job;
         if (LastRun is { Verdict: Verdict.Unclear, Framework: { HasExited: true, ExitCode: 0 } })
         {

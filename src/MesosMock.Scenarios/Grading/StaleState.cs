@@ -34,7 +34,7 @@ internal static partial class StaleState
         CheckStep[] steps =
         [
             new("do = 'restart'"),
-            new("need = 'event(SUBSCRIBED, framework={framework})', within = '60s'"),
+            new("need = 'event(SUBSCRIBED, framework={framework})', within = '{patience}'"),
             new("need = 'count(framework({framework},state=connected)) == 1', within = '0s'"),
         ];
         var restarted = await bed.PlayAsync(new Assumptions { Kind = facts.Kind }, steps);
@@ -45,7 +45,7 @@ internal static partial class StaleState
     public static async Task<bool> SharesCheckpointAsync(TestBed bed, FrameworkFacts facts)
     {
         var assumptions = new Assumptions { Kind = FrameworkKind.Batch };
-        var opening = CheckFile.OpeningOfJob(facts.NeedsWork);
+        var opening = CheckFile.OpeningOfJob(facts.NeedsWork, bed.LearningTime);
         var finish = new CheckStep("need = 'event(UPDATE, state=FINISHED)', within = '2m'");
         await bed.StartAsync(FrameworkKind.Batch);
         await bed.PlayAsync(

@@ -24,7 +24,11 @@ internal sealed class TestBed(
     /// <summary>The worst finding of each rule so far, also from between the checks.</summary>
     public IEnumerable<ProvenFinding> Findings => _findings.Values;
 
-    private TimeSpan LearningTime => Durations.Max(plan.Timeout, LearningTimeMin);
+    /// <summary>How long the framework is known to take from its start to its first task.</summary>
+    public TimeSpan StartTime { get; set; }
+
+    /// <summary>The limit for each stage of a start: to subscribe, and to get steady.</summary>
+    public TimeSpan LearningTime => Durations.Max(plan.Timeout, LearningTimeMin) + StartTime;
 
     /// <summary>Starts a mock. The next scenario starts the framework.</summary>
     public async Task StartAsync(FrameworkKind kind)
@@ -54,7 +58,8 @@ internal sealed class TestBed(
         {
             Kind = facts.Kind,
             Job = facts.Seen.Job,
-            MayReplaceTasks = !check.KeepsTasks || facts.HasTimeLimit,
+            MayReplaceTasks = !check.KeepsTasks || facts.HasTimeLimit || file.RestartsGang,
+            IsGang = facts.IsGang,
 
             // These checks expect an exit, which a supervisor would hide.
             IsSupervised = plan.IsSupervised && !check.MayExit,
@@ -76,7 +81,12 @@ internal sealed class TestBed(
         var scenario = loaded.Scenario
             ?? throw new InvalidOperationException(string.Join("; ", loaded.Problems));
         assumptions ??= scenario.Assumptions with { IsSupervised = plan.IsSupervised };
-        assumptions = assumptions with { Name = plan.Framework, EndsAtFailure = true };
+        assumptions = assumptions with
+        {
+            Name = plan.Framework,
+            EndsAtFailure = true,
+            SubscribeTimeout = LearningTime,
+        };
         scenario = scenario with { Assumptions = assumptions };
         var runner = _runner!; // all callers start one first
         var result = await runner.PlayAsync(scenario, cancellationToken);

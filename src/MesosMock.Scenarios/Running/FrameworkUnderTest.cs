@@ -102,7 +102,12 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
 
     private bool CanAnswer => Record is { CanAnswer: true };
 
-    private JobOutcome Job => new([.. _recorder.Finished], IsDetached ? null : ExitCode);
+    private JobOutcome Job => new([.. Finished], IsDetached ? null : ExitCode);
+
+    /// <summary>A gang loses the work of all its tasks with one of them.</summary>
+    private IReadOnlyList<FinishedTask> Finished => Assumptions.IsGang && _recorder.HasLostTask
+        ? [.. _recorder.Finished.Select(task => task with { WasLost = true })]
+        : _recorder.Finished;
 
     private Framework? Record =>
         _judge is null ? null : _simulator.FrameworkTable.Known.Find(_judge.Framework.Id);
@@ -155,7 +160,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
             HasProcess = IsStarted && !IsDetached,
             IsStopped = isDown,
             ExitCode = IsDetached ? null : exitCode,
-            Finished = _recorder.Finished,
+            Finished = Finished,
         };
         _judge?.Look(_facts);
         var isDeadByOwnFault = Problem is { Damage: Damage.Dead } && Doubt is null;

@@ -36,6 +36,10 @@ internal sealed class ScenarioInterpreter
     private bool IsDecidedByExit =>
         _run.Scenario.Assumptions.EndsAtFailure && _run.Subject.HasExited;
 
+    private TimeSpan? SubscribeTimeout => _run.Host.SubscribeTimeout is { } usual
+        ? Durations.Max(usual, _run.Scenario.Assumptions.SubscribeTimeout)
+        : null;
+
     /// <summary>Goes on as far as it can.</summary>
     /// <param name="cluster">The cluster, between two turns.</param>
     /// <param name="isInterrupted">Whether the user wants it to end.</param>
@@ -156,6 +160,7 @@ internal sealed class ScenarioInterpreter
         }
 
         var waitBegan = _run.Now;
+        var time = _run.Cluster.Simulator.Observers.RealTime;
         while (_run.Subject.Name is null)
         {
             // A command that ends well may have left the framework running in the background.
@@ -166,7 +171,7 @@ internal sealed class ScenarioInterpreter
                 yield break;
             }
 
-            if (_run.Host.SubscribeTimeout is { } timeout && _run.Now - waitBegan > timeout)
+            if (SubscribeTimeout is { } timeout && _run.Now - waitBegan - time.Starved > timeout)
             {
                 var limit = DurationText.Format(timeout);
                 _run.AbortWithoutFramework(
@@ -178,6 +183,7 @@ internal sealed class ScenarioInterpreter
         }
 
         _run.SubscribedAt = _run.Cluster.Now;
+        _run.SubscribeTime = _run.Now - waitBegan;
         _isWaitingForFramework = false;
     }
 

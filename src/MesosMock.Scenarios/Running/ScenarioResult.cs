@@ -26,6 +26,9 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
 
     public TimeSpan Duration { get; init; }
 
+    /// <summary>How long it has waited for the framework's first subscription.</summary>
+    public TimeSpan SubscribeTime { get; init; }
+
     public SeenFramework Framework { get; init; } = SeenFramework.None;
 
     public Timeline Timeline { get; init; } = Timeline.Empty;

@@ -38,6 +38,9 @@ internal sealed class ScenarioRun(
     /// <summary>The cluster's time when the framework was found subscribed; null before.</summary>
     public Instant? SubscribedAt { get; set; }
 
+    /// <inheritdoc cref="ScenarioResult.SubscribeTime"/>
+    public TimeSpan SubscribeTime { get; set; }
+
     /// <summary>Null while the scenario waits for the framework.</summary>
     public Step? CurrentStep { get; set; }
 
@@ -185,6 +188,7 @@ internal sealed class ScenarioRun(
         {
             AbortReason = abortReason,
             Duration = Now,
+            SubscribeTime = SubscribeTime,
             Findings = new JournalCursor(Journal, _firstEntry).Prove(findings, _findingsBefore),
         };
     }

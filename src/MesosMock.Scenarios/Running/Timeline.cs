@@ -50,6 +50,9 @@ internal sealed record Lane(LaneKind Kind, string Name, string Work)
 
     /// <summary>Whether the master has ever given a task up with its agent.</summary>
     public bool WasLost { get; set; }
+
+    /// <summary>Whether its framework has ended a task by a KILL.</summary>
+    public bool WasKilled { get; set; }
 }
 
 internal enum LaneKind

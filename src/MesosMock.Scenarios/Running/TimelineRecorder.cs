@@ -39,6 +39,9 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
 
     public IReadOnlyList<FinishedTask> Finished => _finished.Values;
 
+    /// <summary>Whether a task has failed, or has become unreachable.</summary>
+    public bool HasLostTask { get; private set; }
+
     /// <summary>Looks at the cluster after a turn.</summary>
     /// <param name="simulator">The cluster.</param>
     /// <param name="frameworks">The framework under test, and others of its name.</param>
@@ -176,6 +179,9 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
 
         lane.HasEnded = task.State == TaskState.Finished || hasEnded;
         lane.WasLost |= task.Place == TaskPlace.Unreachable;
+        lane.WasKilled = task.IsKillAsked && task.State == TaskState.Killed;
+        var hasFailed = hasEnded && task.State != TaskState.Finished && !lane.WasKilled;
+        HasLostTask |= hasFailed || lane.WasLost;
 
         // A new master has not heard of the task yet, and so has no state for it.
         var isAwaited = phase == Phase.Away && task.Agent.Status == AgentStatus.Awaited;

@@ -39,6 +39,24 @@ public sealed class DatabaseTests
         Assert.Equal(rule, grade.Checks.Single(result => result.Check.Id == check).Rule);
     }
 
+    [Fact]
+    public async Task A_move_on_purpose_passes_when_it_is_declared_as_the_verdict_says()
+    {
+        const string Declaration = "lint.ignore = [\"VOLUME-ABANDONED\"]";
+        using var file = new TemporaryFile(Declaration);
+        var server = GradeCluster.ServerOf(GradeCluster.Load(file.Path, null));
+        var traits = new FrameworkTraits { Design = Design.Database, Patience = 10 };
+        var plan =
+            SimulatedGrade.Only("agent-returns", "agent-dies", "half-the-agents", "kill-lost");
+
+        var blamed = await SimulatedGrade.RunAsync(traits, plan);
+        var declared = await SimulatedGrade.RunAsync(traits, plan with { Server = server });
+
+        var summary = string.Join(' ', GradeText.Summary(blamed).Select(line => line.Trim()));
+        Assert.Contains(Declaration, summary);
+        Assert.Equal((1, ""), (blamed.ExitCode, SimulatedGrade.NotPassed(declared)));
+    }
+
     private static Task<GradeResult> RunAsync(Bug bug, params string[] checks) =>
         SimulatedGrade.RunAsync(new(bug) { Design = Design.Database }, SimulatedGrade.Only(checks));
 }

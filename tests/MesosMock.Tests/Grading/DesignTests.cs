@@ -11,6 +11,13 @@ public sealed class DesignTests
         ["pods"] = new() { Design = Design.Pod },
         ["database"] = new() { Design = Design.Database },
         ["cron"] = new() { TimeLimit = 20 },
+        ["gang"] = new() { Design = Design.Gang },
+        ["gang job"] = new(Purpose: Purpose.Batch) { Design = Design.Gang },
+        ["daemon"] = new() { Design = Design.Daemon },
+        ["rolling update"] = new() { UpdateEvery = 30 },
+        ["lease"] = new() { Lease = 60 },
+        ["patient"] = new() { Patience = 45 },
+        ["slow start"] = new() { Boot = 70, WarmUp = 70 },
         ["supervised"] = new() { NeedsSupervisor = true },
         ["one name and UUIDs"] = new()
         {
@@ -43,6 +50,53 @@ public sealed class DesignTests
             $"Designs/{name.Replace(' ', '-')}.txt",
             $"{grade.Facts.Kind}: {grade.Count(Verdict.Pass)} pass\n"
                 + $"{NotPassed(grade).Replace(", ", "\n")}\n");
+    }
+
+    [Theory]
+    [InlineData("gang", Bug.KillsTasksWhenSubscribed, "stream-closed wrong")]
+    [InlineData("gang", Bug.CountsEachFailedUpdate, "update-twice wrong")]
+    [InlineData("gang", Bug.KillsOnlyOnce, "kill-lost lost")]
+    [InlineData("gang job", Bug.RelaunchesWhenSubscribed, "scheduler-restart twice")]
+    [InlineData("daemon", Bug.KeepsReplacedTasks, "agent-returns twice")]
+    [InlineData("daemon", Bug.IgnoresLost, "task-lost lost")]
+    [InlineData("rolling update", Bug.KillsTasksWhenSubscribed, "stream-closed wrong")]
+    [InlineData("lease", Bug.TrustsSavedLaunch, "crash-offers lost")]
+    [InlineData("patient", Bug.KeepsReplacedTasks, "kill-lost twice")]
+    [InlineData("patient", Bug.KillsOnlyOnce, "refused-kill twice")]
+    [InlineData("patient", Bug.DropsKillsAtReconnect, "pending-kill-reconnect twice")]
+    [InlineData("patient", Bug.TakesUnreachableTaskAsKilled, "pending-flap twice")]
+    [InlineData("patient", Bug.ReconcilesOnlyExplicitly, "down-task-returns twice")]
+    [InlineData("slow start", Bug.IgnoresLost, "task-lost lost")]
+    public async Task A_design_with_a_bug_fails(string name, Bug bug, string expected)
+    {
+        var grade = await RunAsync(Designs[name] with { Bug = bug }, Only(expected.Split(' ')[0]));
+
+        Assert.Equal(expected, NotPassed(grade));
+    }
+
+    [Theory]
+    [InlineData(Bug.None, "pass")]
+    [InlineData(Bug.KeepsReplacedTasks, "twice")]
+    public async Task A_daemon_may_grow_with_the_cluster(Bug bug, string expected)
+    {
+        CheckStep[] steps =
+            [new("do = 'agents add 1'"), .. CheckCatalogue.Find("agent-returns").Steps];
+        var check = CheckCatalogue.Find("agent-returns") with { Steps = steps };
+
+        var grade = await RunAsync(
+            Designs["daemon"] with { Bug = bug }, Full() with { Checks = [check] });
+
+        Assert.Equal(expected, grade.Checks[0].Word);
+    }
+
+    [Fact]
+    public async Task A_job_that_waits_for_an_unreachable_task_is_not_slow()
+    {
+        var traits = Designs["patient"] with { Purpose = Purpose.Batch };
+
+        var grade = await RunAsync(traits, Only("agent-dies"));
+
+        Assert.Equal("", NotPassed(grade));
     }
 
     [Fact]

@@ -5,7 +5,7 @@ using WireOffer = MesosMock.Protocol.V1.Offer;
 namespace MesosMock.Tests.Grading;
 
 /// <summary>A correct framework with bugs behind switches. Times are seconds.</summary>
-internal sealed class FlawedFramework(
+internal sealed partial class FlawedFramework(
     SimulatedRunner master, FrameworkTraits traits, FrameworkStore store)
     : FlawedClient(master, traits, store)
 {
@@ -48,7 +48,10 @@ internal sealed class FlawedFramework(
 
     protected override void OnTick()
     {
+        _warmAt ??= Now + Traits.WarmUp;
         FillSlots();
+        CoverAgents();
+        RollUpdate();
         UseOffers();
         AskAndKill();
     }
@@ -255,7 +258,7 @@ internal sealed class FlawedFramework(
         slot.IsConfirmed = true;
         slot.HasData |= status.State == TaskState.Running;
         _unreconciled.Remove(status.TaskId);
-        if (Has(Bug.LosesGraceTimerAtRestart))
+        if (Has(Bug.LosesGraceTimerAtRestart) || Traits.Patience > 0)
         {
             TrackGrace(slot, status);
         }
@@ -264,22 +267,6 @@ internal sealed class FlawedFramework(
         {
             _newest[status.TaskId] = status.Timestamp;
         }
-    }
-
-    /// <summary>Gives a task that has just become unreachable some time to come back.</summary>
-    private void TrackGrace(WorkSlot slot, TaskStatusInfo status)
-    {
-        var isUnreachable = status.State == TaskState.Unreachable;
-        if (!isUnreachable)
-        {
-            _graceEnds.Remove(status.TaskId);
-        }
-        else if (slot.UnreachableId != status.TaskId)
-        {
-            _graceEnds[status.TaskId] = Now + Grace;
-        }
-
-        slot.UnreachableId = isUnreachable ? status.TaskId : null;
     }
 
     private bool Spares(TaskId id) => Traits.Bug switch
@@ -291,6 +278,7 @@ internal sealed class FlawedFramework(
 
     private bool Ignores(TaskStatusInfo status) => Traits.Bug switch
     {
+        _ when Traits.Patience > 0 && status.State == TaskState.Unreachable => true,
         Bug.WaitsForUnreachable => status.State == TaskState.Unreachable,
         Bug.LosesGraceTimerAtRestart => status.State == TaskState.Unreachable,
         Bug.IgnoresGoneByOperator => status.State == TaskState.GoneByOperator,
@@ -362,6 +350,7 @@ internal sealed class FlawedFramework(
         _ends++;
         ExitIf(_ends == 2 && Has(Bug.CrashesAtSecondEnd));
         Free(slot, Has(Bug.RelaunchesWithoutPause) ? 0 : slot.Pause);
+        RestartGang(slot);
         if (Has(Bug.SkipsRelaunchDuringRecovery) && isRecovering)
         {
             slot.Due = Never;
@@ -380,6 +369,8 @@ internal sealed class FlawedFramework(
     {
         var jobs = Traits.Purpose switch
         {
+            _ when Traits.Design == Design.Daemon => 0,
+            _ when Traits.Design == Design.Gang => SlotsMax,
             Purpose.Service => SlotsMax,
             Purpose.Queue => int.MaxValue,
             _ => _hasWork ? JobsOfBatch : 0,
@@ -419,7 +410,7 @@ internal sealed class FlawedFramework(
         }
     }
 
-    private bool IsWaiting(WorkSlot slot) => slot.Task is null && Now >= slot.Due
+    private bool IsWaiting(WorkSlot slot) => slot.Task is null && Now >= slot.Due && MayLaunch
         && !(Has(Bug.WaitsForEndedTaskToReconcile) && _unreconciled.Count > 0)
         && !(Has(Bug.StopsLaunchingAfterReconnect) && Subscriptions > 1);
 
@@ -480,6 +471,7 @@ internal sealed class FlawedFramework(
         slot.Task = task.TaskId;
         slot.Agent = offer.AgentId;
         slot.LaunchedAt = Now;
+        slot.UnreachableId = null;
         _reviveAt = 0;
         slot.Due = Has(Bug.HasNoLaunchTimeout) ? Never : Now + AskAgain;
         var operations = _design.OperationsOf(slot, offer, task, Id!.Value); // subscribed

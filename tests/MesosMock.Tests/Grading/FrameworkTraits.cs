@@ -49,6 +49,26 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
 
     /// <summary>How long it gets no processor after the first action.</summary>
     public TimeSpan StarvedFor { get; init; }
+
+    /// <summary>Seconds from each start of its process to its SUBSCRIBE.</summary>
+    public double Boot { get; init; }
+
+    /// <summary>Seconds for which a new process waits for the lease of the one before.</summary>
+    public double Lease { get; init; }
+
+    /// <summary>Seconds from the first subscription of a process to its first launch.</summary>
+    public double WarmUp { get; init; }
+
+    /// <summary>Seconds for which it waits for an unreachable task.</summary>
+    public double Patience { get; init; }
+
+    /// <summary>Seconds from one rolling update to the next.</summary>
+    public double UpdateEvery { get; init; } = double.MaxValue;
+
+    /// <summary>Seconds for which a new task of an update runs beside the old one.</summary>
+    public double Overlap { get; init; } = 2;
+
+    public double WaitAtStart(FrameworkStore store) => store.Id is null ? Boot : Boot + Lease;
 }
 
 /// <summary>What the framework does with three tasks at a time.</summary>
@@ -77,18 +97,6 @@ public enum Mishap
     RefusedCall,
     CutRecord,
     Silence,
-}
-
-/// <summary>What the framework launches for a piece of work.</summary>
-public enum Design
-{
-    Task,
-
-    /// <summary>A task group of two containers.</summary>
-    Pod,
-
-    /// <summary>A task with a reservation and a persistent volume.</summary>
-    Database,
 }
 
 /// <summary>Each is a few lines of <see cref="FlawedFramework"/> or its base class.</summary>

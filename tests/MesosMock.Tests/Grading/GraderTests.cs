@@ -132,7 +132,7 @@ public sealed class GraderTests
     }
 
     [Theory]
-    [InlineData(Bug.RelaunchesLate, "agent-dies", 120, "agent-dies slow")]
+    [InlineData(Bug.RelaunchesLate, "agent-gone", 120, "agent-gone slow")]
     [InlineData(Bug.HasNoLaunchTimeout, "launch-lost", 120, "launch-lost weak")]
     [InlineData(Bug.None, "stream-one-way", 8, "")]
     public async Task The_end_of_the_patience_fails_no_framework_that_may_be_correct(

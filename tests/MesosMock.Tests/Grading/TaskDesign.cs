@@ -17,9 +17,11 @@ internal sealed class TaskDesign(FrameworkTraits traits)
     /// </summary>
     public bool Fits(WorkSlot slot, WireOffer offer) => traits switch
     {
+        { Design: Design.Daemon } => slot.Agent == offer.AgentId,
         { Design: not Design.Database } => true,
         { Bug: Bug.MovesToEmptyVolume } => !slot.HasData || FindVolume(slot, offer) is null,
         _ when FindVolume(slot, offer) is not null => true,
+        { Patience: > 0 } when slot.UnreachableId is not null => true,
         _ when slot.HasData => false,
         _ => slot.Agent is null || slot.HasLostVolume || slot.Agent == offer.AgentId,
     };

@@ -1,0 +1,95 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Tests.Grading;
+
+/// <summary>What the framework launches for a piece of work.</summary>
+public enum Design
+{
+    Task,
+
+    /// <summary>A task group of two containers.</summary>
+    Pod,
+
+    /// <summary>A task with a reservation and a persistent volume.</summary>
+    Database,
+
+    /// <summary>A task that is restarted whenever another one fails.</summary>
+    Gang,
+
+    /// <summary>One task on each agent.</summary>
+    Daemon,
+}
+
+/// <summary>What only some correct designs do.</summary>
+internal sealed partial class FlawedFramework
+{
+    private double? _warmAt;
+
+    /// <summary>A gang starts again when all its old tasks have ended.</summary>
+    private bool MayLaunch =>
+        Now >= _warmAt && (Traits.Design != Design.Gang || _strays.Count == 0);
+
+    /// <summary>Gives a task that has just become unreachable some time to come back.</summary>
+    private void TrackGrace(WorkSlot slot, TaskStatusInfo status)
+    {
+        var isUnreachable = status.State == TaskState.Unreachable;
+        if (!isUnreachable)
+        {
+            _graceEnds.Remove(status.TaskId);
+        }
+        else if (Traits.Patience > 0)
+        {
+            _graceEnds.TryAdd(status.TaskId, Now + Traits.Patience);
+        }
+        else if (slot.UnreachableId != status.TaskId)
+        {
+            _graceEnds[status.TaskId] = Now + Grace;
+        }
+
+        slot.UnreachableId = isUnreachable ? status.TaskId : null;
+    }
+
+    private void RestartGang(WorkSlot ended)
+    {
+        if (Traits.Design != Design.Gang)
+        {
+            return;
+        }
+
+        var names = Enumerable.Range(0, SlotsMax).Select(rank => $"work-{rank}");
+        var finished = names.Except(_slots.Select(slot => slot.Name)).ToList();
+        _slots.AddRange(finished.Select(name => new WorkSlot(name)));
+        foreach (var slot in _slots)
+        {
+            if (slot.Task is { } task)
+            {
+                _strays.TryAdd(task, Now);
+            }
+
+            Free(slot, ended.Pause);
+        }
+    }
+
+    private void CoverAgents()
+    {
+        foreach (var offer in _offers.Where(_ => Traits.Design == Design.Daemon))
+        {
+            if (!_slots.Exists(slot => slot.Agent == offer.AgentId))
+            {
+                _slots.Add(new WorkSlot($"work-{_slots.Count}") { Agent = offer.AgentId });
+            }
+        }
+    }
+
+    /// <summary>Replaces one old task at a time, and launches before it kills.</summary>
+    private void RollUpdate()
+    {
+        var releasedAt = Now - (Now % Traits.UpdateEvery);
+        var isWell = _strays.Count == 0 && _slots.TrueForAll(slot => slot.IsConfirmed);
+        if (isWell && _slots.Find(slot => slot.LaunchedAt < releasedAt) is { Task: { } task } old)
+        {
+            _strays[task] = Now + Traits.Overlap;
+            Free(old, 0);
+        }
+    }
+}
