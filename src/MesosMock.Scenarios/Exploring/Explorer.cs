@@ -119,6 +119,7 @@ internal sealed class Explorer(
             listener.OnNote($"troubles like {result.Check.Id} are left out: {result.Sentence}");
         }
 
+        _facts = results.Aggregate(_facts, (known, result) => known.LearnDesign(result));
         var failedIds = failed.Select(result => result.Check.Id).ToHashSet();
         _facts = _facts with { ReplacesTasks = !failedIds.Contains(CheckCatalogue.TaskFailed.Id) };
         return fault =>

@@ -27,7 +27,7 @@ public sealed class CheckTests
         [Bug.ForgetsItsId] = "scheduler-restart lost",
         [Bug.FightsForItsId] = "takeover wrong",
         [Bug.InsistsOnRemovedId] = "id-removed dead",
-        [Bug.KeepsReplacedTasks] = "agent-returns twice, half-the-agents twice",
+        [Bug.KeepsReplacedTasks] = "agent-returns twice, half-the-agents twice, kill-lost twice",
         [Bug.WaitsForUnreachable] = "agent-dies weak",
         [Bug.IgnoresGoneByOperator] = "agent-gone lost, task-rare-ends lost",
         [Bug.IgnoresLossByRestart] =
@@ -168,7 +168,7 @@ public sealed class CheckTests
     [InlineData(Bug.ResubscribesWithoutPause, "master-refuses",
         "its pauses do not grow: 6 tries in the last 10 s")]
     [InlineData(Bug.None, "master-failover", "subscribed again 7.8 s after the failure began")]
-    [InlineData(Bug.KeepsReplacedTasks, "kill-lost", "it sends no KILL")]
+    [InlineData(Bug.WaitsForUnreachable, "kill-lost", "it sends no KILL")]
     [InlineData(Bug.ExitsSoonAfterItsStream, "stream-closed", "the process has exited with code 1")]
     [InlineData(Bug.ForgetsItsId, "scheduler-restart",
         "flawed came back with a new id, and left its tasks behind")]

@@ -19,7 +19,7 @@ internal abstract class FlawedClient(
     private int _acceptedCalls;
     private int _refusals;
     private int _unhandled;
-    private double _subscribeAt;
+    private double _subscribeAt = master.Now.TotalSeconds + traits.WaitAtStart(store);
     private double _heardAt;
 
     public int? ExitCode { get; private set; }
