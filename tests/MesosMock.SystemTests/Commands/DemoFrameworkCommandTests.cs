@@ -6,9 +6,9 @@ namespace MesosMock.SystemTests.Commands;
 public sealed class DemoFrameworkCommandTests
 {
     [Theory]
-    [InlineData("--profile quick --jobs 11", "", ExitCodes.Good)]
-    [InlineData("--only task-failed --patience 10s", "--bug no-relaunch", ExitCodes.Refused)]
-    [InlineData("--only stream-closed --patience 10s", "--bug forgets-id", ExitCodes.Refused)]
+    [InlineData("--profile quick --jobs 11", "", 0)]
+    [InlineData("--only task-failed --patience 10s", "--bug no-relaunch", 1)]
+    [InlineData("--only stream-closed --patience 10s", "--bug forgets-id", 1)]
     public async Task Its_grade_fails_only_with_a_bug(string checks, string bug, int expected)
     {
         using var folder = new TemporaryFolder();
