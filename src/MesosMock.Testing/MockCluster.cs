@@ -151,7 +151,7 @@ public sealed class MockCluster : IAsyncDisposable
                 "count(agent(*)) >= 0", cancellationToken: cancellationToken).ConfigureAwait(false);
             var expectations = new Expectations(control, url)
             {
-                DefaultTimeout = options.Patience,
+                DefaultTimeout = options.Timeout,
                 JournalFolder = options.JournalFolder,
                 Start = now.Sequence ?? 0,
                 Test = test,
@@ -312,6 +312,11 @@ public sealed class MockCluster : IAsyncDisposable
 
     /// <summary>Heals all faults, disarms rules, ends temporary ratios and resumes time.</summary>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    public Task<ActionReport> HealAsync(CancellationToken cancellationToken = default) =>
+        Control.ActAsync("heal", cancellationToken);
+
+    /// <inheritdoc cref="HealAsync"/>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public Task<ActionReport> PanicAsync(CancellationToken cancellationToken = default) =>
         Control.ActAsync("panic", cancellationToken);
 
@@ -513,7 +518,7 @@ public sealed class MockCluster : IAsyncDisposable
         var control = ControlClient.Create(url, access with { Insecure = true });
         var expectations = new Expectations(control, url)
         {
-            DefaultTimeout = options.Patience,
+            DefaultTimeout = options.Timeout,
             JournalFolder = options.JournalFolder,
             InternalError = server.Fault,
             Test = test,

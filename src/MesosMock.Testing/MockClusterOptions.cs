@@ -97,7 +97,15 @@ public sealed record MockClusterOptions
 
     /// <summary>Default timeout of waits and expectations, in real time.</summary>
     /// <value>Default 10 s.</value>
-    public TimeSpan Patience { get; init; } = MockCluster.DefaultTimeout;
+    public TimeSpan Timeout { get; init; } = MockCluster.DefaultTimeout;
+
+    /// <summary>An older name of <see cref="Timeout"/>.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public TimeSpan Patience
+    {
+        get => Timeout;
+        init => Timeout = value;
+    }
 
     /// <summary>Folder for the journals of failed expectations.</summary>
     /// <value>Default null: the system's temporary folder.</value>

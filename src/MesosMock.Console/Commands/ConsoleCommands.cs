@@ -23,7 +23,7 @@ internal sealed class ConsoleCommands(
         ["master failover"] = "leader election restart crash",
         ["offers rescind"] = "withdraw take revoke",
         ["ratio set"] = "percent share probability chance fail",
-        ["panic"] = "heal reset all fix stop",
+        [HealAllAction.Name] = "panic reset all fix stop",
         ["time pause"] = "freeze halt",
         ["time speed"] = "fast slow clock",
     };

@@ -7,12 +7,15 @@ namespace MesosMock.Console.Remote;
 /// <summary>Gives the answers of the control API the form that a local cluster has.</summary>
 internal sealed class RemoteActions(ControlClient control, RemoteAddress address)
 {
+    /// <summary>The names of the mock's actions.</summary>
+    public IReadOnlyList<string> Known { get; set; } = [];
+
     /// <summary>Runs a line. A mock that does not answer counts as a refusal.</summary>
     public async Task<CallReply> ActAsync(string line, CancellationToken cancellation)
     {
         try
         {
-            var report = await control.ActAsync(line, cancellation).ConfigureAwait(false);
+            var report = await control.ActAsync(Spell(line), cancellation).ConfigureAwait(false);
             if (report.Sequence <= 0)
             {
                 throw new JsonException("no action");
@@ -40,7 +43,8 @@ internal sealed class RemoteActions(ControlClient control, RemoteAddress address
     {
         try
         {
-            var checks = await control.ExamineAsync(lines, cancellation).ConfigureAwait(false);
+            string[] spelled = [.. lines.Select(Spell)];
+            var checks = await control.ExamineAsync(spelled, cancellation).ConfigureAwait(false);
             if (checks.Reasons is null)
             {
                 throw new JsonException("no reasons");
@@ -91,4 +95,8 @@ internal sealed class RemoteActions(ControlClient control, RemoteAddress address
 
         return null;
     }
+
+    /// <summary>An older mock knows <c>heal</c> by another name.</summary>
+    private string Spell(string line) =>
+        line == HealAllAction.Name && !Known.Contains(line) ? HealAllAction.ReleasedName : line;
 }

@@ -44,7 +44,8 @@ internal sealed class RemoteChecks(
     });
 
     public void Play(CheckEntry check, FrameworkView framework) =>
-        Send(cancellation => control.PlayCheckAsync(check.Id, framework.Id.Value, cancellation));
+        Send(cancellation => control.PlayCheckAsync(
+            CheckIds.Released(check.Id), framework.Id.Value, cancellation));
 
     public void Cancel(long number) =>
         Send(cancellation => control.CancelCheckAsync(number, cancellation));
@@ -101,14 +102,15 @@ internal sealed class RemoteChecks(
     private static bool IsConnectionError(Exception error) =>
         error is HttpRequestException or JsonException or IOException or OperationCanceledException;
 
-    private static CheckEntry EntryOf(ListedCheck check) => new(check.Id, check.Description)
+    private static CheckEntry EntryOf(ListedCheck check) => new(
+        CheckIds.Current(check.Id), check.Description)
     {
         Obstacle = check.Obstacle,
         MayEndFramework = check.MayEndFramework,
     };
 
     private static CheckRun RunOf(ListedRun run) =>
-        new(new CheckEntry(run.Check, run.Description), run.Framework)
+        new(new CheckEntry(CheckIds.Current(run.Check), run.Description), run.Framework)
         {
             Number = run.Number,
             FrameworkId = new(run.FrameworkId),

@@ -179,6 +179,7 @@ internal sealed class RemoteCluster : IClusterConsole, ITaskOutputs, IAsyncDispo
             while (true)
             {
                 var snapshot = await feed.NextAsync(_stop.Token).ConfigureAwait(false);
+                _actions.Known = snapshot.Actions;
                 ApplySnapshot(snapshot, feed.Run);
                 ReportProblem(feed.Mismatch);
                 await _checks.RefreshAsync(_snapshots, _stop.Token).ConfigureAwait(false);

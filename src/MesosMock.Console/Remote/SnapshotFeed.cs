@@ -24,7 +24,7 @@ internal sealed class SnapshotFeed(ControlClient control, RemoteAddress address)
     {
         get
         {
-            string[] known = [.. ActionCatalogue.Infos.Select(info => info.Name)];
+            string[] known = [.. ActionCatalogue.InfosWithAliases.Select(info => info.Name)];
             string[] parts =
             [
                 .. ListNames("this console cannot show", _reader.Unknown),

@@ -12,7 +12,7 @@ internal sealed record ExploreFault(string Name, CheckStep Step, TimeSpan Lasts,
     private static readonly string[] GroupNames = ["pending", "interruption", "other"];
 
     private static readonly string[] OwnKeys =
-        ["name", "lasts", "patience", "not_with", "requires", "causes_backoff", "needs_followers"];
+        ["name", "lasts", "timeout", "not_with", "requires", "causes_backoff", "needs_followers"];
 
     /// <summary>The faults with which even a correct framework would need too long.</summary>
     public IReadOnlyList<string> NotWith { get; init; } = [];
@@ -60,7 +60,7 @@ internal sealed record ExploreFault(string Name, CheckStep Step, TimeSpan Lasts,
         table.ReadRequired("name", "", OptionTypes.AnyText),
         CheckReader.ReadStep(table, document, OwnKeys),
         table.Read("lasts", TimeSpan.Zero, OptionTypes.Duration),
-        table.Read("patience", TimeSpan.Zero, OptionTypes.Duration))
+        table.Read("timeout", TimeSpan.Zero, OptionTypes.Duration))
     {
         NotWith = table.Read("not_with", [], CheckReader.Ids),
         Requires = table.Read("requires", null, CheckReader.OptionalText),

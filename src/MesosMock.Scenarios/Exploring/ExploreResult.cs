@@ -38,7 +38,7 @@ internal sealed record ExploreResult(
     public IEnumerable<string> Summarize(Func<ExploreFinding, IEnumerable<string>?> commandFor)
     {
         List<string> lines =
-            ["", $"{Counts.Of(Findings.Count, "finding")} in {Counts.Of(Sequences, "burst")}"];
+            ["", $"{Counts.Of(Findings.Count, "finding")} in {Counts.Of(Sequences, "sequence")}"];
         foreach (var finding in Findings)
         {
             lines.AddRange(finding.Explain());
@@ -71,7 +71,7 @@ internal sealed record ExploreResult(
         var notes = new List<string>();
         if (Unconfirmed > 0)
         {
-            notes.Add($"{Counts.Of(Unconfirmed, "burst")} failed once, and not again");
+            notes.Add($"{Counts.Of(Unconfirmed, "sequence")} failed once, and not again");
         }
 
         if (Unreached.Count > 0)
@@ -123,8 +123,8 @@ internal sealed record ExploreFinding(
         .. Wrap($"{Result.Word.ToUpperInvariant(),-9}", $"{Sequence}: {Result.Sentence}"),
         .. Sequence.Faults.Where(fault => fault.StopsProcess).SelectMany(ExplainStop),
         .. GradeText.Evidence(Result),
-        .. Wrap(Indent, $"{Counts.Of(Sequences, "burst")} failed like this. {Repetition} The "
-            + $"framework's output is in {Result.Check.Id}.log."),
+        .. Wrap(Indent, $"{Counts.Of(Sequences, "sequence")} failed like this. {Repetition} "
+            + $"The framework's output is in {Result.Check.Id}.log."),
     ];
 
     private static IEnumerable<string> ExplainStop(ExploreFault fault) =>

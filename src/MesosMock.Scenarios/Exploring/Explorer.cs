@@ -37,7 +37,7 @@ internal sealed class Explorer(
     {
         try
         {
-            await using (var bed = new TestBed(plan, start, "peace", cancellationToken))
+            await using (var bed = new TestBed(plan, start, "baseline", cancellationToken))
             {
                 _facts = await new Probe(plan, bed, listener).RunAsync();
             }
@@ -116,7 +116,7 @@ internal sealed class Explorer(
         CheckResult[] failed = Array.FindAll(results, result => !result.HasRecovered);
         foreach (var result in failed)
         {
-            listener.OnNote($"troubles like {result.Check.Id} are left out: {result.Sentence}");
+            listener.OnNote($"faults like {result.Check.Id} are left out: {result.Sentence}");
         }
 
         _facts = results.Aggregate(_facts, (known, result) => known.LearnDesign(result));

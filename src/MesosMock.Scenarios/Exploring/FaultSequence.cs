@@ -1,6 +1,6 @@
 namespace MesosMock.Scenarios.Exploring;
 
-/// <summary>Faults that overlap, each with the pause before it. Reports call it a burst.</summary>
+/// <summary>Faults that overlap, each with the pause before it. Its file is burst-N.</summary>
 internal sealed record FaultSequence(IReadOnlyList<(TimeSpan After, ExploreFault Fault)> Parts)
 {
     public IEnumerable<ExploreFault> Faults => Parts.Select(part => part.Fault);

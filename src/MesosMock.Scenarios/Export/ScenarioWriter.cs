@@ -130,12 +130,17 @@ internal static class ScenarioWriter
         return new ScenarioText(string.Join('\n', parts), what, runLine) { Body = body };
     }
 
-    private static string ProgramOf(ClusterView view)
-    {
-        var isDemo = view.Options.TaskRules.Any(rule => rule.Match == DemoBatchTasks)
-            && view.Frameworks.All(framework => framework.Info.Name == DemoName);
-        return isDemo ? "mesosmock demo-framework" : "YOUR-FRAMEWORK";
-    }
+    private static string ProgramOf(ClusterView view) =>
+        IsDemo(view) ? "mesosmock demo-framework" : "YOUR-FRAMEWORK";
+
+    private static bool IsDemo(ClusterView view) =>
+        view.Options.TaskRules.Any(rule => rule.Match == DemoBatchTasks)
+        && view.Frameworks.All(framework => framework.Info.Name == DemoName);
+
+    /// <summary>Whether rules, which the file repeats, say how long every task runs.</summary>
+    private static bool HasRunTimesForAll(ClusterView view) =>
+        IsDemo(view)
+        || view.Options.TaskRules.Any(rule => rule is { Match: "task(*)", RunFor: not null });
 
     private static string EscapeIfInvisible(Rune rune)
     {
@@ -185,10 +190,13 @@ internal static class ScenarioWriter
             yield return "finishes = [the names of its tasks], and let the first wait be";
             yield return "count(task(state=RUNNING)) > 0.";
         }
-        else if (view.DrawnEnds.Any(end => end.Value > 0))
+        else if (view.DrawnEnds.Any(end => end.Value > 0) && !HasRunTimesForAll(view))
         {
-            yield return "Tasks ended by themselves. In a scenario they run on, and ratios end";
-            yield return "none, unless a [[cluster.task_rule]] gives them a run_for.";
+            yield return "Tasks ended by themselves in your run. In a scenario they keep running.";
+            yield return "To let them end, add these lines at the end of this file:";
+            yield return "  [[cluster.task_rule]]";
+            yield return "  match = \"task(*)\"";
+            yield return "  run_for = \"5s\"";
         }
     }
 

@@ -140,7 +140,7 @@ internal sealed class StepList
             step.Story = _stories.GetValueOrDefault(sequence);
         }
 
-        if (action.Name == "panic")
+        if (action.Parsed.Action is HealAllAction)
         {
             _lastHealAll = sequence;
         }
@@ -306,7 +306,7 @@ internal sealed class StepList
         {
             _lowestSpeed = Math.Min(_lowestSpeed, action.Parsed.Arguments.Number("x"));
         }
-        else if (action.Name == "panic")
+        else if (action.Parsed.Action is HealAllAction)
         {
             _lowestSpeed = Math.Min(_lowestSpeed, 1);
         }

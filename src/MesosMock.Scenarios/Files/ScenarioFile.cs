@@ -19,7 +19,8 @@ internal sealed class ScenarioFile(string path, TomlDocument document)
             return $"\"{name}\" is no name; allowed: letters, digits, _ and -";
         }
 
-        if (Template.BuiltIn.Contains(name))
+        // Files that are older than the built-in {replicas} may have their own, which then wins.
+        if (Template.BuiltIn.Contains(name) && name != Template.Replicas)
         {
             return $"{{{name}}} is built in; choose another name";
         }

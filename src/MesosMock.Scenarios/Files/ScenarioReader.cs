@@ -76,7 +76,7 @@ internal static class ScenarioReader
             ? given
             : Path.GetFileNameWithoutExtension(path);
         var timeout = root.ReadDuration("timeout") ?? TimeoutDefault;
-        var cluster = ReadCluster(path, document, root, overrides.Seed);
+        var cluster = ReadCluster(path, document, root, overrides);
         var jobTable = root.Table("job");
         var job = jobTable is null ? null : ReadJob(new ScenarioTable(file, jobTable, "job: "));
         var stepReader = new StepReader(
@@ -200,8 +200,9 @@ internal static class ScenarioReader
     }
 
     private static LoadedConfiguration ReadCluster(
-        string path, TomlDocument document, ScenarioTable root, long? seed)
+        string path, TomlDocument document, ScenarioTable root, ScenarioOverrides overrides)
     {
+        var seed = overrides.Seed;
         if (root.TryRead(SeedKey, OptionTypes.Long(0, long.MaxValue), out var own))
         {
             seed ??= own;
@@ -216,7 +217,12 @@ internal static class ScenarioReader
         {
             IsFallback = true,
         };
-        FlagValue[] flags = [seedFlag, capabilitiesFlag];
+        FlagValue[] flags = [seedFlag, capabilitiesFlag, .. overrides.Flags];
+        if (overrides.ConfigFile is { } file)
+        {
+            return ConfigurationLoader.Load(file, flags);
+        }
+
         var table = root.Table("cluster");
         if (root.TryRead("config", OptionTypes.File, out var config) && config is not null)
         {
@@ -244,6 +250,13 @@ internal sealed record ScenarioOverrides(IReadOnlyDictionary<string, string> Var
 
     /// <summary>Whether it is known from before what is healthy.</summary>
     public bool IsLearned { get; init; }
+
+    /// <summary>The file of <c>--config</c>, which replaces the scenario's cluster; or null.
+    /// </summary>
+    public string? ConfigFile { get; init; }
+
+    /// <summary>The keys of the cluster that other options override.</summary>
+    public IReadOnlyList<FlagValue> Flags { get; init; } = [];
 }
 
 /// <summary>The result of reading a scenario file.</summary>

@@ -427,9 +427,10 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
         }
 
         var problem = check(filled);
-        if (problem is null && Template.NamesIn(text.Value).Contains(Template.Replicas))
+        var builtIn = Template.NamesIn(text.Value).Except(file.Variables.Keys).Except(file.Names);
+        if (problem is null && builtIn.FirstOrDefault(Template.IsReplicas) is { } replicas)
         {
-            problem = LearnAndFindProblem("{level}");
+            problem = LearnAndFindProblem($"{{{replicas}}}");
         }
 
         if (problem is not null)

@@ -8,7 +8,8 @@ internal static partial class Template
     public const string Framework = "framework";
     public const string Agent = "agent";
     public const string Task = "task";
-    public const string Replicas = "level";
+    public const string Replicas = "replicas";
+    public const string ReleasedReplicas = "level";
 
     /// <summary>Stands for the value of a variable when a text is parsed before the run.</summary>
     public const string SampleValue = "1";
@@ -17,7 +18,9 @@ internal static partial class Template
     public const int FilledLengthMax = 100_000;
 
     /// <summary>The variables that a run finds out by itself.</summary>
-    public static readonly string[] BuiltIn = [Framework, Agent, Task, Replicas];
+    public static readonly string[] BuiltIn = [Framework, Agent, Task, Replicas, ReleasedReplicas];
+
+    public static bool IsReplicas(string name) => name is Replicas or ReleasedReplicas;
 
     public static bool IsName(string text) => Name().IsMatch(text);
 

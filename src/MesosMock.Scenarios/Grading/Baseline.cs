@@ -32,7 +32,8 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
         var file = new FileProblems(path, document);
         file.AddSyntaxErrors();
         var root = new TableReader(file, document.Root, "");
-        root.RefuseOthersThan([.. CheckCatalogue.All.Select(check => check.Id)]);
+        root.RefuseOthersThan(
+            [.. CheckCatalogue.All.Select(check => check.Id), CheckIds.ReleasedBaseline]);
         var entries = new Dictionary<string, KnownFailure>();
         foreach (var id in root.Keys)
         {
@@ -44,7 +45,7 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
             var known = Read(new TableReader(file, table, $"{id}: "));
             if (known is not null)
             {
-                entries[id] = known;
+                entries[CheckIds.Current(id)] = known;
             }
         }
 
@@ -102,7 +103,7 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
         + string.Concat(CheckCatalogue.All.Where(Has).Select(WriteEntry));
 
     private string WriteEntry(Check check) =>
-        $"\n# {check.Description}\n[{check.Id}]\n"
+        $"\n# {check.Description}\n[{CheckIds.Released(check.Id)}]\n"
         + $"verdict = {TomlText.Quote(Entries[check.Id].Verdict)}\n"
         + $"because = {TomlText.Quote(Entries[check.Id].Because)}\n";
 

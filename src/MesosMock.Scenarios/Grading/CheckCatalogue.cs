@@ -6,7 +6,7 @@ internal static class CheckCatalogue
     // In the order in which they run.
     private static readonly string[] Files =
     [
-        "peace", "stream-closed", "stream-flaps", "stream-silent", "stream-one-way",
+        "baseline", "stream-closed", "stream-flaps", "stream-silent", "stream-one-way",
         "master-failover", "master-learns", "master-refuses", "master-down", "master-redirects",
         "scheduler-restart", "agent-returns", "agent-dies", "agent-gone", "agent-restarts",
         "agent-new-id", "agent-drained", "agent-maintenance",
@@ -48,7 +48,7 @@ internal static class CheckCatalogue
     private static Dictionary<string, Check> ById { get; } = All.ToDictionary(check => check.Id);
 
     /// <summary>It always runs first. Its findings are not held against other checks.</summary>
-    public static Check Baseline { get; } = Find("peace");
+    public static Check Baseline { get; } = Find(CheckIds.Baseline);
 
     /// <summary>It shows whether a framework has <see cref="Needs.Retry"/>.</summary>
     public static Check TaskFailed { get; } = Find("task-failed");

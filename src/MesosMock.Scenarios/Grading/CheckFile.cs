@@ -114,7 +114,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
             return
             [
                 ("prompt", DurationText.Format(Prompt + Steadiness.CalmTime)),
-                ("patience", DurationText.Format(Timeout + Steadiness.CalmTime)),
+                ("timeout", DurationText.Format(Timeout + Steadiness.CalmTime)),
                 ("replaced", DurationText.Format(facts.KeepsWaiting ? Margin : plan.Timeout)),
                 ("noticed", DurationText.Format(noticed)),
                 ("deaf", DurationText.Format(deaf)),
@@ -206,7 +206,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
                 return [];
             }
 
-            var text = "expect = 'steady', within = '{prompt}', late = '{patience}'";
+            var text = "expect = 'steady', within = '{prompt}', late = '{timeout}'";
             if (check.Lasts > TimeSpan.Zero && !IsJob)
             {
                 text = $"after = '{DurationText.Format(check.Lasts)}', {text}";
@@ -270,7 +270,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         [
             new CheckStep("need = 'steady', within = '0s'"),
             new CheckStep(fault),
-            new CheckStep("expect = 'steady', within = '{patience}'" + otherwise),
+            new CheckStep("expect = 'steady', within = '{timeout}'" + otherwise),
         ];
     }
 }

@@ -162,8 +162,8 @@ internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : IChec
 
         return await bed.PlayAsync(
             assumptions,
-            new CheckStep("do = 'panic'"),
-            new CheckStep("wait = 'steady', within = '{patience}'"));
+            new CheckStep("do = 'heal'"),
+            new CheckStep("wait = 'steady', within = '{timeout}'"));
     }
 
     private async Task<CheckResult> PlayAfterAsync(Task earlier, Check check, FrameworkFacts facts)

@@ -7,7 +7,7 @@ namespace MesosMock.Scenarios.Grading;
 /// names in braces. A file with <c>interrupts</c> has a variant for each <c>{interruption}</c>.
 /// With <c>twice</c>, the steps are played again after the recovery.
 /// <see cref="CheckFile"/> adds the steps that wait for <c>steady</c>, and the values of variables
-/// such as <c>{patience}</c>.
+/// such as <c>{timeout}</c>.
 /// </summary>
 /// <remarks>
 /// Equal <c>because</c> texts mean one cause, even in different files: reports group failures by
@@ -148,7 +148,7 @@ internal static class CheckReader
             Requires = table.Read("requires", [], Ids),
             Lasts = table.Read("lasts", TimeSpan.Zero, OptionTypes.Duration),
             Grace = table.Read("grace", TimeSpan.Zero, OptionTypes.Duration),
-            TimeoutOfFull = table.Read("patience_of_full", TimeSpan.Zero, OptionTypes.Duration),
+            TimeoutOfFull = table.Read("timeout_of_full", TimeSpan.Zero, OptionTypes.Duration),
             Ending = table.Read("ending", Ending.Steady, Endings),
             MayGiveUp = table.Read("may_give_up", false, OptionTypes.Boolean),
             Family = id,
@@ -180,7 +180,7 @@ internal static class CheckReader
     {
         var recovery = new CheckStep(
             $"after = '{DurationText.Format(check.Lasts)}', "
-                + "expect = 'steady', within = '{prompt}', late = '{patience}'")
+                + "expect = 'steady', within = '{prompt}', late = '{timeout}'")
         {
             Estimate = check.RecoveryEstimate + Steadiness.CalmTime,
         };

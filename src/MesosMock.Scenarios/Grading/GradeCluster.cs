@@ -33,7 +33,9 @@ internal static class GradeCluster
     /// <summary>Reads the configuration.</summary>
     /// <param name="path">The file of <c>--config</c>; null for none.</param>
     /// <param name="seed">The value of <c>--seed</c>; null without it.</param>
-    public static LoadedConfiguration Load(string? path, string? seed)
+    /// <param name="flags">The other keys that the command line overrides.</param>
+    public static LoadedConfiguration Load(
+        string? path, string? seed, params IEnumerable<FlagValue> flags)
     {
         var seedFlag = new FlagValue("seed", "--seed", seed ?? "1", IsNumber: true)
         {
@@ -41,7 +43,7 @@ internal static class GradeCluster
         };
         var defaults = Defaults.Select(pair =>
             new FlagValue(pair.Key, "grade", pair.Value, IsNumber: false) { IsFallback = true });
-        return ConfigurationLoader.Load(path, [seedFlag, .. defaults]);
+        return ConfigurationLoader.Load(path, [seedFlag, .. flags, .. defaults]);
     }
 
     /// <summary>One line for each kind of key in the file that is left out.</summary>

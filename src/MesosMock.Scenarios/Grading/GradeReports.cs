@@ -102,7 +102,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
 
     private void Write(Utf8JsonWriter json, CheckResult result)
     {
-        json.WriteString("id", result.Check.Id);
+        json.WriteString("id", CheckIds.Released(result.Check.Id));
         json.WriteString("story", result.Check.Description);
         json.WriteString("verdict", result.VerdictWord);
         json.WriteString("damage", result.Damage is null ? null : result.Word);
@@ -150,7 +150,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
             outcome = JUnitOutcome.Skipped;
         }
 
-        var id = result.Check.Id;
+        var id = CheckIds.Released(result.Check.Id);
         var family = id.Split('-')[0];
         return new JUnitCase($"grade.{family}", id, result.Duration, outcome)
         {

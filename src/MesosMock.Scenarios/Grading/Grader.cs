@@ -50,7 +50,7 @@ internal sealed class Grader(
             else if (plan.Jobs == 1 && await StaleState.WouldOutliveAsync(bed, _facts, plan))
             {
                 listener.OnNote("its state outlives a mock, so the checks share one mock until one "
-                    + $"fails, and all its output is in peace.log. {StaleState.Remedy}");
+                    + $"fails, and all its output is in baseline.log. {StaleState.Remedy}");
                 using var player = new KeepingPlayer(bed, listener);
                 await JudgeAllAsync(player, isParallel: false);
             }

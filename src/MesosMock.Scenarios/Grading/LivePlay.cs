@@ -60,7 +60,7 @@ internal sealed class LivePlay(
     }
 
     private static bool HealsAll(CheckStep step) =>
-        step.Actions.Any(action => action.Action.Info.Name == "panic");
+        step.Actions.Any(action => action.Action is HealAllAction);
 
     private void OnAction(long sequence, string line) =>
         _ownActions[sequence] = ActionLines.Parse(line)?.Action.Info;
@@ -212,7 +212,7 @@ internal sealed class LivePlay(
         return view;
     }
 
-    /// <summary><c>panic</c> would also end the user's faults, and reset the speed.</summary>
+    /// <summary><c>heal</c> would also end the user's faults, and reset the speed.</summary>
     private Check WithoutHealAll()
     {
         var steps = Array.FindAll(check.Steps, step => !HealsAll(step));

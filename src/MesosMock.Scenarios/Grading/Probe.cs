@@ -11,7 +11,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     private const string RealEnd = "its tasks finished by themselves, and its work came to an end";
     private const int RoundsMax = 8;
 
-    private static readonly CheckStep Steady = new("wait = 'steady', within = '{patience}'");
+    private static readonly CheckStep Steady = new("wait = 'steady', within = '{timeout}'");
 
     private readonly List<ScenarioResult> _results = [];
     private bool _needsWork;
@@ -115,13 +115,13 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             return await LearnReplicasAsync(new FrameworkFacts(FrameworkKind.Idle, Given));
         }
 
-        var hasTasks = await TryWaitForTaskAsync(plan.HasWork ? "15s" : "{patience}");
+        var hasTasks = await TryWaitForTaskAsync(plan.HasWork ? "15s" : "{timeout}");
         if (!hasTasks && plan.HasWork && IsNeedUnmet)
         {
             _needsWork = true;
             if (await TryStepsAsync(new Assumptions(), CheckFile.Work))
             {
-                hasTasks = await TryWaitForTaskAsync("{patience}");
+                hasTasks = await TryWaitForTaskAsync("{timeout}");
             }
         }
 
@@ -132,7 +132,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             {
                 var limit = DurationText.Format(bed.LearningTime);
                 var idle = new FrameworkFacts(
-                    FrameworkKind.Idle, $"no task ran in {limit}; --patience allows more");
+                    FrameworkKind.Idle, $"no task ran in {limit}; --timeout allows more");
                 return await LearnReplicasAsync(idle);
             }
 

@@ -34,7 +34,7 @@ internal static partial class StaleState
         CheckStep[] steps =
         [
             new("do = 'restart'"),
-            new("need = 'event(SUBSCRIBED, framework={framework})', within = '{patience}'"),
+            new("need = 'event(SUBSCRIBED, framework={framework})', within = '{timeout}'"),
             new("need = 'count(framework({framework},state=connected)) == 1', within = '0s'"),
         ];
         var restarted = await bed.PlayAsync(new Assumptions { Kind = facts.Kind }, steps);

@@ -39,13 +39,13 @@ internal sealed class TestBed(
         _runner = await start(server, name, cancellationToken);
     }
 
-    /// <summary>Plays steps whose only variable is <c>{patience}</c>, the time to get steady.
+    /// <summary>Plays steps whose only variable is <c>{timeout}</c>, the time to get steady.
     /// </summary>
     public Task<ScenarioResult> PlayAsync(
         Assumptions assumptions, params IReadOnlyList<CheckStep> steps) =>
         PlayTextAsync(
             assumptions with { IsSupervised = plan.IsSupervised },
-            CheckFile.Write(steps, [("patience", DurationText.Format(LearningTime))]));
+            CheckFile.Write(steps, [("timeout", DurationText.Format(LearningTime))]));
 
     /// <summary>Plays a check on the mock as it is.</summary>
     /// <param name="check">The check.</param>

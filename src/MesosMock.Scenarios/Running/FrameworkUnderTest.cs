@@ -195,7 +195,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         var isLearning = Replicas is null && Assumptions.Kind != FrameworkKind.Batch;
         if (isLearning && _isDisturbed)
         {
-            whyNot = "its level was not learned before the first do";
+            whyNot = "its replicas were not counted before the first do";
             return Truth.Unknown;
         }
 

@@ -61,7 +61,7 @@ internal sealed class WaitSteps(ScenarioRun run)
     private string ExplainMissingValue(string variable)
     {
         const string NoTask = "no task of the framework runs";
-        if (variable != Template.Replicas)
+        if (!Template.IsReplicas(variable))
         {
             return NoTask;
         }

@@ -111,7 +111,7 @@ internal sealed class ActionHandlers(EndpointServices services)
     }
 
     private static void WriteCatalogue(Utf8JsonWriter json) =>
-        json.WriteObjects("actions", ActionCatalogue.Infos, info => Write(info, json));
+        json.WriteObjects("actions", ActionCatalogue.InfosWithAliases, info => Write(info, json));
 
     /// <returns>What is wrong with the request; null if nothing is.</returns>
     private static string? ReadLine(JsonElement request, out string line)

@@ -74,7 +74,7 @@ internal sealed class CheckHandlers(EndpointServices services)
             return Conflict(Unavailable);
         }
 
-        return await BeginAsync(host, id, name);
+        return await BeginAsync(host, CheckIds.Current(id), name);
     }
 
     public async Task<ControlAnswer?> CancelAsync(HttpContext context)
@@ -189,7 +189,7 @@ internal sealed class CheckHandlers(EndpointServices services)
 
     private static void Write(CheckEntry check, Utf8JsonWriter json)
     {
-        json.WriteString("id"u8, check.Id);
+        json.WriteString("id"u8, CheckIds.Released(check.Id));
         json.WriteString("description"u8, check.Description);
         json.WriteString("obstacle"u8, check.Obstacle);
         json.WriteBoolean("may_end_framework"u8, check.MayEndFramework);
@@ -198,7 +198,7 @@ internal sealed class CheckHandlers(EndpointServices services)
     private static void Write(CheckRun run, Utf8JsonWriter json)
     {
         json.WriteNumber("number"u8, run.Number);
-        json.WriteString("check"u8, run.Entry.Id);
+        json.WriteString("check"u8, CheckIds.Released(run.Entry.Id));
         json.WriteString("description"u8, run.Entry.Description);
         json.WriteString("framework"u8, run.Framework);
         json.WriteString("framework_id"u8, run.FrameworkId.Value);

@@ -41,7 +41,7 @@ const GROUPS = [
       ["Master failover", "master failover"],
       ["Pause time", "time pause"],
       ["Undo", "undo"],
-      ["Heal everything", "panic", "mend"],
+      ["Heal everything", "heal", "mend"],
     ],
   },
 ];

@@ -32,16 +32,21 @@ public static class ActionCatalogue
         .. MessageActions.All,
         .. ClusterActions.All,
         .. BreakActions.All,
-        new HealAllAction(),
+        HealAllAction.Current,
         new UndoAction(),
     ];
 
-    private static readonly Dictionary<string, ClusterAction> ByName =
-        Actions.ToDictionary(action => action.Info.Name, StringComparer.Ordinal);
+    private static readonly Dictionary<string, ClusterAction> ByName = Actions
+        .Append(HealAllAction.Released)
+        .ToDictionary(action => action.Info.Name, StringComparer.Ordinal);
 
     /// <summary>All entries, in the order in which they are shown.</summary>
     public static IReadOnlyList<ActionInfo> Infos { get; } =
         [.. Actions.Select(action => action.Info)];
+
+    /// <summary>Also the older names, which programs look for and people are not shown.</summary>
+    internal static IReadOnlyList<ActionInfo> InfosWithAliases { get; } =
+        [.. Infos, HealAllAction.Released.Info];
 
     /// <summary>Finds the action of a line.</summary>
     /// <param name="line">A line of the action language; it is not run.</param>

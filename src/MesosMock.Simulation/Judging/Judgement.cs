@@ -123,7 +123,7 @@ internal enum Damage
 internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLine = null)
 {
     public const string AddAgent = "agents add";
-    public const string HealAll = "panic";
+    public const string HealAll = HealAllAction.Name;
 
     /// <summary>Whether the framework may be gone for good, and rightly so.</summary>
     public bool IsFinal => Kind is DoubtKind.TakenOver or DoubtKind.MayBeDone;

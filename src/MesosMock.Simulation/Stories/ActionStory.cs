@@ -55,7 +55,7 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
         init;
     } = "";
 
-    /// <summary>The <c>undo</c> or <c>panic</c> that has ended the action; null for none.</summary>
+    /// <summary>The <c>undo</c> or <c>heal</c> that has ended the action; null for none.</summary>
     public StoryRepair? Repair { get; init; }
 
     /// <summary>The number of its repair, or else of its own action.</summary>

@@ -18,7 +18,7 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
 
     public void BeforeAction() => _lasting.RemoveAll(past => !IsInForce(past));
 
-    /// <summary>The stories that an <c>undo</c> or a <c>panic</c> has just ended.</summary>
+    /// <summary>The stories that an <c>undo</c> or a <c>heal</c> has just ended.</summary>
     public List<StoryDraft> FindRepaired(ParsedAction action, ActionResult result)
     {
         if (action.Action is HealAllAction)

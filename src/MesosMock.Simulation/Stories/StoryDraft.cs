@@ -70,7 +70,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         _view = null;
     }
 
-    /// <summary>An <c>undo</c> or a <c>panic</c> has ended the action.</summary>
+    /// <summary>An <c>undo</c> or a <c>heal</c> has ended the action.</summary>
     public void OnRepair(long action, string title)
     {
         OnNextAction();

@@ -16,7 +16,8 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
     private static readonly string[] Repairs =
     [
         "agents add", "agents heal", "agents reactivate", "frameworks heal", "offers release",
-        "fault heal", "fault disarm", "undo", "panic", "tasks ready", SchedulerActions.Resume,
+        "fault heal", "fault disarm", "undo", "tasks ready", SchedulerActions.Resume,
+        HealAllAction.Name, HealAllAction.ReleasedName,
     ];
 
     /// <summary>Whether an action can disturb a framework, or help it.</summary>
@@ -26,7 +27,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         && info.Noun is not ("time" or "record" or BreakActions.Noun);
 
     /// <summary>An <c>undo</c> that ends no story needs one only if it has reached the cluster. A
-    /// <c>panic</c> always does, since programs ask for its story by its number.</summary>
+    /// <c>heal</c> always does, since programs ask for its story by its number.</summary>
     public static bool NeedsOwnStory(
         ParsedAction action, ActionResult result, List<JournalEntry> entries) =>
         action.Action is not UndoAction

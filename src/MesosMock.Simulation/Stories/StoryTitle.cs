@@ -26,7 +26,7 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
         var targets = DescribeTargets();
         return Info.Name switch
         {
-            "panic" => "heal all",
+            HealAllAction.Name or HealAllAction.ReleasedName => "heal all",
             "undo" => "undo",
             "master failover" => "fail the master over",
             "agents gone" => $"mark {targets} as gone",

@@ -8,7 +8,7 @@ public sealed record ClusterSnapshot
 {
     // The same object each time, so that it is sent once.
     private static readonly string[] KnownActions =
-        [.. ActionCatalogue.Infos.Select(info => info.Name)];
+        [.. ActionCatalogue.InfosWithAliases.Select(info => info.Name)];
 
     /// <summary>The cluster.</summary>
     public required ClusterView View { get; init; }

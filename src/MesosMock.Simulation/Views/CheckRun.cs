@@ -68,3 +68,16 @@ internal enum CheckState
     Unclear,
     NotApplicable,
 }
+
+/// <summary>One check has another id than it was released with. Every input takes both, and
+/// output for programs keeps the released one.</summary>
+internal static class CheckIds
+{
+    public const string Baseline = "baseline";
+    public const string ReleasedBaseline = "peace";
+
+    public static string Current(string id) =>
+        id.Equals(ReleasedBaseline, StringComparison.OrdinalIgnoreCase) ? Baseline : id;
+
+    public static string Released(string id) => id == Baseline ? ReleasedBaseline : id;
+}

@@ -14,7 +14,7 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
     private readonly GradeOptions _options = new(Name);
 
     private readonly Option<string?> _searchTime = TextOptions.Create(
-        "--for", "D", "How long new bursts of trouble are started. Default 10m.");
+        "--for", "D", "How long new fault sequences are started. Default 10m.");
 
     /// <param name="context">Input and output.</param>
     /// <param name="framework">The words after <c>--</c>; null without it.</param>
@@ -22,7 +22,7 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
     {
         var handler = new ExploreCommand(context, framework);
         var command = new Command(
-            Name, "Search for failures with random trouble. The framework's command follows --.")
+            Name, "Search for failures with random faults. The framework's command follows --.")
         {
             handler._searchTime,
         };
@@ -109,7 +109,7 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
             var elapsed = hasSearchBegun ? time.GetElapsedTime(searchStart.Value) : TimeSpan.Zero;
             var left = limit - elapsed;
             var timeText = left > TimeSpan.Zero ? $"{GradeProgress.Text(left)} left" : "finishing";
-            return $"{Counts.Of(explorer.Judged, "burst")}, "
+            return $"{Counts.Of(explorer.Judged, "sequence")}, "
                 + $"{Counts.Of(explorer.Causes, "finding")}, {timeText}";
         }
     }

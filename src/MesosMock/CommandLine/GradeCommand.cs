@@ -12,8 +12,11 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
 
     private static readonly TimeSpan ManualStartTimeout = TimeSpan.FromMinutes(10);
 
-    private static readonly TextType<Verdict> FailOn =
-        TextTypes.Choice(("fail", Verdict.Fail), ("weak", Verdict.Weak));
+    private static readonly TextType<Verdict> FailOn = TextTypes.Choice(
+        ("error", Verdict.Fail),
+        ("warning", Verdict.Weak),
+        ("fail", Verdict.Fail),
+        ("weak", Verdict.Weak));
 
     private readonly GradeOptions _options = new(Name);
     private readonly ReportOptions _reports = new();
@@ -24,7 +27,8 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         TextOptions.Create("--show", "ID", "Print a check as a scenario file.");
 
     private readonly Option<string?> _failOn = TextOptions.Create(
-        "--fail-on", "VERDICT", "The verdict that causes exit code 1: fail (the default) or weak.");
+        "--fail-on", "SEVERITY", "What causes exit code 1: error (a failed check; the default) or "
+            + "warning (a weak one, too).");
 
     private readonly Option<string?> _baseline = TextOptions.Create(
         "--baseline", "FILE", "Known failures, which do not cause exit code 1.");
@@ -67,7 +71,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         var reading = Task.Run(() => ReadInputs(line, problems, warnings), CancellationToken.None);
         var (plan, baseline) = await reading.WaitAsync(cancellationToken);
         var failOn = TextOptions.Read(line, _failOn, FailOn, problems) ?? Verdict.Fail;
-        var idToShow = line.GetValue(_show);
+        var idToShow = line.GetValue(_show) is { } id ? CheckIds.Current(id) : null;
         var shown = CheckCatalogue.All.FirstOrDefault(check => check.Id == idToShow);
         var runsChecks = idToShow is null && !line.GetValue(_list);
         if (idToShow is not null && shown is null)

@@ -23,18 +23,19 @@ internal sealed class GradeOptions(string name)
         "--kind", "KIND", "Kind of framework: service, batch or idle. Default: detected.");
 
     private readonly Option<string?> _replicas = TextOptions.Create(
-        "--level", "N", "How many tasks a service keeps running. Default: detected.");
+        "--replicas", "N", "How many tasks a service keeps running. Default: detected.",
+        aliases: "--level");
 
     private readonly Option<string?> _timeout = TextOptions.Create(
-        "--patience", "D", "Time limit for a recovery. After a quarter of it the verdict is weak. "
-            + "Default 2m.");
+        "--timeout", "D", "Time limit for a recovery. After a quarter of it the verdict is weak. "
+            + "Default 2m.",
+        aliases: "--patience");
 
     private readonly Option<string?> _framework = TextOptions.Create(
         "--framework", "NAME", "The framework to judge if several subscribe. Default: the first.");
 
-    private readonly Option<string?> _config = TextOptions.Create(
-        "--config", "FILE", "A configuration file, if the framework needs attributes, GPUs or "
-            + "roles.");
+    // The cluster of a grade is like Mesos without the flag, too.
+    private readonly ClusterFlags _cluster = new() { LikeMesos = { Hidden = true } };
 
     private readonly Option<string?> _seed = TextOptions.Create(
         "--seed", "N", "Seed of all IDs and random draws. Default 1.");
@@ -48,7 +49,7 @@ internal sealed class GradeOptions(string name)
     };
 
     private readonly Option<string?> _jobs = TextOptions.Create(
-        "--jobs", "N", "How many mocks and frameworks run side by side. Default 1, because copies "
+        "--jobs", "N", "How many mocks and frameworks run in parallel. Default 1, because copies "
             + "must not share a port or state.");
 
     private readonly Option<string?> _output = TextOptions.Create(
@@ -56,7 +57,7 @@ internal sealed class GradeOptions(string name)
 
     public FrameworkOptions Framework { get; } = new();
 
-    private Option<string?>[] Settings => [_kind, _replicas, _timeout, _framework, _config, _seed];
+    private Option<string?>[] Settings => [_kind, _replicas, _timeout, _framework, _seed];
 
     /// <summary>The message for a word that names no check.</summary>
     public static string DescribeUnknownCheck(string id)
@@ -76,6 +77,7 @@ internal sealed class GradeOptions(string name)
         }
 
         command.AddOptions([_jobs, .. Settings, _output]);
+        _cluster.AddTo(command);
         Framework.AddTo(command);
     }
 
@@ -142,7 +144,8 @@ internal sealed class GradeOptions(string name)
     /// <returns>A plan that must not be run if there are mistakes.</returns>
     public GradePlan Read(ParseResult line, List<string> problems, List<string> warnings)
     {
-        var loaded = GradeCluster.Load(line.GetValue(_config), line.GetValue(_seed));
+        var loaded = GradeCluster.Load(
+            line.GetValue(_cluster.Config), line.GetValue(_seed), _cluster.Read(line));
         problems.AddRange(loaded.Problems);
         warnings.AddRange([.. loaded.Warnings, .. GradeCluster.WarnOfIgnored(loaded)]);
         var profile = TextOptions.Read(line, _profile, TextTypes.Choice<Profile>(), problems)
@@ -162,7 +165,7 @@ internal sealed class GradeOptions(string name)
             var isOtherKindGiven = kind is not null && kind != FrameworkKind.Service;
             if (isOtherKindGiven)
             {
-                problems.Add($"{_replicas.Name}: only a service has a level");
+                problems.Add($"{_replicas.Name}: only a service has replicas");
             }
 
             kind = FrameworkKind.Service;
@@ -194,6 +197,7 @@ internal sealed class GradeOptions(string name)
         }
 
         words.AddRange(FrameworkOptions.WordsOf(line, [.. Settings, _port]));
+        words.AddRange(_cluster.RerunArguments(line));
         if (line.GetValue(_wait))
         {
             words.Add(_wait.Name);
@@ -252,7 +256,7 @@ internal sealed class GradeOptions(string name)
         var checks = new HashSet<Check>();
         foreach (var pattern in patterns)
         {
-            var glob = new Glob(pattern);
+            var glob = new Glob(CheckIds.Current(pattern));
             var matches = CheckCatalogue.All
                 .Where(check => glob.Matches(check.Id, ignoreCase: true))
                 .ToArray();

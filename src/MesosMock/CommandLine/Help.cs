@@ -118,7 +118,7 @@ internal static class HelpPages
             [
                 ("mesosmock grade --profile quick -- ./scheduler '{url}'", Places),
                 ("mesosmock grade --profile full --jobs 80 -- ./scheduler '{url}' '{state_dir}'",
-                    "all checks, side by side"),
+                    "all checks, in parallel"),
                 ("mesosmock grade --wait --port 5050", "waits for a framework that you start"),
                 ("mesosmock grade --only 'agent-*' --html report.html -- ./scheduler '{url}'",
                     "some checks, with an HTML report"),
@@ -129,7 +129,7 @@ internal static class HelpPages
             [
                 ("mesosmock explore --jobs 16 -- ./scheduler '{url}' '{state_dir}'",
                     "searches for 10 min"),
-                ("mesosmock explore --for 1h --seed 7 -- ./scheduler '{url}'", "other bursts"),
+                ("mesosmock explore --for 1h --seed 7 -- ./scheduler '{url}'", "other faults"),
             ]),
         ["console"] = new(
             "mesosmock help console",

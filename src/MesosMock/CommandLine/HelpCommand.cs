@@ -58,7 +58,7 @@ internal static class HelpCommand
             return CtlHelp.Print(["fault", "add", words[0]], context);
         }
 
-        if (CtlWords.First.Contains(words[0]))
+        if (CtlWords.First.Contains(words[0]) || ActionCatalogue.Find(words[0]) is not null)
         {
             return CtlHelp.Print(words, context);
         }

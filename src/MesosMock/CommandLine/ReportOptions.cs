@@ -2,12 +2,12 @@ using System.CommandLine;
 
 namespace MesosMock.CommandLine;
 
-/// <summary><c>--json</c>, <c>--junit</c> and <c>--html</c>.</summary>
+/// <summary><c>--json-file</c>, <c>--junit</c> and <c>--html</c>.</summary>
 internal sealed class ReportOptions
 {
     private readonly (Option<string?> Option, Action<IReports, Stream> Write)[] _kinds =
     [
-        (FileOption("--json", "Write a report as JSON."),
+        (TextOptions.Create("--json-file", "FILE", "Write a report as JSON.", aliases: "--json"),
             (reports, stream) => reports.WriteJson(stream)),
         (FileOption("--junit", "Write a report as JUnit XML."),
             (reports, stream) => reports.WriteJUnit(stream)),
@@ -78,7 +78,7 @@ internal sealed class ReportOptions
 
             if (path.EndsWith(".toml", StringComparison.OrdinalIgnoreCase))
             {
-                // "--json *.toml" is an easy mistake.
+                // "--junit *.toml" is an easy mistake.
                 yield return
                     $"{option.Name}: {path} would be replaced by the report; name another file";
             }

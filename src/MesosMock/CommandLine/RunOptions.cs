@@ -10,22 +10,11 @@ internal sealed class RunOptions
     private const string ThemeKey = "console.theme";
     private const string IpVariable = "MESOSMOCK_IP";
 
-    // The original tool uses the spellings with one dash.
-    private readonly Option<string?> _config = new("--config", "-config", "-c")
-    {
-        Description = "Configuration file (TOML).",
-        HelpName = "FILE",
-    };
+    private readonly ClusterFlags _cluster = new();
 
     private readonly Option<bool> _headless = new("--headless")
     {
         Description = "Do not open the console; log to standard error.",
-    };
-
-    private readonly Option<bool> _likeMesos = new("--like-mesos")
-    {
-        Description = "Behave like a real cluster: resources run out, and tasks start in half a "
-            + "second and keep running.",
     };
 
     // Released scripts use these two parts of --like-mesos.
@@ -87,10 +76,6 @@ internal sealed class RunOptions
             Key: "seed",
             IsNumber: true),
         new KeyOption(
-            TextOptions.Create("--agents", "N", "Number of agents."),
-            Key: SettingsReader.AgentCountKey,
-            IsNumber: true),
-        new KeyOption(
             TextOptions.Create(
                 "--ip", "IP", $"Address to listen on. Default ${IpVariable}, else 127.0.0.1."),
             Key: IpKey,
@@ -130,7 +115,7 @@ internal sealed class RunOptions
 
     public void AddTo(Command command)
     {
-        command.Add(_config);
+        _cluster.AddTo(command);
         _state.AddTo(command);
         _masterFlags.AddTo(command);
         foreach (var (option, _, _) in _overrides)
@@ -138,7 +123,7 @@ internal sealed class RunOptions
             command.Add(option);
         }
 
-        command.AddOptions(_likeMesos, _realistic, _keepsTasks);
+        command.AddOptions(_realistic, _keepsTasks);
         _realTasks.AddTo(command);
         command.Add(_headless);
         command.Add(_portFile);
@@ -150,10 +135,10 @@ internal sealed class RunOptions
     }
 
     /// <summary>Whether an option names a configuration file.</summary>
-    public bool HasFile(CommandResult result) => result.GetValue(_config) is not null;
+    public bool HasFile(CommandResult result) => result.GetValue(_cluster.Config) is not null;
 
     /// <summary>The configuration file from the options; null if there is none.</summary>
-    public string? FileOf(ParseResult result) => result.GetValue(_config);
+    public string? FileOf(ParseResult result) => result.GetValue(_cluster.Config);
 
     /// <summary>Loads the configuration for the options.</summary>
     /// <param name="result">The parsed command line, without errors.</param>
@@ -161,7 +146,7 @@ internal sealed class RunOptions
     /// <returns>The settings, or all problems.</returns>
     public LoadedConfiguration Load(ParseResult result, string? path = null)
     {
-        path ??= result.GetValue(_config);
+        path ??= result.GetValue(_cluster.Config);
         var flags = ReadOverrides(result);
         var (state, stateProblem) = _state.Read(result);
         var loaded = _masterFlags.Load(
@@ -204,18 +189,13 @@ internal sealed class RunOptions
     /// <summary>Reads the options and the variable that stand for keys of the file.</summary>
     private List<FlagValue> ReadOverrides(ParseResult result)
     {
-        var flags = new List<FlagValue>();
+        var flags = _cluster.Read(result).ToList();
         foreach (var (option, key, isNumber) in _overrides)
         {
             if (result.GetValue(option) is { } text)
             {
                 flags.Add(new FlagValue(key, option.Name, text, isNumber));
             }
-        }
-
-        if (result.GetValue(_likeMesos))
-        {
-            flags.Add(new(SettingsReader.LikeMesosKey, _likeMesos.Name, "true", IsNumber: false));
         }
 
         if (result.GetValue(_realistic))
@@ -273,7 +253,7 @@ internal sealed class RunOptions
             FailOn = Severities.Find(result.GetValue(_failOn)),
             PrintsJson = result.GetValue(_json),
             Server = _realTasks.Apply(result, server),
-            File = result.GetValue(_config),
+            File = result.GetValue(_cluster.Config),
         };
     }
 
@@ -283,7 +263,7 @@ internal sealed class RunOptions
     {
         (string Name, string? Path, bool IsWritten)[] named =
         [
-            (_config.Name, path, IsWritten: false),
+            (_cluster.Config.Name, path, IsWritten: false),
             (StateOption.Name, result.GetValue<string?>(StateOption.Name), IsWritten: false),
             (FlagsOption.Name, result.GetValue<string?>(FlagsOption.Name), IsWritten: false),
             ("[journal] file", settings?.Server.JournalFile, IsWritten: true),

@@ -26,6 +26,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         HelpName = "N",
     };
 
+    private readonly ClusterFlags _cluster = new();
     private readonly FrameworkOptions _frameworkOptions = new();
     private readonly ReportOptions _reports = new();
 
@@ -39,6 +40,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         {
             handler._files, handler._set, handler._seed,
         };
+        handler._cluster.AddTo(run);
         handler._frameworkOptions.AddTo(run);
         handler._reports.AddTo(run);
         run.SetAction(
@@ -47,6 +49,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         {
             handler._files, handler._set,
         };
+        handler._cluster.AddTo(check);
         check.SetAction(handler.Check);
         return new Command(Name, "Test a framework with a file of failures and expectations.")
         {
@@ -153,7 +156,11 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             }
         }
 
-        var overrides = new ScenarioOverrides(values, seed);
+        var overrides = new ScenarioOverrides(values, seed)
+        {
+            ConfigFile = line.GetValue(_cluster.Config),
+            Flags = [.. _cluster.Read(line)],
+        };
         var paths = line.GetRequiredValue(_files).SelectMany(Expand);
         var loaded = paths.Select(path => ScenarioReader.Load(path, overrides)).ToArray();
         string[] known = [.. loaded.SelectMany(file => file.Variables)];
@@ -217,6 +224,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
     {
         List<string> words = [CommandLineProgram.Name, Name, "run", scenario.File];
         words.AddRange([_seed.Name, $"{scenario.Server.Cluster.Seed}"]);
+        words.AddRange(_cluster.RerunArguments(line));
         foreach (var pair in line.GetValue(_set) ?? [])
         {
             var variable = pair.Split('=')[0];

@@ -5,8 +5,9 @@ namespace MesosMock.CommandLine;
 /// <summary>Options that are read after parsing, to report all mistakes at once.</summary>
 internal static class TextOptions
 {
-    public static Option<string?> Create(string name, string value, string description) =>
-        new(name) { Description = description, HelpName = value };
+    public static Option<string?> Create(
+        string name, string value, string description, params string[] aliases) =>
+        new(name, aliases) { Description = description, HelpName = value };
 
     public static void AddOptions(this Command command, params IEnumerable<Option> options)
     {

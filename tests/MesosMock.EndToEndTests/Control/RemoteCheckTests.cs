@@ -6,7 +6,7 @@ namespace MesosMock.EndToEndTests.Control;
 /// <summary>A remote console plays checks through the control API.</summary>
 public sealed class RemoteCheckTests
 {
-    private static readonly CheckEntry Peace = new("peace", "");
+    private static readonly CheckEntry BaselineCheck = new("baseline", "");
 
     private Task _request = Task.CompletedTask;
 
@@ -29,7 +29,7 @@ public sealed class RemoteCheckTests
         await using var mock = await CheckingMaster.StartAsync();
         using var client = new ControlClient(mock.Url);
         var remote = Attach(client);
-        remote.Play(Peace, mock.Framework);
+        remote.Play(BaselineCheck, mock.Framework);
         await _request;
         await remote.RefreshAsync(client, CancellationToken.None);
 
@@ -52,12 +52,12 @@ public sealed class RemoteCheckTests
         await using var mock = await CheckingMaster.StartAsync();
         using var client = new ControlClient(mock.Url);
         var remote = Attach(client);
-        mock.Checks.Play(Peace, mock.Framework);
+        mock.Checks.Play(BaselineCheck, mock.Framework);
 
-        remote.Play(Peace, mock.Framework);
+        remote.Play(BaselineCheck, mock.Framework);
         await _request;
 
-        Assert.StartsWith("check peace still plays", remote.TakeRefusal());
+        Assert.StartsWith("check baseline still plays", remote.TakeRefusal());
         Assert.Single(mock.Checks.Runs);
     }
 

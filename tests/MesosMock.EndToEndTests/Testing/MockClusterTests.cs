@@ -26,6 +26,19 @@ public sealed class MockClusterTests
     }
 
     [Fact]
+    public void Like_Mesos_is_what_the_key_of_a_file_gives()
+    {
+        using var file = new TemporaryFile("like_mesos = true");
+
+        var byOption = ServerOptions.Of(new() { LikeMesos = true }).Cluster;
+        var byKey = ServerOptions.Of(new() { ConfigFile = file.Path }).Cluster;
+
+        Assert.Equal(
+            (byKey.Capacity, byKey.TaskState, byKey.TaskRules.Single().RunFor),
+            (byOption.Capacity, byOption.TaskState, byOption.TaskRules.Single().RunFor));
+    }
+
+    [Fact]
     public async Task Clusters_at_the_same_time_do_not_meet()
     {
         await using var one = await MockCluster.StartAsync(Patient with { Seed = 7, Agents = 3 });

@@ -7,8 +7,8 @@ public sealed class DemoFrameworkCommandTests
 {
     [Theory]
     [InlineData("--profile quick --jobs 11", "", 0)]
-    [InlineData("--only task-failed --patience 10s", "--bug no-relaunch", 1)]
-    [InlineData("--only stream-closed --patience 10s", "--bug forgets-id", 1)]
+    [InlineData("--only task-failed --timeout 10s", "--bug no-relaunch", 1)]
+    [InlineData("--only stream-closed --timeout 10s", "--bug forgets-id", 1)]
     public async Task Its_grade_fails_only_with_a_bug(string checks, string bug, int expected)
     {
         using var folder = new TemporaryFolder();

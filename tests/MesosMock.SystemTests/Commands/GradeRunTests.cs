@@ -70,7 +70,7 @@ public sealed class GradeRunTests : IDisposable
             "python3", "framework.py");
 
         Assert.True(exitCode == 0, output + errors);
-        Assert.Matches("(?s)0 findings in 2 bursts.*never reached", output);
+        Assert.Matches("(?s)0 findings in 2 sequences.*never reached", output);
     }
 
     [FactWith("sh")]

@@ -34,7 +34,7 @@ test("every button does what it says", async t => {
   await press("Updates twice", "update.duplicate");
   assert.equal((await press("Lose launches", "launch.lost")).faults.length, 3);
   assert.equal((await press("Heal 3. launch.lost", "fault heal 3")).faults[2].state, "healed");
-  await press("Heal everything", "panic");
+  await press("Heal everything", "heal");
   await sees(page, "#faults-count", "None armed");
   assert.equal((await press("Disconnect", "disconnect")).frameworks[0].state, "disconnected");
   await button(page, "shop").click();

@@ -4,6 +4,22 @@ namespace MesosMock.SystemTests.Terminal;
 public sealed class ExportTerminalTests
 {
     [FactWith("tmux")]
+    public async Task The_export_of_the_demo_names_the_demo_framework()
+    {
+        await using var screen = await TmuxScreen.OpenAsync();
+        await screen.EnterAsync($"cd {screen.Folder}");
+        await screen.StartMockAsync("--like-mesos");
+        await screen.PressAsync("D");
+        await screen.WaitForAsync("web-1");
+        await screen.PressAsync("3", "x", "p");
+        await screen.WaitForAsync("u heals");
+
+        await screen.PressAsync("8", "E", "Enter");
+
+        await screen.WaitForAsync("scenario.toml -- mesosmock demo-framework '{url}'");
+    }
+
+    [FactWith("tmux")]
     public async Task What_was_done_is_exported_once_and_passes_the_check()
     {
         await using var screen = await TmuxScreen.OpenAsync(width: 100, height: 24);

@@ -6,7 +6,7 @@ public sealed class IgnoredInputTests
     [Theory]
     [InlineData("--headless --ascii", "--ascii: has no effect without a console")]
     [InlineData("--json --theme paper", "--theme: has no effect without a console")]
-    [InlineData("grade --list --json a.json", "--json: has no effect with --list")]
+    [InlineData("grade --list --json-file a.json", "--json-file: has no effect with --list")]
     public async Task A_flag_without_effect_gets_a_warning(string line, string expected)
     {
         var answer = await CommandLineHarness.InvokeAsync(line.Split(' '));

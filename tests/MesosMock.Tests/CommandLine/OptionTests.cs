@@ -27,6 +27,38 @@ public sealed class OptionTests
     }
 
     [Fact]
+    public void A_flag_has_the_same_letter_and_value_in_every_command()
+    {
+        var options = OptionsBelow(CommandLineHarness.CreateRoot());
+
+        Assert.All(options.GroupBy(option => option.Name), uses => Assert.Single(
+            uses.DistinctBy(option => (
+                option.ValueType,
+                option.HelpName?.ToUpperInvariant(),
+                option.Aliases.FirstOrDefault(alias => alias.Length == 2)))));
+    }
+
+    [Theory]
+    [InlineData("run")]
+    [InlineData("demo")]
+    [InlineData("grade")]
+    [InlineData("explore")]
+    [InlineData("scenario run SCENARIO")]
+    public async Task Every_command_that_starts_a_cluster_reads_the_same_flags(string command)
+    {
+        using var scenario = new TemporaryFile("step = [{ do = 'heal' }]");
+        using var config = new TemporaryFile("speed = -1");
+        var words = command.Split(' ').Select(word => word.Replace("SCENARIO", scenario.Path));
+
+        var answer = await CommandLineHarness.InvokeAsync(
+            [.. words, "--like-mesos", "-c", config.Path, "--agents", "0", "--seed", "x"]);
+
+        Assert.Equal(2, answer.Code);
+        Assert.All(
+            ["speed: -1", "--agents: 0", "--seed: "], text => Assert.Contains(text, answer.Error));
+    }
+
+    [Fact]
     public async Task The_pages_are_listed_in_reading_order()
     {
         var answer = await CommandLineHarness.InvokeAsync(["help"]);
@@ -65,4 +97,8 @@ public sealed class OptionTests
         Assert.Equal(2, answer.Code);
         Assert.Matches("--bug: .*no-relaunch.*\ninvalid URL", answer.Error);
     }
+
+    private static IEnumerable<System.CommandLine.Option> OptionsBelow(
+        System.CommandLine.Command command) =>
+        command.Options.Concat(command.Subcommands.SelectMany(OptionsBelow));
 }

@@ -127,7 +127,7 @@ public sealed class SchedulerConsoleTests
     {
         Show(Running with { State = SchedulerState.Paused });
 
-        Assert.Equal(["scheduler resume", "panic"], _console.Press("!").Lines);
+        Assert.Equal(["scheduler resume", "heal"], _console.Press("!").Lines);
     }
 
     [Fact]

@@ -88,7 +88,7 @@ public sealed class CheckTests
             .Select(one => one.Split(' ')[0]);
 
         // These have tests of their own.
-        Assert.Equal(["peace"], Plain().Checks.Select(check => check.Id).Except(hit));
+        Assert.Equal(["baseline"], Plain().Checks.Select(check => check.Id).Except(hit));
         Assert.Equal(
             [
                 Bug.None, Bug.NeverAcknowledges, Bug.ReusesTaskIds, Bug.RelaunchesLate,

@@ -9,12 +9,12 @@ public sealed class GradeCommandTests
     [InlineData("--", "the framework's command is missing")]
     [InlineData("--wait -- x", "cannot be combined")]
     [InlineData("--only agent-gon -- x", "did you mean \"agent-gone\"?")]
-    [InlineData("--only peace --skip * -- x", "--skip: leaves no check")]
+    [InlineData("--only baseline --skip * -- x", "--skip: leaves no check")]
     [InlineData("--show nothing", "--list shows all")]
     [InlineData("--profile quik -- x", "did you mean \"quick\"?")]
-    [InlineData("--kind batch --level 3 -- x", "only a service has a level")]
-    [InlineData("--patience 1s -- x", "--patience: ")]
-    [InlineData("--patience 2h -- x", "is longer than 1h")]
+    [InlineData("--kind batch --replicas 3 -- x", "only a service has replicas")]
+    [InlineData("--timeout 1s -- x", "--timeout: ")]
+    [InlineData("--timeout 2h -- x", "is longer than 1h")]
     [InlineData("--jobs 0 -- x", "--jobs: ")]
     [InlineData("--jobs 2 --port 5050 -- x", "cannot be combined with --port")]
     [InlineData("--supervise --wait", "needs the framework's command")]
@@ -24,7 +24,7 @@ public sealed class GradeCommandTests
     [InlineData("--jobs 2 --reset ${WIPE} -- x", "would delete the state of the copies")]
     [InlineData("--zk host -- x", "--zk: ")]
     [InlineData("--seed x -- x", "--seed: ")]
-    [InlineData("--fail-on error -- x", "--fail-on: ")]
+    [InlineData("--fail-on hint -- x", "--fail-on: ")]
     [InlineData("--config no.toml -- x", "no.toml: ")]
     [InlineData("--baseline no.toml -- x", "no.toml: ")]
     [InlineData("--baseline a.toml --write-baseline b.toml -- x", "name different files")]
@@ -59,7 +59,7 @@ public sealed class GradeCommandTests
     [Fact]
     public async Task All_mistakes_are_told_at_once()
     {
-        var answer = await InvokeAsync("--profile x --level 0 --only y,z");
+        var answer = await InvokeAsync("--profile x --replicas 0 --only y,z");
 
         Assert.Equal(5, answer.Error.Split('\n', StringSplitOptions.RemoveEmptyEntries).Length);
     }
@@ -81,9 +81,9 @@ public sealed class GradeCommandTests
     [Fact]
     public async Task A_check_is_shown_with_the_patience_that_is_given()
     {
-        var answer = await InvokeAsync("--show task-lost --patience 40s");
+        var answer = await InvokeAsync("--show task-lost --timeout 40s");
 
-        Assert.Contains("variables.prompt = '15s'\nvariables.patience = '45s'", answer.Output);
+        Assert.Contains("variables.prompt = '15s'\nvariables.timeout = '45s'", answer.Output);
     }
 
     [Theory]

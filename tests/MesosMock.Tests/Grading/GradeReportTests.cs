@@ -16,7 +16,7 @@ public sealed class GradeReportTests
     {
         var grade = await RunAsync(
             new(Bug.StaysOnItsAgent) { Name = Name, TaskName = Name },
-            Only("peace", "agent-dies", "agent-gone", "kill-lost"));
+            Only("baseline", "agent-dies", "agent-gone", "kill-lost"));
         var other = grade.Checks[3] with { Verdict = Verdict.NotApplicable, Sentence = "no KILL" };
         return grade with { Checks = [.. grade.Checks.Take(3), other] };
     });
@@ -154,7 +154,7 @@ public sealed class GradeReportTests
         var grade = await Mixed.Value with
         {
             Baseline = Read("""
-                peace.verdict = "wrong"
+                baseline.verdict = "wrong"
                 takeover.verdict = "wrong"
                 agent-gone = { verdict = "twice", because = "see \"{ticket}\"\nno. 7" }
                 """),
@@ -162,7 +162,7 @@ public sealed class GradeReportTests
 
         var written = Read(grade.Baseline.After(grade).Write());
 
-        Assert.Contains(GradeText.Rest(grade), line => line.EndsWith("the baseline: peace"));
+        Assert.Contains(GradeText.Rest(grade), line => line.EndsWith("the baseline: baseline"));
         Assert.Equal(["agent-gone", "takeover"], written.Entries.Keys);
         Assert.Equal(new("lost", "see \"{ticket}\"\nno. 7"), written.Entries["agent-gone"]);
     }
@@ -171,7 +171,7 @@ public sealed class GradeReportTests
     public void All_mistakes_of_a_baseline_are_told_with_their_lines()
     {
         using var file = new TemporaryFile(
-            "[agent-gon]\nverdict = 'lost'\n[peace]\nverdict = 'lots'\nbecause = 1\n[takeover]");
+            "[agent-gon]\nverdict = 'lost'\n[baseline]\nverdict = 'lots'\nbecause = 1\n[takeover]");
         var problems = new List<string>();
 
         Baseline.Load(file.Path, problems);
@@ -179,8 +179,8 @@ public sealed class GradeReportTests
         Assert.Collection(
             problems.Select(line => line[file.Path.Length..]),
             line => Assert.Matches("^:1: .* did you mean .agent-gone", line),
-            line => Assert.StartsWith(":4: peace: verdict: ", line),
-            line => Assert.Equal(":5: peace: because is an integer; allowed: a text", line),
+            line => Assert.StartsWith(":4: baseline: verdict: ", line),
+            line => Assert.Equal(":5: baseline: because is an integer; allowed: a text", line),
             line => Assert.StartsWith(":6: takeover: verdict is missing", line));
     }
 
@@ -188,16 +188,16 @@ public sealed class GradeReportTests
     public void The_output_of_the_framework_goes_into_the_file_of_its_check()
     {
         using var folder = new TemporaryFolder();
-        File.WriteAllText(folder.PathOf("peace.log"), "of an earlier run");
+        File.WriteAllText(folder.PathOf("baseline.log"), "of an earlier run");
         var logs = new FrameworkLogs(folder.Path, TextWriter.Null);
-        var peace = logs.Open("peace");
+        var baseline = logs.Open("baseline");
         var failed = logs.Open("task-failed");
 
         failed(new('b', FrameworkLogs.BytesMax + 1));
-        peace("a");
+        baseline("a");
         failed("c");
 
-        Assert.Equal("a", File.ReadAllText(folder.PathOf("peace.log")));
+        Assert.Equal("a", File.ReadAllText(folder.PathOf("baseline.log")));
         Assert.EndsWith("left out\n", File.ReadAllText(folder.PathOf("task-failed.log")));
     }
 

@@ -27,7 +27,7 @@ public sealed class GraderTests
     public async Task A_job_whose_tasks_finish_by_themselves_as_real_ones_do_is_known_as_a_job(
         Purpose purpose)
     {
-        var plan = Only("peace", "task-failed");
+        var plan = Only("baseline", "task-failed");
 
         var grade = await RunAsync(
             new(Purpose: purpose), plan with { Server = GradeCluster.ForJobs(plan.Server) });
@@ -36,16 +36,16 @@ public sealed class GraderTests
     }
 
     [Fact]
-    public async Task A_framework_that_is_never_steady_fails_peace_and_the_rest_is_unclear()
+    public async Task A_framework_that_is_never_steady_fails_baseline_and_the_rest_is_unclear()
     {
-        var grade = await RunAsync(new(Bug.NeverAcknowledges), Only("peace", "task-lost"));
+        var grade = await RunAsync(new(Bug.NeverAcknowledges), Only("baseline", "task-lost"));
 
-        Assert.Equal(("peace wrong, task-lost unclear", 1), (Problems(grade), grade.ExitCode));
+        Assert.Equal(("baseline wrong, task-lost unclear", 1), (Problems(grade), grade.ExitCode));
         Assert.Contains("(ACK-MISSING)", grade.Checks[0].Sentence);
     }
 
     [Fact]
-    public async Task Why_it_was_never_steady_is_told_even_without_the_check_peace()
+    public async Task Why_it_was_never_steady_is_told_even_without_the_check_baseline()
     {
         var grade = await RunAsync(new(Bug.NeverAcknowledges), Only("task-lost"));
 
@@ -54,11 +54,11 @@ public sealed class GraderTests
     }
 
     [Fact]
-    public async Task A_rule_that_is_broken_in_peace_spoils_no_other_check()
+    public async Task A_rule_that_is_broken_in_baseline_spoils_no_other_check()
     {
-        var grade = await RunAsync(new(Bug.ReusesTaskIds), Only("peace", "task-lost"));
+        var grade = await RunAsync(new(Bug.ReusesTaskIds), Only("baseline", "task-lost"));
 
-        Assert.Equal("peace noisy", NotPassed(grade));
+        Assert.Equal("baseline noisy", NotPassed(grade));
         Assert.Equal((0, 1), (grade.ExitCode, (grade with { FailOn = Verdict.Weak }).ExitCode));
     }
 
@@ -80,15 +80,15 @@ public sealed class GraderTests
     [Fact]
     public async Task A_service_that_crashes_when_a_task_finishes_is_no_batch_job()
     {
-        var grade = await RunAsync(new(Bug.CrashesAtFinish), Only("peace"));
+        var grade = await RunAsync(new(Bug.CrashesAtFinish), Only("baseline"));
 
-        Assert.Equal("peace dead", Problems(grade));
+        Assert.Equal("baseline dead", Problems(grade));
     }
 
     [Fact]
     public async Task A_service_that_starts_its_tasks_one_by_one_has_its_whole_level()
     {
-        var grade = await RunAsync(new() { Ramp = 25 }, Only("peace", "task-failed"));
+        var grade = await RunAsync(new() { Ramp = 25 }, Only("baseline", "task-failed"));
 
         Assert.Equal(("", 3), (NotPassed(grade), grade.Facts.Seen.Replicas));
     }
@@ -195,7 +195,7 @@ public sealed class GraderTests
     [Fact]
     public async Task Another_framework_than_the_one_that_is_meant_does_not_count()
     {
-        var grade = await RunAsync(new(), Only("peace") with { Framework = "other" });
+        var grade = await RunAsync(new(), Only("baseline") with { Framework = "other" });
 
         Assert.Equal(3, grade.ExitCode);
         Assert.Contains("only flawed has", GradeText.DescribeFramework(grade.Facts));

@@ -30,7 +30,7 @@ public sealed class OutsideStateTests
     [Fact]
     public async Task The_restart_that_looks_for_state_is_not_held_against_a_service_without_any()
     {
-        var grade = await GradeAsync(new(Bug.ForgetsItsId), Only("peace", "task-lost"));
+        var grade = await GradeAsync(new(Bug.ForgetsItsId), Only("baseline", "task-lost"));
 
         Assert.Equal("", NotPassed(grade));
         Assert.Empty(grade.LateFindings);

@@ -124,7 +124,7 @@ public sealed class AgreementTests
 
     /// <summary>An export ends a doubt before it expects anything, so that it can pass.</summary>
     private static string WithoutCure(string export) =>
-        string.Join('\n', export.Split('\n').Where(line => !line.Contains("do = [\"panic\"")));
+        string.Join('\n', export.Split('\n').Where(line => !line.Contains("do = [\"heal\"")));
 
     private static async Task<string> PlayAsync(Row row, string text)
     {

@@ -62,7 +62,8 @@ public sealed partial class ReleasedCommandLineTests
         .. Entry().Matches(page).SelectMany(entry =>
         {
             // "-c, -config <FILE>": each name takes the value.
-            var value = entry.Groups["value"].Value;
+            // The value of grade --fail-on has another name in the help now.
+            var value = entry.Groups["value"].Value.Replace("<VERDICT>", "<SEVERITY>");
             return entry.Groups["names"].Value.Split(", ").Select(name => name + value);
         }),
     ];

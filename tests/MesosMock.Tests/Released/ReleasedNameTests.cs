@@ -40,7 +40,9 @@ public sealed class ReleasedNameTests
         var answer = await CommandLineHarness.InvokeAsync(["grade", "--list"]);
 
         Assert.NotEmpty(released);
-        Assert.Empty(released.Except(ChecksIn(answer.Output)));
+        Assert.Equal(["peace quick"], released.Except(ChecksIn(answer.Output)));
+        var renamed = await CommandLineHarness.InvokeAsync(["grade", "--list", "--only", "peace"]);
+        Assert.Equal(["baseline quick"], ChecksIn(renamed.Output));
 
         static string[] ChecksIn(string list) =>
         [

@@ -60,7 +60,7 @@ internal static class Preconditions
         "record stop" => ["record start journal.jsonl"],
         "ratio reset" => ["ratio set task_failed=0.5"],
         "fault arm" => ["fault add update.duplicate --armed=false"],
-        "fault fire" or "fault disarm" or "fault heal" or "fault list" or "panic" =>
+        "fault fire" or "fault disarm" or "fault heal" or "fault list" or "heal" =>
             ["fault add update.duplicate"],
         "messages list" or "messages send" or "messages drop" =>
             ["messages hold all", "offers rescind all"],

@@ -2,16 +2,16 @@ using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;
 
-/// <summary>An undo or a panic is a step of the story that it ends.</summary>
+/// <summary>An undo or a heal is a step of the story that it ends.</summary>
 public sealed class RepairTests
 {
     private const string Cut = "agents partition agent(S0) --return-after never";
 
     [Theory]
     [InlineData("undo", "undo", Bug.None, true)]
-    [InlineData("panic", "heal all", Bug.None, true)]
+    [InlineData("heal", "heal all", Bug.None, true)]
     [InlineData("undo", "undo", Bug.KeepsReplacedTasks, false)]
-    [InlineData("panic", "heal all", Bug.KeepsReplacedTasks, false)]
+    [InlineData("heal", "heal all", Bug.KeepsReplacedTasks, false)]
     public void What_follows_decides_that_story(string line, string words, Bug bug, bool recovers)
     {
         var story = Assert.Single(Play(bug, $"{Cut}@200;{line}@130").Stories);
@@ -24,8 +24,8 @@ public sealed class RepairTests
     [Theory]
     [InlineData($"{Cut}@20;undo@130")]
     [InlineData($"{Cut}@20;undo@30;tasks force task(work-0.1) FINISHED@20")]
-    [InlineData($"fault add update.duplicate@20;{Cut}@20;panic@30")]
-    [InlineData($"{Cut}@20;fault add kill.slow@20;panic@30")]
+    [InlineData($"fault add update.duplicate@20;{Cut}@20;heal@30")]
+    [InlineData($"{Cut}@20;fault add kill.slow@20;heal@30")]
     public Task A_copy_that_stays_fails_the_export(string lines) =>
         ExportedBugTests.AssertTellsApartAsync(
             Play(Bug.KeepsReplacedTasks, lines).ExportFailed(), Bug.KeepsReplacedTasks);
@@ -44,8 +44,8 @@ public sealed class RepairTests
     }
 
     [Fact]
-    public void A_panic_that_ends_no_story_has_its_own() =>
-        Assert.Equal("heal all", Assert.Single(Play(Bug.None, "panic@1").Stories).Title);
+    public void A_heal_that_ends_no_story_has_its_own() =>
+        Assert.Equal("heal all", Assert.Single(Play(Bug.None, "heal@1").Stories).Title);
 
     /// <param name="bug">The framework's bug.</param>
     /// <param name="lines">Actions, each with <c>@</c> and the seconds that then pass.</param>

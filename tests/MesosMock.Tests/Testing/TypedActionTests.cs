@@ -49,7 +49,7 @@ public sealed class TypedActionTests
 
     // A test starts its framework itself, and stops it through RunningFramework.
     private static IEnumerable<ActionInfo> InLibrary =>
-        ActionCatalogue.Infos.Where(info => info.Noun != SchedulerActions.Noun);
+        ActionCatalogue.InfosWithAliases.Where(info => info.Noun != SchedulerActions.Noun);
 
     [Fact]
     public async Task Every_action_of_the_catalogue_has_a_method()
@@ -93,7 +93,7 @@ public sealed class TypedActionTests
     {
         var sent = await CallAllAsync();
 
-        var known = ActionCatalogue.Infos.ToDictionary(info => info.Name);
+        var known = ActionCatalogue.InfosWithAliases.ToDictionary(info => info.Name);
         var able = sent
             .Where(action => action.Parameters.Except(["mode"]).Except(
                 known[NameIn(action.Line)].Parameters.Select(one => one.Name)).Any())
@@ -146,7 +146,7 @@ public sealed class TypedActionTests
         Assert.Equal(text, given.GetProperty("return-after").GetString());
     }
 
-    private static string NameIn(string line) => ActionCatalogue.Infos
+    private static string NameIn(string line) => ActionCatalogue.InfosWithAliases
         .Select(info => info.Name)
         .Where(name => (line + " ").StartsWith(name + " ", StringComparison.Ordinal))
         .OrderByDescending(name => name.Length)

@@ -87,7 +87,7 @@ internal static class GlobalKeys
             context.Act(stop.EndLine);
         }
 
-        context.Act("panic");
+        context.Act(HealAllAction.Name);
     }
 
     private static void StartDemo(ConsoleApp app, ConsoleContext context)

@@ -179,13 +179,21 @@ internal sealed class UndoAction : ClusterAction
     private static long NumberIn(string text) => long.Parse(text, CultureInfo.InvariantCulture);
 }
 
-internal sealed class HealAllAction : ClusterAction
+internal sealed class HealAllAction(string name, string help) : ClusterAction
 {
-    public override ActionInfo Info { get; } = new(
-        "panic",
-        "heal all",
+    public const string Name = "heal";
+    public const string ReleasedName = "panic";
+
+    public static HealAllAction Current { get; } = new(
+        Name,
         "Heals all faults, agents and frameworks, sends held messages, ends temporary ratios and "
-        + "resumes time at 1x. Permanent ratios without --every, drains and deactivations stay.")
+        + "resumes time at 1x. Permanent ratios without --every, drains and deactivations stay.");
+
+    /// <summary>An action of its own, so that journals and records keep the word that was sent.
+    /// </summary>
+    public static HealAllAction Released { get; } = new(ReleasedName, $"An older name of {Name}.");
+
+    public override ActionInfo Info { get; } = new(name, "heal all", help)
     {
         Danger = Danger.None,
         Key = '!',

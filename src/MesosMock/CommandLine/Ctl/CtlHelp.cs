@@ -58,7 +58,7 @@ internal static class CtlHelp
     private static ActionInfo[] FindActions(IReadOnlyList<string> words)
     {
         var name = string.Join(' ', words);
-        var startingWithName = ActionCatalogue.Infos
+        var startingWithName = ActionCatalogue.InfosWithAliases
             .Where(action => action.Name == name
                 || action.Name.StartsWith($"{name} ", StringComparison.Ordinal))
             .ToArray();

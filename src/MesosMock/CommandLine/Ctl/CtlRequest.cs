@@ -130,7 +130,7 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
 
     private static string? FindMeantQuery(string word)
     {
-        var isActionNoun = ActionCatalogue.Infos.Any(info => info.Name.Split(' ')[0] == word);
+        var isActionNoun = ActionCatalogue.InfosWithAliases.Any(info => info.Noun == word);
         if (isActionNoun)
         {
             return null;

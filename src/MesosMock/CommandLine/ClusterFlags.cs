@@ -1,0 +1,44 @@
+using System.CommandLine;
+
+namespace MesosMock.CommandLine;
+
+/// <summary>The options that shape the cluster, the same in every command that starts one.
+/// </summary>
+internal sealed class ClusterFlags
+{
+    private readonly Option<string?> _agents =
+        TextOptions.Create("--agents", "N", "Number of agents.");
+
+    // The original tool uses the spelling with one dash.
+    public Option<string?> Config { get; } =
+        TextOptions.Create("--config", "FILE", "Configuration file (TOML).", "-config", "-c");
+
+    public Option<bool> LikeMesos { get; } = new("--like-mesos")
+    {
+        Description = "Behave like a real cluster: resources run out, and tasks start in half a "
+            + "second and keep running.",
+    };
+
+    public void AddTo(Command command) => command.AddOptions(Config, LikeMesos, _agents);
+
+    /// <summary>The keys of the configuration that the options override.</summary>
+    public IEnumerable<FlagValue> Read(ParseResult line)
+    {
+        if (line.GetValue(LikeMesos))
+        {
+            yield return new(SettingsReader.LikeMesosKey, LikeMesos.Name, "true", IsNumber: false);
+        }
+
+        if (line.GetValue(_agents) is { } count)
+        {
+            yield return new(SettingsReader.AgentCountKey, _agents.Name, count, IsNumber: true);
+        }
+    }
+
+    /// <summary>The words that give another run the same cluster.</summary>
+    public IEnumerable<string> RerunArguments(ParseResult line)
+    {
+        var words = FrameworkOptions.WordsOf(line, [Config, _agents]);
+        return line.GetValue(LikeMesos) ? words.Append(LikeMesos.Name) : words;
+    }
+}

@@ -1,0 +1,110 @@
+using MesosMock.Simulation.Emulation;
+
+namespace MesosMock.Tests.Grading;
+
+/// <summary>Writes the table of failures, with their actions, faults, ratios and checks.</summary>
+public sealed class FailurePageTests
+{
+    private const string Head = """
+        # Failures
+
+        One failure can have four names, because there are four ways to cause it:
+
+        - An [action](CONTROL.md) causes it now: `mesosmock ctl agents partition agent:S0`.
+        - A [fault](FAULTS.md) causes it by a rule: `mesosmock ctl fault add update.duplicate`.
+        - A [ratio](CONFIGURATION.md#how-tasks-end) causes it at random:
+          `mesosmock ctl ratio set agent_partitioned=0.1`.
+        - A [check](GRADE.md) causes it, and judges your framework:
+          `mesosmock grade --only agent-returns -- ./scheduler '{url}'`.
+
+        Their defaults can differ. The master notices `agents partition` after 1 s, and
+        `agent.partition-return` after 75 s. This table is generated.
+
+        | failure | action | fault | ratio | check |
+        |---|---|---|---|---|
+
+        """;
+
+    // The other faults, and the checks that add a fault by its id, come from the catalogues.
+    private static readonly Row[] Known =
+    [
+        new("An agent dies", "agents kill", "agent-dies", "agent_killed"),
+        new("agent.partition-return", "agents partition", "agent-returns", "agent_partitioned"),
+        new("agent.restart", "agents restart", "agent-restarts", "agent_restarted"),
+        new("agent.return-new-id", "agents new-id", "agent-new-id", "agent_new_id"),
+        new("agent.gone-by-operator", "agents gone", "agent-gone", "agent_gone"),
+        new("An agent is drained", "agents drain", "agent-drained"),
+        new("An agent goes into maintenance", "agents maintenance", "agent-maintenance"),
+        new("agent.black-hole", "agents black-hole", "agent-black-hole"),
+        new("A task fails", "tasks force", "task-failed", "task_failed"),
+        new("A task is lost", "tasks force", "task-lost", "task_lost"),
+        new("update.rare-states", "tasks force", "task-rare-ends", "task_dropped,task_gone"),
+        new("task.crash-loop", "tasks crash-loop", "crash-loop"),
+        new("task.stuck-staging", "tasks stick"),
+        new("task.health-flap", "tasks flap-health"),
+        new("launch.lost", "tasks drop"),
+        new("kill.lost", "tasks ignore-kill"),
+        new("update.lost", "tasks drop"),
+        new("update.duplicate", "tasks duplicate"),
+        new("update.reorder", "tasks hold"),
+        new("master.failover", "master failover", "master-failover,master-learns,master-redirects"),
+        new("The master ends the event stream", "frameworks disconnect", "stream-closed"),
+        new("conn.reset", "frameworks reset"),
+        new("conn.silent", "frameworks silence", "stream-silent"),
+        new("conn.slow", "frameworks throttle"),
+        new("framework.removed", "frameworks expire", "id-removed"),
+        new("The framework's process crashes", "scheduler restart", "scheduler-restart"),
+        new("An offer is rescinded", "offers rescind", "offer-held"),
+        new("offer.timeout", "offers expire"),
+        new("offer.drought", "frameworks no-offers", "offer-drought"),
+        new("message.held", "messages hold"),
+    ];
+
+    private static readonly Check[] PlainChecks =
+        [.. SimulatedGrade.Plain().Checks.Except([CheckCatalogue.Baseline])];
+
+    private static IEnumerable<Row> Rows =>
+        Known.UnionBy(FaultCatalogue.All.Select(fault => new Row(fault.Id)), row => row.Failure);
+
+    [Fact]
+    public void The_page_is_written_from_the_catalogues() => Golden.Verify(
+        Path.Combine("..", "..", "..", "docs", "FAILURES.md"),
+        Head.ReplaceLineEndings("\n") + string.Concat(Rows.Select(LineOf)));
+
+    [Fact]
+    public void Every_name_exists_and_every_plain_check_has_a_row()
+    {
+        var faults = Known.Select(row => row.Failure).Where(text => !text.Contains(' '));
+        var ratios = Known.SelectMany(row => Split(row.Ratios));
+        var checks = Rows.SelectMany(ChecksOf).ToArray();
+
+        Assert.All(faults, id => Assert.NotNull(FaultCatalogue.Find(id)));
+        Assert.All(Known, row => Assert.NotNull(ActionCatalogue.Find(row.Action)));
+        Assert.Empty(ratios.Except(EmulationSettings.All.Select(setting => setting.Name)));
+        Assert.Empty(checks.Except(CheckCatalogue.All.Select(check => check.Id)));
+        Assert.Empty(PlainChecks.Select(check => check.Id).Except(checks));
+    }
+
+    private static string LineOf(Row row)
+    {
+        var fault = FaultCatalogue.Find(row.Failure);
+        string[][] names =
+            [Split(row.Action), Split(fault?.Id ?? ""), Split(row.Ratios), ChecksOf(row)];
+        var cells = names.Select(cell => string.Join(", ", cell.Select(name => $"`{name}`")));
+        return $"| {fault?.Title ?? row.Failure} | {string.Join(" | ", cells)} |\n";
+    }
+
+    private static string[] ChecksOf(Row row)
+    {
+        var adding = PlainChecks.Where(
+            check => check.Steps.Any(step => step.Text.Contains($"fault add {row.Failure}")));
+        return [.. Split(row.Checks).Union(adding.Select(check => check.Id))];
+    }
+
+    private static string[] Split(string names) =>
+        names.Split(',', StringSplitOptions.RemoveEmptyEntries);
+
+    /// <summary>A failure is the id of its fault, or a sentence if there is no fault.</summary>
+    private sealed record Row(
+        string Failure, string Action = "", string Checks = "", string Ratios = "");
+}

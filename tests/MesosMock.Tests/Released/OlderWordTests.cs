@@ -1,0 +1,65 @@
+using MesosMock.Tests.Grading;
+
+namespace MesosMock.Tests.Released;
+
+/// <summary>Words that were released, and that the help no longer shows.</summary>
+public sealed class OlderWordTests
+{
+    [Fact]
+    public async Task The_older_words_of_grade_do_what_the_current_ones_do()
+    {
+        var older = await CommandLineHarness.InvokeAsync(
+            "grade --show peace --patience 40s --level 3 --fail-on weak --json a".Split(' '));
+        var current = await CommandLineHarness.InvokeAsync(
+            "grade --show baseline --timeout 40s --replicas 3 --fail-on warning".Split(' '));
+
+        Assert.Equal((0, current.Output), (older.Code, older.Output));
+        Assert.Contains("variables.timeout = '45s'", older.Output);
+    }
+
+    [Theory]
+    [InlineData("peace")]
+    [InlineData("baseline")]
+    public void Known_failures_take_both_ids_and_keep_the_released_one(string id)
+    {
+        using var file = new TemporaryFile($"{id}.verdict = 'weak'");
+        List<string> problems = [];
+
+        var known = MesosMock.Scenarios.Grading.Baseline.Load(file.Path, problems);
+
+        Assert.Empty(problems);
+        Assert.True(known.Has(CheckCatalogue.Baseline));
+        Assert.Contains("[peace]", known.Write());
+    }
+
+    [Fact]
+    public async Task Reports_for_programs_keep_the_released_id()
+    {
+        var grade = await SimulatedGrade.RunAsync(new(), SimulatedGrade.Only("baseline"));
+        using var stream = new MemoryStream();
+
+        new GradeReports(grade).WriteJson(stream);
+        new GradeReports(grade).WriteJUnit(stream);
+
+        var text = System.Text.Encoding.UTF8.GetString(stream.ToArray());
+        Assert.Contains("\"id\": \"peace\"", text);
+        Assert.Contains("name=\"peace\"", text);
+    }
+
+    [Theory]
+    [InlineData("level", "", true)]
+    [InlineData("replicas", "", true)]
+    [InlineData("replicas", "variables.replicas = 3", false)]
+    public void A_scenario_may_have_its_own_replicas(string name, string variables, bool isBuiltIn)
+    {
+        var text = $$"""
+            {{variables}}
+            step = [{ do = 'panic' }, { expect = 'count(task(*)) == {{{name}}}' }]
+            """;
+
+        var problems = ScenarioReader.Read("a.toml", text, ScenarioOverrides.None).Problems;
+
+        Assert.Equal(isBuiltIn ? 1 : 0, problems.Count);
+        Assert.All(problems, problem => Assert.Contains("before the first do", problem));
+    }
+}
