@@ -86,6 +86,13 @@ internal sealed class SandboxWriter(string sandbox, IReadOnlyList<string> volume
         var real = Posix.RealPath(existing);
         while (real is null)
         {
+            // realpath also fails beyond PATH_MAX, where the kernel still follows the links.
+            if (Path.Exists(existing))
+            {
+                var link = Path.GetRelativePath(sandbox, existing);
+                throw new IOException($"'{link}' is a link that cannot be resolved");
+            }
+
             existing = Path.GetDirectoryName(existing)!; // "/" exists
             real = Posix.RealPath(existing);
         }

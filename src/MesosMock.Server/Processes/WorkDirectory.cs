@@ -192,7 +192,8 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
             return real == root || IsBelow(root, real);
         }
 
-        return StaysInside(Path.GetDirectoryName(folder)!); // "/" exists
+        // A path that exists and cannot be resolved may lead anywhere. "/" is always resolved.
+        return !Path.Exists(folder) && StaysInside(Path.GetDirectoryName(folder)!);
     }
 
     /// <summary>Refuses a path outside the root, since frameworks choose parts of paths.</summary>

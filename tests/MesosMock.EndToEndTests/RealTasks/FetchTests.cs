@@ -109,6 +109,22 @@ public sealed class FetchTests : IDisposable
     }
 
     [LinuxFact(Linux.Processes)]
+    public async Task Links_too_deep_for_realpath_lead_no_entry_out_of_the_sandbox()
+    {
+        await PrepareAsync("mkdir mine");
+        var deep = string.Join('/', Enumerable.Repeat(new string('d', 250), 9));
+        Zip(
+            "a.zip",
+            ($"{deep}/", 0, ""),
+            ("a", Link, deep),
+            ($"a/{deep}/out", Link, _folder.PathOf("mine")),
+            ($"a/{deep}/out/x", Executable, "1"));
+
+        Assert.Contains("cannot be resolved", await FailAsync(Uris(Local("a.zip"))));
+        Assert.Empty(Directory.GetFileSystemEntries(_folder.PathOf("mine")));
+    }
+
+    [LinuxFact(Linux.Processes)]
     public async Task A_fetch_writes_into_a_volume_of_the_agent_but_not_into_one_of_the_host()
     {
         const string Shared = """
