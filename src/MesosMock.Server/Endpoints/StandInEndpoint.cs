@@ -7,7 +7,8 @@ namespace MesosMock.Server.Endpoints;
 
 /// <summary>
 /// Where stand-ins for <c>mesos-agent</c> register. Only a stand-in for <c>mesos-master</c> has it.
-/// It asks for no credential, like a master by default, but takes only agents of this computer.
+/// Like a master by default, it asks for no credential of Mesos. It takes only agents of this
+/// computer, and demands the token of the control API if there is one.
 /// </summary>
 internal sealed class StandInEndpoint(EndpointServices services)
 {
@@ -21,7 +22,9 @@ internal sealed class StandInEndpoint(EndpointServices services)
         var upgrade = context.Features.Get<IHttpUpgradeFeature>();
         var isLocal = context.Connection.RemoteIpAddress is { } peer && LocalHttp.IsLocal(peer);
         var isAgent = context.Request.Headers.Upgrade == StandInLink.Protocol;
-        if (upgrade is not { IsUpgradableRequest: true } || !isLocal || !isAgent)
+        var lacksToken = services.Options.ControlToken is not null
+            && !services.ControlAccess.IsGrantedTo(context);
+        if (upgrade is not { IsUpgradableRequest: true } || !isLocal || !isAgent || lacksToken)
         {
             await PlainResponse.SendEmpty(context, StatusCodes.Status403Forbidden);
             return;

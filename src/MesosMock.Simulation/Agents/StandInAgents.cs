@@ -73,11 +73,16 @@ internal sealed class StandInAgents(Simulator simulator)
             ForgetsId = command.Saved.Id is null || !former.IsPresent,
         };
         var recovery = AgentRecovery.Of(former, start, simulator.Allocator);
-        if (recovery.Refusal is { } refusal)
+        var domain = FaultDomains.Of(group.Region, group.Zone);
+        var domainChange = domain == former.Info.Domain ? null : "the domain has changed";
+        if ((recovery.Refusal ?? domainChange) is { } refusal)
         {
             return $"Failed to perform recovery: {refusal}; empty the work directory to start anew";
         }
 
+        former.HasHttpCommandExecutor = group.HasHttpCommandExecutor;
+        former.ExecutorRegistrationTimeout = group.ExecutorRegistrationTimeout;
+        former.ExecutorReregistrationTimeout = group.ExecutorReregistrationTimeout;
         if (recovery.KeepsId)
         {
             simulator.AgentOutages.Reconfigure(former, start, down: TimeSpan.Zero);

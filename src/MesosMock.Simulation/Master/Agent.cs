@@ -101,13 +101,13 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     public bool IsRemote { get; init; }
 
     /// <summary>The agent's flag <c>--http_command_executor</c>.</summary>
-    public bool HasHttpCommandExecutor { get; init; }
+    public bool HasHttpCommandExecutor { get; set; }
 
     /// <summary>The agent's flag <c>--executor_registration_timeout</c>.</summary>
-    public required TimeSpan ExecutorRegistrationTimeout { get; init; }
+    public required TimeSpan ExecutorRegistrationTimeout { get; set; }
 
     /// <summary>The agent's flag <c>--executor_reregistration_timeout</c>.</summary>
-    public required TimeSpan ExecutorReregistrationTimeout { get; init; }
+    public required TimeSpan ExecutorReregistrationTimeout { get; set; }
 
     public Instant RegisteredAt
     {

@@ -6,6 +6,8 @@ namespace MesosMock.CommandLine;
 /// <summary>The options that let tasks run as processes. No file has keys for them.</summary>
 internal sealed class RealTaskFlags
 {
+    public const string EnvironmentName = "--task-env";
+
     private readonly Option<bool> _run = new("--run-tasks")
     {
         Description = "Run commands and custom executors as processes of this computer, without "
@@ -17,7 +19,7 @@ internal sealed class RealTaskFlags
         Description = "Also run the commands of tasks that name an image, on this computer.",
     };
 
-    private readonly Option<string[]> _environment = new("--task-env")
+    private readonly Option<string[]> _environment = new(EnvironmentName)
     {
         Description = "Give real tasks a variable; they inherit only PATH. NAME alone passes its "
             + "value on. Repeat it for more.",

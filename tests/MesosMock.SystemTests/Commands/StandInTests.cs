@@ -133,6 +133,23 @@ public sealed class StandInTests : IAsyncLifetime, IDisposable
     }
 
     [FactWith("bash", "setsid")]
+    public async Task Secrets_keep_other_users_from_the_script_and_from_adding_agents()
+    {
+        var file = _folder.PathOf("token.toml");
+        File.WriteAllText(file, "[control]\ntoken = 'secret'\n");
+        await WriteAsync("--config", file, "--run-tasks", "--task-env", "KEY=secret");
+        await StartMasterAsync();
+
+        var known = Start(
+            "MESOSMOCK_TOKEN=secret", "mesos-agent", $"--master=127.0.0.1:{_port}", "--port=0");
+
+        await StartAgent().ExitsWithAsync(2);
+        await known.LineWithAsync("Registered");
+        var mode = new FileInfo(_folder.PathOf("it's bin/mesos-master")).UnixFileMode;
+        Assert.False(mode.HasFlag(UnixFileMode.OtherRead));
+    }
+
+    [FactWith("bash", "setsid")]
     public async Task The_files_of_a_real_Mesos_are_kept()
     {
         await WriteAsync();

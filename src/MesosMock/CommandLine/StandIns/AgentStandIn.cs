@@ -13,6 +13,9 @@ internal sealed class AgentStandIn(string name, AgentStartFlags flags, TextWrite
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(200);
 
+    // A master that hangs must not keep an agent from its shutdown.
+    private static readonly TimeSpan LastAnswerTime = TimeSpan.FromSeconds(5);
+
     // SIGUSR1, which .NET has no name for. macOS and the BSDs have another number.
     private static readonly PosixSignal UserSignal =
         (PosixSignal)(OperatingSystem.IsLinux() ? 10 : 30);
@@ -57,13 +60,15 @@ internal sealed class AgentStandIn(string name, AgentStartFlags flags, TextWrite
 
         try
         {
-            int? exitCode;
-            while ((exitCode = await TryRegisterAsync(shutdown)) is null)
+            while (true)
             {
+                if (await TryRegisterAsync(shutdown) is { } exitCode)
+                {
+                    return exitCode;
+                }
+
                 await Task.Delay(RetryInterval, shutdown);
             }
-
-            return exitCode.Value;
         }
         catch (OperationCanceledException)
         {
@@ -84,14 +89,15 @@ internal sealed class AgentStandIn(string name, AgentStartFlags flags, TextWrite
 
         using var http = flags.Access.CreateClient(master, handler => handler.UseProxy = false);
         using var response = await TryConnectAsync(http, master, shutdown);
-        if (response is null)
+        if (response is null or { StatusCode: >= HttpStatusCode.InternalServerError })
         {
             return null;
         }
 
         if (response.StatusCode != HttpStatusCode.SwitchingProtocols)
         {
-            Log($"--master: {master.Authority} is no stand-in for mesos-master on this computer");
+            Log($"--master: {master.Authority} is no stand-in for mesos-master on this computer, "
+                + "or needs its MESOSMOCK_TOKEN");
             return ExitCodes.Usage;
         }
 
@@ -130,8 +136,10 @@ internal sealed class AgentStandIn(string name, AgentStartFlags flags, TextWrite
     private async Task<int?> FollowAsync(
         StandInLink link, Uri master, string? savedId, CancellationToken shutdown)
     {
+        using var deadline = new CancellationTokenSource();
+        using var countdown = shutdown.Register(() => deadline.CancelAfter(LastAnswerTime));
         string? knownId = null;
-        while (await link.ReceiveAsync(CancellationToken.None) is { } answer)
+        while (await link.ReceiveAsync(deadline.Token) is { } answer)
         {
             if (answer.Kind == StandInMessageKind.Refused)
             {
@@ -141,7 +149,7 @@ internal sealed class AgentStandIn(string name, AgentStartFlags flags, TextWrite
 
             if (answer is not { Kind: StandInMessageKind.Registered, Text: { } id })
             {
-                return ShutDown();
+                return answer.Kind == StandInMessageKind.Shutdown ? ShutDown() : null;
             }
 
             if (id != knownId)

@@ -61,11 +61,12 @@ internal sealed class AgentStartFlags
     public ClientAccess Access => TriesTls || ValueOf($"{Tls}ENABLED") is "true" or "1"
         ? new()
         {
+            Token = MockAddress.Token,
             Insecure = true,
             CertFile = ValueOf($"{Tls}CERT_FILE"),
             KeyFile = ValueOf($"{Tls}KEY_FILE"),
         }
-        : new();
+        : new() { Token = MockAddress.Token };
 
     /// <summary>The names of the flags that nothing honours.</summary>
     public IEnumerable<string> FindIgnored()

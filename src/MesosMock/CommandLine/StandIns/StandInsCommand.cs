@@ -12,6 +12,7 @@ internal sealed class StandInsCommand
 {
     private const string Head = "#!/bin/sh\n# Written by mesosmock stand-ins.\n";
     private const UnixFileMode ExecutableMode = (UnixFileMode)0b111_101_101; // rwxr-xr-x
+    private const UnixFileMode PrivateMode = (UnixFileMode)0b111_000_000; // rwx------
 
     // A suite expects Mesos. Flags and a configuration file may replace each of them.
     private static readonly (string Key, string Value)[] Defaults =
@@ -167,8 +168,17 @@ internal sealed class StandInsCommand
             string[] words = [.. OwnProgram.Command, name, .. options, "--"];
             var script = $"{Head}exec {string.Join(' ', words.Select(Quote))} \"$@\"\n";
             var path = Path.Combine(folder, name);
-            UserFile.Write(path, Encoding.UTF8.GetBytes(script));
-            File.SetUnixFileMode(path, ExecutableMode);
+
+            // A variable for tasks may be a secret.
+            var isPrivate = options.Contains(RealTaskFlags.EnvironmentName);
+            File.Delete(path);
+            using var file = new FileStream(path, new FileStreamOptions
+            {
+                Mode = FileMode.CreateNew,
+                Access = FileAccess.Write,
+                UnixCreateMode = isPrivate ? PrivateMode : ExecutableMode,
+            });
+            file.Write(Encoding.UTF8.GetBytes(script));
         }
     }
 
