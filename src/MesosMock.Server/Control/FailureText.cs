@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 using MesosMock.Protocol.V1;
+using MesosMock.Simulation.Stories;
 
 namespace MesosMock.Server.Control;
 
@@ -15,6 +16,9 @@ internal sealed record FailedExpectation(
 {
     /// <summary>The frameworks that the test started.</summary>
     public IReadOnlyList<(string Status, IReadOnlyList<string> Output)> Started { get; init; } = [];
+
+    /// <summary>What followed the actions, the oldest first.</summary>
+    public IReadOnlyList<ActionStory> Stories { get; init; } = [];
 
     /// <summary>Where the whole journal is.</summary>
     public string JournalFile { get; init; } = "";
@@ -86,6 +90,7 @@ internal static partial class FailureText
     private const int MessagesMax = 20;
     private const int NamesMax = 8;
     private const int OutputLinesMax = 10;
+    private const int StoriesMax = 3;
     private const int WaitsMax = 3;
 
     // Timers, random draws and events for operators rarely help to understand a failed test.
@@ -118,6 +123,11 @@ internal static partial class FailureText
         var entries = state.Journal
             .Where(entry => Kinds.Contains(entry.Kind) && entry.Time <= state.Clock.Now).ToArray();
         AddLast(text, "actions", entries.Where(entry => entry.Kind == "action"));
+        foreach (var story in failed.Stories.TakeLast(StoriesMax))
+        {
+            AddStory(text, story);
+        }
+
         AddLast(text, "findings", entries.Where(entry => entry.Kind == "lint"));
         AddState(text, state);
         foreach (var (status, output) in failed.Started)
@@ -139,6 +149,15 @@ internal static partial class FailureText
             CultureInfo.InvariantCulture,
             $"{entry.Time:HH:mm:ss.fff}  {ShortId.Shorten(entry.Text())}"));
         AddLines(text, title, lines);
+    }
+
+    private static void AddStory(StringBuilder text, ActionStory story)
+    {
+        // The framework's output has its own place in the report.
+        var steps = story.Steps.Where(step => step.Kind != StoryStepKind.Output)
+            .Select(step => string.Create(
+                CultureInfo.InvariantCulture, $"{step.After.TotalSeconds,7:+0.0s}  {step.Text}"));
+        AddLines(text, "story", [story.Title, .. steps, story.End]);
     }
 
     private static void AddState(StringBuilder text, ReportedCluster state)

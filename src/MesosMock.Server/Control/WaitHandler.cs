@@ -9,10 +9,15 @@ internal sealed class WaitHandler(EndpointServices services)
     /// <summary>Stands for the newest action's number, so that its effects count.</summary>
     public const string LastAction = "last-action";
 
+    private const string Never = "never";
+    private const string FailOnExit = "fail_on_exit";
+
     // A journal may keep millions, and reading them holds up the cluster.
     private const int ReportedEntriesMax = 100_000;
 
     private static readonly TimeSpan TimeoutDefault = TimeSpan.FromSeconds(30);
+
+    private static readonly TimeSpan ExitInterval = TimeSpan.FromMilliseconds(100);
 
     // .NET timers cannot wait longer.
     private static readonly TimeSpan TimeoutMax = TimeSpan.FromDays(49);
@@ -20,7 +25,7 @@ internal sealed class WaitHandler(EndpointServices services)
     public async Task<ControlAnswer?> WaitAsync(HttpContext context)
     {
         var (request, unreadable) = await ControlBody.ReadAsync(
-            context, services.Bodies, "expr", "timeout", "after");
+            context, services.Bodies, "expr", "timeout", "after", Never, FailOnExit);
         if (unreadable is not null)
         {
             return unreadable;
@@ -46,12 +51,16 @@ internal sealed class WaitHandler(EndpointServices services)
                 $"{PendingWaits.WaitsMax} waits are under way already");
         }
 
-        var expressionText = request.GetProperty("expr").ToString();
-        return await AnswerWhenMetAsync(context, wait, timeout, expressionText);
+        var asked = new WaitRequest(
+            request.GetProperty("expr").ToString(),
+            timeout,
+            IsNever: request.Find(Never)?.ValueKind == JsonValueKind.True,
+            FailsOnExit: request.Find(FailOnExit)?.ValueKind == JsonValueKind.True);
+        return await AnswerWhenOverAsync(context, wait, asked);
     }
 
-    private async Task<ControlAnswer?> AnswerWhenMetAsync(
-        HttpContext context, PendingWait wait, TimeSpan timeout, string text)
+    private async Task<ControlAnswer?> AnswerWhenOverAsync(
+        HttpContext context, PendingWait wait, WaitRequest asked)
     {
         try
         {
@@ -59,31 +68,22 @@ internal sealed class WaitHandler(EndpointServices services)
             await services.Loop.ReadAsync(static _ => true);
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(
                 context.RequestAborted, services.Stopping);
-            var sequence = await wait.Met.WaitAsync(timeout, services.Streams.Time, stop.Token);
-            return ControlAnswer.Create(json => json.WriteNumber("seq"u8, sequence));
-        }
-        catch (TimeoutException)
-        {
-            // Without this header OkHttp repeats a request after a 408, which doubles the limit.
-            context.Response.Headers.RetryAfter = "1";
+            Task over = wait.Met.WaitAsync(asked.Timeout, services.Streams.Time, stop.Token);
+            var exitCode = asked.FailsOnExit ? await WaitForExitAsync(over) : null;
+            if (exitCode is null)
+            {
+                await over.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            }
+
+            if (!wait.Met.IsCompleted)
+            {
+                stop.Token.ThrowIfCancellationRequested();
+            }
 
             // The loop must not change the expression while it is described.
             services.Waits.Remove(wait);
-            var unmet = wait.Expression.FindUnmet();
-            var failed = new FailedExpectation(
-                $"within {timeout.TotalSeconds:0.###} s", text, unmet, wait.After);
-            var report = await ReportAsync(context, failed);
-            return ControlAnswer.Create(
-                json =>
-                {
-                    json.WriteString("error"u8, "it did not hold in time");
-                    json.WriteStrings("nearest", unmet.Select(condition => condition.Text));
-                    json.WriteObjects("unmet", unmet, condition => Write(condition, json));
-                    json.WriteBoolean("forgotten"u8, wait.Expression.IsForgotten);
-                    json.WriteString("unclear"u8, wait.Expression.Doubt?.Text);
-                    json.WriteString("report"u8, report);
-                },
-                StatusCodes.Status408RequestTimeout);
+            await stop.CancelAsync();
+            return await AnswerAsync(context, wait, asked, exitCode);
         }
         catch (OperationCanceledException)
         {
@@ -95,6 +95,76 @@ internal sealed class WaitHandler(EndpointServices services)
         {
             services.Waits.Remove(wait);
         }
+    }
+
+    /// <returns>The framework's exit code; null if the wait is over first.</returns>
+    private async Task<int?> WaitForExitAsync(Task over)
+    {
+        if (services.Loop.Scheduler is not { } scheduler)
+        {
+            return null;
+        }
+
+        while (scheduler.ExitCode is null && !over.IsCompleted)
+        {
+            await Task.WhenAny(over, Task.Delay(ExitInterval, services.Streams.Time));
+        }
+
+        return scheduler.ExitCode;
+    }
+
+    private async Task<ControlAnswer> AnswerAsync(
+        HttpContext context, PendingWait wait, WaitRequest asked, int? exitCode)
+    {
+        var hasHeld = wait.Met.IsCompleted;
+        var sequence = hasHeld ? await wait.Met : services.Journal.Last;
+        var failed = new FailedExpectation(
+            $"within {asked.Timeout.TotalSeconds:0.###} s",
+            asked.IsNever ? $"never {asked.Expression}" : asked.Expression,
+            hasHeld ? [] : wait.Expression.FindUnmet(),
+            wait.After);
+
+        // A batch job exits with 0 when it is done, and a test then looks at what it did.
+        var isDone = exitCode == 0 && hasHeld;
+        if (exitCode is not null && !isDone)
+        {
+            var exit = $"the framework exited with code {exitCode}";
+            return await FailAsync(context, wait, exit, failed with { Time = $"because {exit}" });
+        }
+
+        if (asked.IsNever && hasHeld)
+        {
+            var held = $"it held at journal entry {sequence}";
+            return await FailAsync(context, wait, held, failed with { Unmet = [new(held)] });
+        }
+
+        var hasNeverHeld = asked.IsNever && !wait.Expression.IsForgotten;
+        if (hasHeld || hasNeverHeld)
+        {
+            return ControlAnswer.Create(json => json.WriteNumber("seq"u8, sequence));
+        }
+
+        return await FailAsync(context, wait, "it did not hold in time", failed);
+    }
+
+    private async Task<ControlAnswer> FailAsync(
+        HttpContext context, PendingWait wait, string error, FailedExpectation failed)
+    {
+        // Without this header OkHttp repeats a request after a 408, which doubles the limit.
+        context.Response.Headers.RetryAfter = "1";
+
+        var report = await ReportAsync(context, failed);
+        return ControlAnswer.Create(
+            json =>
+            {
+                json.WriteString("error"u8, error);
+                json.WriteStrings("nearest", failed.Unmet.Select(condition => condition.Text));
+                json.WriteObjects("unmet", failed.Unmet, condition => Write(condition, json));
+                json.WriteBoolean("forgotten"u8, wait.Expression.IsForgotten);
+                json.WriteString("unclear"u8, wait.Expression.Doubt?.Text);
+                json.WriteString("report"u8, report);
+            },
+            StatusCodes.Status408RequestTimeout);
     }
 
     private static void Write(Unmet condition, Utf8JsonWriter json)
@@ -112,9 +182,20 @@ internal sealed class WaitHandler(EndpointServices services)
             failed with
             {
                 Repeat = [$"start the mock with --seed {view.Options.Seed}"],
+                Started = view.Scheduler is { } scheduler ? [Describe(scheduler)] : [],
+                Stories = [.. view.Stories],
                 JournalFile = "GET journal of the control API",
             },
             ReportedCluster.Of($"{context.Request.Host}", view, journal));
+    }
+
+    private static (string Status, IReadOnlyList<string> Output) Describe(SchedulerView scheduler)
+    {
+        var written = scheduler.Output.Where(line => line.Source != OutputSource.Mock);
+        var output = scheduler.ExitCode is null
+            ? written.Select(line => line.Text)
+            : scheduler.LastLines;
+        return ($"{scheduler.Command} ({JournalJson.NameOf(scheduler.State)})", [.. output]);
     }
 
     /// <returns>What is wrong with the request; null if nothing is.</returns>
@@ -151,7 +232,9 @@ internal sealed class WaitHandler(EndpointServices services)
             return $"\"after\" must be the number of an entry of the journal, or \"{LastAction}\"";
         }
 
-        return null;
+        var notBoolean = Array.Find([Never, FailOnExit], name =>
+            request.Find(name) is { ValueKind: not (JsonValueKind.True or JsonValueKind.False) });
+        return notBoolean is null ? null : $"\"{notBoolean}\" must be true or false";
     }
 
     private bool TryReadEntry(JsonElement entry, out long? after)
@@ -177,4 +260,7 @@ internal sealed class WaitHandler(EndpointServices services)
             _ => false,
         };
     }
+
+    private sealed record WaitRequest(
+        string Expression, TimeSpan Timeout, bool IsNever, bool FailsOnExit);
 }

@@ -5,6 +5,9 @@ namespace MesosMock.Server.Loop;
 internal sealed class SchedulerDriver(
     ISchedulerHost host, Simulator simulator, IClusterJournal journal, LintDriver? lint)
 {
+    /// <summary>Null unless the process has exited by itself. Any thread may ask.</summary>
+    public int? ExitCode => host.View.ExitCode;
+
     private SchedulerWatch Watch => simulator.Observers.Scheduler;
 
     public void Update()

@@ -33,6 +33,17 @@ public sealed class FalseSuccessTests
     }
 
     [Fact]
+    public async Task A_switch_of_a_wait_that_is_no_boolean_is_refused()
+    {
+        await using var master = await OwnMaster.StartInRealTimeAsync();
+
+        var (status, _) =
+            await master.Control.PostAsync("wait", """{"expr":"not call(KILL)","never":"yes"}""");
+
+        Assert.Equal(400, status);
+    }
+
+    [Fact]
     public async Task A_wait_that_ran_out_has_the_report_of_the_test_library()
     {
         await using var master = await OwnMaster.StartInRealTimeAsync();
@@ -44,7 +55,7 @@ public sealed class FalseSuccessTests
 
         Assert.Matches(
             @"(?s)^Expectation not met within 0.001 s .*seed \d+\).*expected: +call\(KILL\).*"
-                + "actions: .*agents add.*frameworks: .* connected.*<- event +SUBSCRIBED",
+                + "actions: .*agents add.*story: .*frameworks: .* connected.*<- event +SUBSCRIBED",
             body.GetProperty("report").GetString());
     }
 

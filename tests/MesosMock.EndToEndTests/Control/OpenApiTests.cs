@@ -78,6 +78,8 @@ public sealed class OpenApiTests : IDisposable
     [InlineData("POST actions", 409, """{"action":"undo"}""")]
     [InlineData("POST actions", 200, """{"action":"panic","targets":null,"parameters":null}""")]
     [InlineData("POST wait", 408, """{"expr":"event(ERROR)","timeout":0.001,"after":0}""")]
+    [InlineData("POST wait", 200, """{"expr":"event(ERROR)","timeout":0,"never":true}""")]
+    [InlineData("POST wait", 408, """{"expr":"not event(ERROR)","never":true}""")]
     [InlineData("POST wait", 200, """{"expr":"not event(ERROR)","timeout":null,"after":null}""")]
     public async Task Other_answers_fit_their_schemas(string request, int status, string? body)
     {

@@ -34,6 +34,23 @@ public sealed class HostedFrameworkTests
         Assert.DoesNotContain('\e', mock.Errors);
     }
 
+    [LinuxTheory(Linux.Processes)]
+    [InlineData(0, 200)]
+    [InlineData(7, 408)]
+    public async Task Its_exit_ends_only_the_waits_that_ask_for_it(int code, int statusIfMet)
+    {
+        await using var mock = await MockProcess.StartAsync("--", "sh", "-c", $"exit {code}");
+
+        var (_, unmet) = await mock.Control.PostAsync(
+            "wait", """{"expr":"call(KILL)","timeout":"1d","fail_on_exit":true}""");
+        var (met, _) = await mock.Control.PostAsync(
+            "wait", """{"expr":"not call(KILL)","fail_on_exit":true}""");
+        var (plain, _) = await mock.Control.PostAsync("wait", """{"expr":"not call(KILL)"}""");
+
+        Assert.Equal($"the framework exited with code {code}", unmet.Text("error"));
+        Assert.Equal((statusIfMet, 200), (met, plain));
+    }
+
     [LinuxFact(Linux.Processes)]
     public async Task Its_children_end_with_a_restart_a_replay_and_the_mock()
     {
