@@ -61,7 +61,7 @@ internal static partial class Posix
             Check(SetDefaultSignals(attributes, signals));
             Check(EmptySignals(signals));
             Check(SetBlockedSignals(attributes, signals));
-            Check(AddChangeDirectory(actions, program.Directory));
+            var started = InItsDirectory(program, actions);
             for (var i = 0; i < StandardStreams; i++)
             {
                 if (streams.ElementAtOrDefault(i) is { } stream)
@@ -79,10 +79,10 @@ internal static partial class Posix
             // In C, the lists of arguments and of variables end with a null pointer.
             Check(PosixSpawn(
                 out var id,
-                program.File,
+                started.File,
                 actions,
                 attributes,
-                [.. program.Arguments, null],
+                [.. started.Arguments, null],
                 [.. variables, null]));
             return id;
         }
@@ -161,6 +161,40 @@ internal static partial class Posix
         var text = Marshal.PtrToStringUTF8(real);
         Marshal.FreeHGlobal(real);
         return text;
+    }
+
+    /// <returns>What to start, so that the program runs in its directory.</returns>
+    private static ProgramLaunch InItsDirectory(ProgramLaunch program, nint actions)
+    {
+        try
+        {
+            Check(AddChangeDirectory(actions, program.Directory));
+            return program;
+        }
+        catch (EntryPointNotFoundException)
+        {
+            // glibc before 2.29 cannot change the directory of a child.
+            return ThroughBash(program);
+        }
+    }
+
+    /// <summary>Unlike sh, bash can set argv[0]. With -p it reads no startup file.</summary>
+    private static ProgramLaunch ThroughBash(ProgramLaunch program)
+    {
+        const string Script = """cd -- "$0" && unset OLDPWD && exec -a "$2" -- "$1" "${@:3}" """;
+
+        // The shell would turn this error into an exit code.
+        if (Access(Path.Combine(program.Directory, program.File), MayExecute) != 0)
+        {
+            throw new Win32Exception(Marshal.GetLastPInvokeError());
+        }
+
+        return program with
+        {
+            File = "/bin/bash",
+            Arguments =
+                ["bash", "-pc", Script, program.Directory, program.File, .. program.Arguments],
+        };
     }
 
     private static void CloseOtherDescriptors(nint actions)
@@ -268,7 +302,11 @@ internal static partial class Posix
     [LibraryImport(Library, EntryPoint = "signal")]
     private static partial nint SetHandler(int signal, nint handler);
 
-    [LibraryImport(Library, EntryPoint = "access", StringMarshalling = StringMarshalling.Utf8)]
+    [LibraryImport(
+        Library,
+        EntryPoint = "access",
+        SetLastError = true,
+        StringMarshalling = StringMarshalling.Utf8)]
     private static partial int Access(string path, int mode);
 
     [LibraryImport(Library, EntryPoint = "ioctl")]
