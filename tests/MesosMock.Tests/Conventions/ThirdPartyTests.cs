@@ -6,13 +6,25 @@ namespace MesosMock.Tests.Conventions;
 
 /// <summary>
 /// THIRD_PARTY.md lists what is published along with the product, from what was restored.
-/// <c>MESOSMOCK_REWRITE=1</c> writes it anew.
+/// <c>MESOSMOCK_REWRITE=1</c> writes its table anew.
 /// </summary>
 public sealed class ThirdPartyTests
 {
+    private const string TextsHeading = "\n## Licence texts\n";
+
     /// <summary>Licences that ask for nothing but their text and names.</summary>
     private static readonly string[] Allowed =
         ["MIT", "Apache-2.0", "BSD-2-Clause", "BSD-3-Clause"];
+
+    /// <summary>From the projects' licence files, where these say more than the packages.</summary>
+    private static readonly Dictionary<string, string> Copyrights = new()
+    {
+        ["colorhelper"] = "Copyright (c) 2020 Artyom Gritsuk",
+        ["markdig"] = "Copyright (c) 2016-2026, Alexandre Mutel. All rights reserved.",
+        ["terminal.gui"] = "Copyright 2007-2011 Novell Inc; Copyright 2017 Microsoft Corp",
+        ["tomlyn"] = "Copyright (c) 2019-2022, Alexandre Mutel. All rights reserved.",
+        ["wcwidth"] = "Copyright Patrik Svensson. Phil Scott",
+    };
 
     [Fact]
     public void Every_package_that_is_published_along_is_listed_with_its_licence()
@@ -23,7 +35,8 @@ public sealed class ThirdPartyTests
             .OrderBy(package => package.Name, StringComparer.Ordinal)
             .ToArray();
 
-        var text = TextOf(packages);
+        var licenceTexts = File.ReadAllText(path).ReplaceLineEndings("\n").Split(TextsHeading)[1];
+        var text = TextOf(packages) + TextsHeading + licenceTexts;
         if (Golden.IsRewriting)
         {
             File.WriteAllText(path, text);
@@ -32,32 +45,36 @@ public sealed class ThirdPartyTests
         Assert.NotEmpty(packages);
         Assert.Equal(text, File.ReadAllText(path).ReplaceLineEndings("\n"));
         Assert.All(packages, package => Assert.Contains(package.License, Allowed));
+        Assert.All(packages, package => Assert.Contains($"### {package.License}\n", licenceTexts));
     }
 
-    private static string TextOf(IEnumerable<(string Name, string License)> packages)
+    private static string TextOf(IEnumerable<Package> packages)
     {
         var text = new StringBuilder(
             """
             # Third parties
 
-            What is published along with MesosMock, which is under the [MIT licence](LICENSE).
-            Written by a test from what was restored. Builds for one platform hold the runtimes of
-            .NET and ASP.NET Core, too (MIT). `MesosMock.Testing` holds none of this.
+            MesosMock is under the [MIT licence](LICENSE). Its program contains the libraries below.
+            The package `MesosMock.Testing` and the Go module contain none of them.
 
-            | package | licence |
-            |---|---|
+            A build for one platform also contains the runtimes of .NET and ASP.NET Core (MIT,
+            Copyright (c) .NET Foundation and Contributors). Each archive and package of the program
+            has a folder `notices`, with the notices that the libraries and runtimes come with.
+
+            | package | licence | copyright |
+            |---|---|---|
 
             """.ReplaceLineEndings("\n"));
-        foreach (var (name, license) in packages)
+        foreach (var (name, license, copyright) in packages)
         {
-            text.Append($"| {name} | {license} |\n");
+            text.Append($"| {name} | {license} | {copyright} |\n");
         }
 
         return text.ToString();
     }
 
     /// <summary>Packages that bring assemblies to a project, also through others.</summary>
-    private static IEnumerable<(string Name, string License)> Packages(string project)
+    private static IEnumerable<Package> Packages(string project)
     {
         var path = Path.Combine(Checkout.Root, "src", project, "obj", "project.assets.json");
         using var assets = JsonDocument.Parse(File.ReadAllText(path));
@@ -71,18 +88,28 @@ public sealed class ThirdPartyTests
             .. target.Value.EnumerateObject()
                 .Where(one => one.Value.GetProperty("type").GetString() == "package"
                     && one.Value.TryGetProperty("runtime", out _))
-                .Select(one => (one.Name.Replace('/', ' '), LicenseOf(one.Name, folders))),
+                .Select(one => Read(one.Name, folders)),
         ];
     }
 
-    private static string LicenseOf(string package, string[] folders)
+    private static Package Read(string package, string[] folders)
     {
         var parts = package.ToLowerInvariant().Split('/');
         var file = folders
             .Select(folder => Path.Combine(folder, parts[0], parts[1], $"{parts[0]}.nuspec"))
             .First(File.Exists);
-        return XDocument.Load(file).Descendants()
+        var elements = XDocument.Load(file).Descendants().ToArray();
+        var license = elements
             .FirstOrDefault(element => element.Name.LocalName == "license"
                 && (string?)element.Attribute("type") == "expression")?.Value ?? "unknown";
+        var copyright = Copyrights.GetValueOrDefault(parts[0])
+            ?? ValueOf("copyright")
+            ?? $"Copyright {ValueOf("authors")}";
+        return new(package.Replace('/', ' '), license, copyright);
+
+        string? ValueOf(string name) =>
+            elements.FirstOrDefault(element => element.Name.LocalName == name)?.Value;
     }
+
+    private sealed record Package(string Name, string License, string Copyright);
 }
