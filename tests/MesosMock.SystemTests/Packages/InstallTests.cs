@@ -48,6 +48,9 @@ public sealed class InstallTests : IDisposable
             $"cd -P mesosmock\n{PublishLineOfImage()}\nprogram=$HOME/app/mesosmock\n{Trial}");
 
         Assert.All([tool, archive, image], AssertWorks);
+        await RunAsync(
+            "ls {.dotnet/tools/.store/mesosmock/*/*/*/tools/*/any,mesosmock/*-portable,app}"
+            + "/{LICENSE,THIRD_PARTY.md,notices/Onigwrap.txt}");
         var commit = await RunAsync("git -C mesosmock rev-parse HEAD");
         Assert.All(
             [tool, upgraded, archive],
