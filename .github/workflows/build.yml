@@ -63,6 +63,18 @@ jobs:
           [ "$health" = healthy ]
           curl -fsS http://127.0.0.1:5050/version
 
+  arm64:
+    if: startsWith(github.ref, 'refs/tags/v')
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-dotnet@v4
+        with:
+          dotnet-version: "10.0.x"
+      - uses: mamba-org/setup-micromamba@v2
+      - run: .ci/run arm64
+
   pack:
     needs: test
     runs-on: ubuntu-latest
@@ -71,7 +83,9 @@ jobs:
       - uses: actions/setup-dotnet@v4
         with:
           dotnet-version: "10.0.x"
-      - run: packaging/make artifacts
+      - uses: mamba-org/setup-micromamba@v2
+      - run: .ci/install
+      - run: SYSROOTS=~/.cache/mesosmock-ci/sysroots packaging/make artifacts
       - uses: actions/upload-artifact@v4
         with:
           name: packages
@@ -79,7 +93,7 @@ jobs:
 
   publish:
     if: startsWith(github.ref, 'refs/tags/v')
-    needs: [pack, image]
+    needs: [pack, image, arm64]
     runs-on: ubuntu-latest
     permissions:
       contents: write

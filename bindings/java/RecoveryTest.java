@@ -1,0 +1,199 @@
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Copy this file. It needs Java 17, JUnit 5, and mesosmock on PATH. */
+class RecoveryTest {
+    @RegisterExtension final MockCluster mesos = new MockCluster();
+
+    @Test
+    void survivesAFailover() throws Exception {
+        mesos.start("java", "Framework.java", "{url}");
+        mesos.expectRecovery("master failover");
+    }
+
+    /** A mock on a free port, with the framework that it runs. Both end with the test. */
+    static final class MockCluster implements AfterEachCallback {
+        private static final String ALWAYS = "count(agent(*)) >= 0";
+
+        // The mock itself gives a framework 10 s to end.
+        private static final int STOP_SECONDS = 30;
+
+        /** Null means three, or those of the file. */
+        Integer agents;
+
+        String configFile;
+
+        /** Further options of mesosmock. */
+        List<String> flags = List.of();
+
+        /** What an expectation may take. */
+        Duration timeout = Duration.ofMinutes(1);
+
+        /** The master's address, once it has started. */
+        String url;
+
+        private String controlUrl;
+        private Process mock;
+        private Path log;
+
+        /** Starts the mock and the framework's command, in which {url} stands for the master. */
+        void start(String... command) throws IOException, InterruptedException {
+            log = Files.createTempFile("mesosmock", ".log");
+            log.toFile().deleteOnExit();
+            mock = new ProcessBuilder(words(command)).redirectError(log.toFile()).start();
+            String line = mock.inputReader().readLine();
+            if (line == null) {
+                stop();
+                throw new IOException("mesosmock printed no address");
+            }
+
+            url = member(line, "url").orElseThrow();
+            controlUrl = member(line, "control_url").orElseThrow();
+        }
+
+        /** Runs an action, such as "agents kill agent(S0)". */
+        void act(String action) throws IOException {
+            post("actions", "{\"action\":" + quote(action) + "}");
+        }
+
+        /** Waits until an expression holds. Calls and events count from the last action. */
+        void waitFor(String expression) throws IOException {
+            await(expression, timeout, false);
+        }
+
+        /** Expects that an expression stays false for a time. */
+        void expectNever(String expression, Duration during) throws IOException {
+            await(expression, during, true);
+        }
+
+        /** Waits until the framework is healthy. The first call learns which tasks it runs. */
+        void expectSteady() throws IOException {
+            waitFor("steady");
+        }
+
+        /** Expects that the linter has found nothing of this severity, or worse, so far. */
+        void expectNoFindings(String severity) throws IOException {
+            await("not lint(" + severity + ")", Duration.ZERO, false);
+        }
+
+        /** Expects a steady framework before and after an action, and no error of the linter. */
+        void expectRecovery(String action) throws IOException {
+            expectSteady();
+            act(action);
+            expectSteady();
+            expectNoFindings("error");
+        }
+
+        @Override
+        public void afterEach(ExtensionContext test) throws IOException, InterruptedException {
+            if (url == null) {
+                return;
+            }
+
+            try {
+                // The framework may have crashed after the last expectation.
+                if (test.getExecutionException().isEmpty()) {
+                    await(ALWAYS, Duration.ZERO, false);
+                }
+            } finally {
+                stop();
+            }
+        }
+
+        private List<String> words(String... command) {
+            var words = new ArrayList<>(List.of("mesosmock", "--json", "--port", "0"));
+            words.add("--like-mesos");
+            words.addAll(flags);
+            words.add("--exit-with=" + ProcessHandle.current().pid());
+            if (!flags.contains("--seed")) {
+                words.add("--seed=" + System.getenv().getOrDefault("MESOSMOCK_SEED", "1"));
+            }
+            if (configFile != null) {
+                words.add("--config=" + configFile);
+            }
+            if (agents != null || configFile == null) {
+                words.add("--agents=" + (agents == null ? 3 : agents));
+            }
+            if (command.length > 0) {
+                words.add("--");
+                words.addAll(List.of(command));
+            }
+            return words;
+        }
+
+        private void stop() throws IOException, InterruptedException {
+            mock.destroy();
+            if (!mock.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
+                mock.destroyForcibly();
+            }
+
+            int code = mock.waitFor();
+            if (code != 0) {
+                String text = Files.readString(log);
+                throw new IOException("mesosmock exited with code " + code + ":\n" + text);
+            }
+        }
+
+        private void await(String expression, Duration time, boolean never) throws IOException {
+            String body = """
+                {"expr":%s,"timeout":"%sms","after":"last-action",
+                 "never":%s,"fail_on_exit":true}""";
+            post("wait", body.formatted(quote(expression), time.toMillis(), never));
+        }
+
+        private void post(String route, String body) throws IOException {
+            var address = URI.create(controlUrl + "/" + route).toURL();
+            var request = (HttpURLConnection) address.openConnection(Proxy.NO_PROXY);
+            try {
+                request.setRequestProperty("Content-Type", "application/json");
+                request.setDoOutput(true);
+                request.getOutputStream().write(body.getBytes(UTF_8));
+                if (request.getResponseCode() != HttpURLConnection.HTTP_OK) {
+                    String refusal = new String(request.getErrorStream().readAllBytes(), UTF_8);
+                    var reason = member(refusal, "report").or(() -> member(refusal, "error"));
+                    throw new AssertionError(reason.orElse(refusal));
+                }
+            } finally {
+                request.disconnect();
+            }
+        }
+
+        // The JDK has no JSON library. If your project has one, it replaces the rest of this file.
+        private static String quote(String text) {
+            String escaped = text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
+            return '"' + escaped + '"';
+        }
+
+        private static Optional<String> member(String json, String name) {
+            var string = Pattern.compile('"' + name + "\":\"((?:[^\"\\\\]++|\\\\.)*+)\"");
+            return string.matcher(json).results().findFirst().map(one -> unescape(one.group(1)));
+        }
+
+        private static String unescape(String text) {
+            return Pattern.compile("\\\\(?:u(....)|.)").matcher(text).replaceAll(escape -> {
+                String hex = escape.group(1);
+                String plain = hex == null
+                    ? escape.group().translateEscapes()
+                    : Character.toString(Integer.parseInt(hex, 16));
+                return Matcher.quoteReplacement(plain);
+            });
+        }
+    }
+}

@@ -1,0 +1,90 @@
+namespace MesosMock.SystemTests.Bindings;
+
+/// <summary>How the tests of one language are installed and run, as lines of a shell.</summary>
+/// <param name="Name">Its folder in <c>bindings</c>.</param>
+/// <param name="Language">The fence of its code in the manual.</param>
+/// <param name="Sample">Its framework, below <c>samples</c>.</param>
+/// <param name="FirstTest">The file that the manual shows.</param>
+internal sealed record Binding(string Name, string Language, string Sample, string FirstTest)
+{
+    private const string Jars = "printf '/usr/share/java/%s.jar:'";
+
+    private const string JUnitApi =
+        $"$({Jars} junit-jupiter-api junit-platform-commons apiguardian-api opentest4j)";
+
+    private const string JUnit = $"{JUnitApi}$({Jars} junit-jupiter-engine picocli "
+        + "junit-platform-{console,engine,launcher,reporting})";
+
+    private const string RunJUnit = $"java -cp {JUnit}.. org.junit.platform.console.ConsoleLauncher"
+        + " --fail-if-no-tests --details=summary -c";
+
+    // The environment is not activated, so the program is not on PATH.
+    private const string RunPytest = "../venv/bin/python3 -m pytest";
+
+    public static CodeBlock[] Blocks { get; } =
+    [
+        .. Pages.Blocks.Where(
+            block => block is { Page: "docs/TESTING.md", OtherTest: nameof(BindingTests) }),
+    ];
+
+    public static Binding[] All { get; } =
+    [
+        new("python", "python", "python/framework.py", "tests/test_recovery.py")
+        {
+            Install = $"""
+                python3 -m venv --without-pip --system-site-packages venv
+                . venv/bin/activate
+                {CommandsWith("pip install")}
+                mesosmock --version
+                {HasNotices("venv/lib/*/site-packages/mesosmock-*.dist-info/licenses")}
+                """,
+            RunFirstTest = $"{RunPytest} ../test_recovery.py",
+            RunSteps = $"{RunPytest} ../test_case.py",
+        },
+        new("node", "javascript", "javascript/framework.mjs", "tests/recovery.test.mjs")
+        {
+            Install = $$"""
+                echo {} >package.json
+                {{CommandsWith("npm install")}}
+                node_modules/.bin/mesosmock --version
+                ls node_modules/mesosmock/types.d.ts
+                {{HasNotices("node_modules/mesosmock")}}
+                """,
+            RunFirstTest = "node --test --test-reporter=spec ../recovery.test.mjs",
+            RunSteps = "node --test-reporter=spec ../case.test.mjs",
+        },
+        new("go", "go", "go/framework.go", "tests/recovery_test.go")
+        {
+            Install = $"""
+                go mod init example
+                {CommandsWith("go mod edit")}
+                ls third_party/mesosmock/LICENSE
+                go test -c -vet=off
+                """,
+            NeedsProgramOnPath = true,
+            RunFirstTest = "../example.test -test.run Survives",
+            RunSteps = "../example.test -test.run Case",
+        },
+        new("java", "java", "java/Framework.java", "RecoveryTest.java")
+        {
+            Install = $"javac -Xlint -Werror -cp {JUnitApi}. *.java",
+            NeedsProgramOnPath = true,
+            RunFirstTest = $"{RunJUnit} RecoveryTest",
+            RunSteps = $"{RunJUnit} CaseTest",
+        },
+    ];
+
+    public required string Install { get; init; }
+
+    public bool NeedsProgramOnPath { get; init; }
+
+    public required string RunFirstTest { get; init; }
+
+    public required string RunSteps { get; init; }
+
+    private static string CommandsWith(string words) =>
+        Blocks.Single(block => block.Text.Contains(words)).Text;
+
+    private static string HasNotices(string folder) =>
+        $"ls {folder}/{{LICENSE,THIRD_PARTY.md,notices/Microsoft.{{NET,AspNet}}Core.App.*}}";
+}

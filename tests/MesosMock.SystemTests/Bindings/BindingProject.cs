@@ -1,0 +1,80 @@
+using System.Diagnostics;
+
+namespace MesosMock.SystemTests.Bindings;
+
+/// <summary>A user's project outside the checkout, with no .NET on its PATH.</summary>
+internal sealed class BindingProject(Binding binding) : IDisposable
+{
+    private const string Tools =
+        "as curl gcc go gzip java javac ld ls mkdir node npm sh sleep tar uname";
+
+    private readonly TemporaryFolder _folder = new();
+
+    public async Task InstallAsync()
+    {
+        var sources = Path.Combine(Checkout.Root, "bindings", binding.Name);
+        var program = binding.NeedsProgramOnPath ? $"'{MockProgram.Path}'" : "";
+
+        // Only the system's Python sees the pytest that .ci/install has installed.
+        var script = $"""
+            cp '{sources}'/tests/*.* '{sources}/../idle.sh' .
+            cp '{sources}/{binding.FirstTest}' .
+            mkdir bin
+            ln -s /usr/bin/python3 $(command -v {Tools}) {program} bin
+            PATH=$PWD/bin
+            {binding.Install}
+            """;
+        var (exitCode, output) = await RunAsync(script, _folder.Path);
+
+        Assert.True(exitCode == 0, $"{script}\n{output}");
+    }
+
+    public string CreateFolder(string name) =>
+        Directory.CreateDirectory(_folder.PathOf(name)).FullName;
+
+    public Task<(int ExitCode, string Output)> PlayAsync(BindingCase played, string folder)
+    {
+        var path = $"PATH='{_folder.PathOf("bin")}'";
+        if (played.Steps is { } steps)
+        {
+            var lines = steps.Select(words => string.Join('\t', words));
+            return RunAsync($"{path}\n{binding.RunSteps}", folder, string.Join('\n', lines));
+        }
+
+        var sample = Recipe.TextOf($"samples/{binding.Sample}");
+        if (played.Bug?[binding.Name] is [var old, var replacement])
+        {
+            sample = sample.ReplaceOnce(old, replacement);
+        }
+
+        File.WriteAllText(Path.Combine(folder, Path.GetFileName(binding.Sample)), sample);
+        return RunAsync($"{path}\n{binding.RunFirstTest}", folder);
+    }
+
+    public void Dispose() => _folder.Dispose();
+
+    private static async Task<(int ExitCode, string Output)> RunAsync(
+        string script, string folder, string steps = "")
+    {
+        var start = new ProcessStartInfo("bash", ["-ec", script])
+        {
+            WorkingDirectory = folder,
+            Environment =
+            {
+                ["packages"] = Packed.Folder,
+                ["STEPS"] = steps,
+                ["DOTNET_ROOT"] = null,
+                ["GOPROXY"] = "off",
+                ["PIP_NO_INDEX"] = "1",
+                ["npm_config_offline"] = "true",
+                ["npm_config_cache"] = Path.Combine(folder, "cache"),
+
+                // Short runs gain nothing from the optimising compiler.
+                ["JAVA_TOOL_OPTIONS"] = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC",
+            },
+        };
+        var (exitCode, output, errors) =
+            await Programs.RunAsync(start, timeMax: TimeSpan.FromMinutes(10));
+        return (exitCode, output + errors);
+    }
+}
