@@ -32,7 +32,9 @@ internal sealed class FrameworkLogs(string folder, TextWriter errors)
                 File.Delete(path);
             }
         });
-        return Write;
+
+        // Programs find a log by the id in the JSON report, which is the released one.
+        return name == CheckIds.Baseline ? Write + Open(CheckIds.ReleasedBaseline) : Write;
 
         void Write(string text) => ChangeFiles(() => Append(path, text));
     }

@@ -198,6 +198,7 @@ public sealed class GradeReportTests
         failed("c");
 
         Assert.Equal("a", File.ReadAllText(folder.PathOf("baseline.log")));
+        Assert.Equal("a", File.ReadAllText(folder.PathOf("peace.log")));
         Assert.EndsWith("left out\n", File.ReadAllText(folder.PathOf("task-failed.log")));
     }
 
