@@ -45,11 +45,6 @@ internal static class MockContainer
     }
 
     /// <summary>Fails the master over, and throws unless the framework recovers in time.</summary>
-    public static async Task SurvivesFailoverAsync(MockCluster cluster, TimeSpan within)
-    {
-        await cluster.ExpectSteadyAsync(TimeSpan.FromMinutes(1));
-        await cluster.ActAsync("master failover --gap 1s");
-        await cluster.ExpectSteadyAsync(within);
-        await cluster.ExpectNoFindingsAsync("error");
-    }
+    public static Task SurvivesFailoverAsync(MockCluster cluster, TimeSpan within) =>
+        cluster.ExpectRecoveryAsync("master failover --gap 1s", within);
 }

@@ -465,6 +465,24 @@ public sealed class MockCluster : IAsyncDisposable
         string severity = "warning", CancellationToken cancellationToken = default) =>
         Expectations.HasNoFindingsAsync(severity, cancellationToken);
 
+    /// <summary>
+    /// Expects a steady framework before and after an action, and then no error of the linter.
+    /// </summary>
+    /// <param name="action">A line of the action language, such as <c>master failover</c>.</param>
+    /// <param name="within">Timeout of the recovery; null for a minute, as for the start.</param>
+    /// <param name="cancellationToken">Cancels the waits.</param>
+    /// <exception cref="ExpectationException">The framework has not recovered.</exception>
+    /// <exception cref="ControlException">The action is invalid, or not possible now.</exception>
+    public async Task ExpectRecoveryAsync(
+        string action, TimeSpan? within = null, CancellationToken cancellationToken = default)
+    {
+        var minute = TimeSpan.FromMinutes(1);
+        await ExpectSteadyAsync(minute, cancellationToken).ConfigureAwait(false);
+        await ActAsync(action, cancellationToken).ConfigureAwait(false);
+        await ExpectSteadyAsync(within ?? minute, cancellationToken).ConfigureAwait(false);
+        await ExpectNoFindingsAsync("error", cancellationToken).ConfigureAwait(false);
+    }
+
     /// <summary>Creates the one runner of scenarios that a mock can have.</summary>
     internal ScenarioRunner CreateRunner(RunPlan plan) =>
         new(_server!, Setup!, plan, TimeProvider.System); // scenarios start their own mock

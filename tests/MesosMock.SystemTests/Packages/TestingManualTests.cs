@@ -71,8 +71,8 @@ public sealed partial class TestingManualTests(PackedLibrary library)
 
     /// <summary>The computer may be busy with many other tests.</summary>
     private static string WithPatience(string code) => code.Replace(
-        "KeepTasksRunning = true",
-        "KeepTasksRunning = true, Patience = TimeSpan.FromMinutes(2)",
+        "LikeMesos = true",
+        "LikeMesos = true, Timeout = TimeSpan.FromMinutes(2)",
         StringComparison.Ordinal);
 
     private static string FailingTest(string attribute, string ofClass) => $$"""
