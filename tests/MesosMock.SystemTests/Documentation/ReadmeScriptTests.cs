@@ -1,6 +1,6 @@
 namespace MesosMock.SystemTests.Documentation;
 
-/// <summary>The README's commands that break a framework, in a plain shell.</summary>
+/// <summary>The scripts of docs/CONTAINERS.md and docs/CONTROL.md, in a plain shell.</summary>
 public sealed class ReadmeScriptTests
 {
     private static readonly CodeBlock[] Blocks =
@@ -19,18 +19,18 @@ public sealed class ReadmeScriptTests
     public Task The_script_fails_a_framework_that_forgets_its_id_and_leaves_no_process() =>
         RecipeRun.AssertFindsAsync(
             SampleBug.ForgetsId,
-            run => run.RunAsync("sh", "-c", run.Shorten(Blocks[1].Text, "2m", "15s")));
+            run => run.RunAsync("sh", "-c", run.Shorten(Blocks[0].Text, "2m", "15s")));
 
     private static async Task<(int ExitCode, string Output)> BreakAsync(
         RecipeRun run, string timeoutThatExpires)
     {
         string[] options = ["--like-mesos"];
-        Assert.Contains($"`mesosmock {string.Join(' ', options)}`", Recipe.TextOf("README.md"));
+        Assert.Contains($"`mesosmock {string.Join(' ', options)}`", Recipe.TextOf(Blocks[1].Page));
         await using var mock = await MockProcess.StartAsync(options);
         var script = $"""
             export MESOSMOCK_URL=http://127.0.0.1:{mock.Port}
             trap 'kill $! || true; wait' EXIT
-            {Blocks[0].Text.ReplaceOnce("5050", $"{mock.Port}")}
+            {Blocks[1].Text.ReplaceOnce("5050", $"{mock.Port}")}
             """;
         return await run.RunAsync("sh", "-ec", run.Shorten(script, timeoutThatExpires, "30s"));
     }
