@@ -65,9 +65,12 @@ public sealed class GradeRunTests : IDisposable
     [FactWith("python3")]
     public async Task Explore_finds_nothing_in_the_sample_and_says_what_it_never_reached()
     {
-        var (exitCode, output, errors) = await RunCommandAsync(
-            "explore", "--for", "1s", "--jobs", "2", "--kind", "service", "--",
-            "python3", "framework.py");
+        var line = Pages.Blocks.First(block => block.Page == "docs/EXPLORE.md").Text
+            .Replace("10m --jobs 16", "1s --jobs 2 --kind service", StringComparison.Ordinal)
+            .Replace("samples/python/", "", StringComparison.Ordinal)
+            .Replace("'", "", StringComparison.Ordinal);
+
+        var (exitCode, output, errors) = await RunCommandAsync(line.Trim().Split(' ')[1..]);
 
         Assert.True(exitCode == 0, output + errors);
         Assert.Matches("(?s)0 findings in 2 sequences.*never reached", output);

@@ -187,7 +187,8 @@ internal sealed class HealAllAction(string name, string help) : ClusterAction
     public static HealAllAction Current { get; } = new(
         Name,
         "Heals all faults, agents and frameworks, sends held messages, ends temporary ratios and "
-        + "resumes time at 1x. Permanent ratios without --every, drains and deactivations stay.");
+        + "resumes time at 1x. Gone agents, permanent ratios without --every, drains and "
+        + "deactivations stay.");
 
     /// <summary>An action of its own, so that journals and records keep the word that was sent.
     /// </summary>
