@@ -8,6 +8,9 @@ namespace MesosMock.Scenarios.Grading;
 internal sealed class CheckVerdict(
     Check check, CheckFile file, FrameworkFacts facts, ScenarioResult result)
 {
+    /// <summary>The linter's rule for a framework that comes back without its id.</summary>
+    public const string NewIdRule = "SUB-NEW-ID";
+
     // A shorter time to recover is reported as none.
     private static readonly TimeSpan RecoveryTimeMin = TimeSpan.FromSeconds(0.5);
 
@@ -130,7 +133,7 @@ internal sealed class CheckVerdict(
             }
         }
 
-        candidates.Add(MentionRecovery(JudgeFindings(plain, findings, Severity.Error)));
+        candidates.Add(MentionRecovery(JudgeFindings(plain, findings, Severity.Error, IsJob)));
         candidates.Add(MentionRecovery(JudgeFindings(plain, findings, Severity.Warning)));
 
         var worst = candidates.OfType<CheckResult>().MaxBy(RankOf);
@@ -230,7 +233,7 @@ internal sealed class CheckVerdict(
         };
 
     private static CheckResult? JudgeFindings(
-        CheckResult plain, IEnumerable<ProvenFinding> findings, Severity severity)
+        CheckResult plain, ProvenFinding[] findings, Severity severity, bool isJob = false)
     {
         ProvenFinding[] found =
             [.. findings.Where(proven => !proven.IsLate && proven.Finding.Severity == severity)];
@@ -252,8 +255,12 @@ internal sealed class CheckVerdict(
             Evidence = AddContext(evidence, plain.Evidence),
             Rule = finding.Rule,
         };
+
+        // A job with a new id leaves tasks behind, but only its outcome tells whether work is lost.
+        var isJobWithNewId = isJob && finding.Rule == NewIdRule;
+        var damage = isJobWithNewId ? Damage.Wrong : DamageOf(finding.Rule);
         return severity == Severity.Error
-            ? Failed(plain, DamageOf(finding.Rule), sentence)
+            ? Failed(plain, damage, sentence)
             : Weak(plain, WeakReason.Noisy, sentence);
     }
 
@@ -273,7 +280,7 @@ internal sealed class CheckVerdict(
 
     private static Damage DamageOf(string rule) => rule switch
     {
-        "SUB-NEW-ID" or "VOLUME-ABANDONED" => Damage.Lost,
+        NewIdRule or "VOLUME-ABANDONED" => Damage.Lost,
         "TASK-TWO-COPIES" => Damage.Twice,
         _ => Damage.Wrong,
     };
@@ -297,10 +304,9 @@ internal sealed class CheckVerdict(
     {
         if (IsJob && check.MayGiveUp && Framework.ExitCode != 0)
         {
-            return plain with
-            {
-                Sentence = $"the job gave up, and reported that by exit code {Framework.ExitCode}",
-            };
+            var gaveUp = $"the job gave up or crashed, with exit code {Framework.ExitCode}";
+            var lastLine = plain.Output is [.., var line] ? $"; it wrote last: {line}" : "";
+            return plain with { Sentence = gaveUp + lastLine };
         }
 
         var sentence = ExitOf(Framework)!; // it has exited

@@ -322,7 +322,8 @@ internal sealed class Grader(
         }
 
         var hasSevereDamage = result.Damage is > Damage.Wrong;
-        return hasSevereDamage || !result.HasRecovered;
+        var hasLostId = result is { Verdict: Verdict.Fail, Rule: CheckVerdict.NewIdRule };
+        return hasSevereDamage || hasLostId || !result.HasRecovered;
     }
 
     /// <summary>Runs the framework for the same time without a fault. If it kills a task then, too,

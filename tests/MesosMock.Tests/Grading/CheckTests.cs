@@ -147,7 +147,10 @@ public sealed class CheckTests
     [InlineData(Bug.IgnoresLost, "task-lost", "lost", "work-0 did not finish")]
     [InlineData(Bug.DropsWorkWithoutOffers, "offer-drought", "lost", "did not finish")]
     [InlineData(Bug.NeedsOptionalFields, "update-sparse", "dead", "exited with code 1")]
-    [InlineData(Bug.GivesUpAtFailure, "task-failed", "pass", "reported that by exit code 1")]
+    [InlineData(Bug.GivesUpAtFailure, "task-failed", "pass", "gave up or crashed, with exit")]
+    [InlineData(Bug.None, "scheduler-restart", "pass", "its work was done")]
+    [InlineData(Bug.ForgetsItsId, "scheduler-restart", "twice", "finished twice")]
+    [InlineData(Bug.ForgetsItsId, "crash-accept", "n/a", "recover from scheduler-restart")]
     [InlineData(Bug.GivesUpAtFailure, "update-twice", "n/a", "does not recover from task-failed")]
     [InlineData(Bug.IgnoresFailed, "task-failed", "weak", "that may be its policy")]
     [InlineData(Bug.HasNoFailoverTimeout, "stream-closed", "noisy", "SUB-NO-FAILOVER")]
@@ -158,6 +161,23 @@ public sealed class CheckTests
 
         Assert.Equal(word, check.Word);
         Assert.Contains(sentence, check.Sentence);
+    }
+
+    [Theory]
+    [InlineData(Bug.GivesUpAtFailure, true)]
+    [InlineData(Bug.None, false)]
+    public async Task Only_a_job_that_may_have_crashed_is_quoted(Bug bug, bool isQuoted)
+    {
+        var plan = Only("task-failed");
+        var grade = await RunAsync(new(bug, Purpose.Batch), plan);
+        var check = grade.Checks.Single();
+        var played = check.Played! with { Output = ["started", "TypeError"] }; // it was played
+        var file = new CheckFile(check.Check, grade.Facts, plan);
+
+        var judged = new CheckVerdict(check.Check, file, grade.Facts, played).Judge();
+
+        Assert.Equal(Verdict.Pass, judged.Verdict);
+        Assert.Equal(isQuoted, judged.Sentence.Contains("it wrote last: TypeError"));
     }
 
     [Theory]
