@@ -26,6 +26,16 @@ public sealed class ConnectionCheckTests
     }
 
     [Theory]
+    [InlineData(Bug.None, "pass")]
+    [InlineData(Bug.TruncatesIdBeforeSubscribing, "lost")]
+    public async Task A_crash_point_waits_for_a_slow_subscription(Bug bug, string word)
+    {
+        var grade = await RunAsync(new(bug) { ReconnectPause = 60 }, Only("crash-subscribe"));
+
+        Assert.Equal(word, grade.Checks[0].Word);
+    }
+
+    [Theory]
     [InlineData(false, "n/a")]
     [InlineData(true, "pass")]
     public async Task A_shared_mock_redirects_only_if_it_has_followers(bool hasThem, string word)

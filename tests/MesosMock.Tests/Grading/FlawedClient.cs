@@ -101,7 +101,7 @@ internal abstract class FlawedClient(
 
         _hasStream = false;
         _isSubscribed = false;
-        _subscribeAt = Has(Bug.NeverResubscribes) ? Never : Now + 0.5;
+        _subscribeAt = Has(Bug.NeverResubscribes) ? Never : Now + traits.ReconnectPause;
         _owedDeclines.Clear();
         _breaks.Add(Now);
         OnDisconnected();

@@ -53,6 +53,9 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// <summary>Seconds from each start of its process to its SUBSCRIBE.</summary>
     public double Boot { get; init; }
 
+    /// <summary>Seconds from the end of its stream to its next SUBSCRIBE.</summary>
+    public double ReconnectPause { get; init; } = 0.5;
+
     /// <summary>Seconds for which a new process waits for the lease of the one before.</summary>
     public double Lease { get; init; }
 
