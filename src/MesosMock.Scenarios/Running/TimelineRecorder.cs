@@ -31,6 +31,9 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
     private readonly List<Moment> _marks = [];
     private readonly List<Moment> _messages = [];
 
+    // A real executor may miss the KILL of a task that the mock has ended, and do its work.
+    private readonly HashSet<ClusterTask> _failedRealTasks = [];
+
     // A new master hears again of a finished task whose update was not acknowledged.
     private readonly OrderedDictionary<(TaskId, Instant), FinishedTask> _finished = [];
     private double _now;
@@ -73,6 +76,11 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
         foreach (var (task, lane) in _live)
         {
             ObserveTask(task, lane);
+        }
+
+        foreach (var task in _failedRealTasks.Where(task => task.HasFinishedAnyway))
+        {
+            _finished[(task.Id, task.LaunchedAt)] = new FinishedTask(task.Info.Name, WasLost: true);
         }
 
         _hasLooked = true;
@@ -182,6 +190,10 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
         lane.WasKilled = task.IsKillAsked && task.State == TaskState.Killed;
         var hasFailed = hasEnded && task.State != TaskState.Finished && !lane.WasKilled;
         HasLostTask |= hasFailed || lane.WasLost;
+        if (keepsFinished && hasFailed && task.Process is not null)
+        {
+            _failedRealTasks.Add(task);
+        }
 
         // A new master has not heard of the task yet, and so has no state for it.
         var isAwaited = phase == Phase.Away && task.Agent.Status == AgentStatus.Awaited;

@@ -152,6 +152,9 @@ internal sealed class ClusterTask
     /// </summary>
     public StatusUpdateStream? Updates { get; set; }
 
+    /// <summary>Whether its real executor has finished it after the mock had ended it.</summary>
+    public bool HasFinishedAnyway { get; set; }
+
     /// <summary>The process of the task or of its custom executor; null if it is simulated.
     /// </summary>
     public RealProcess? Process

@@ -290,15 +290,22 @@ public sealed class RealTaskTests
         Assert.Single(Events, sent => sent.Launch is not null);
     }
 
-    [Fact]
-    public void A_task_that_an_action_ends_is_killed_in_its_executor_and_ends_once()
+    [Theory]
+    [InlineData(TaskState.Killed, 0)]
+    [InlineData(TaskState.Finished, 1)]
+    public void A_task_that_an_action_ends_is_killed_and_ends_once(TaskState answer, int workDone)
     {
         RunExecutor();
+        var recorder = new TimelineRecorder(_cluster.Now, keepsFinished: true);
+        recorder.Observe(_cluster.Simulator, [_framework.Record], known: null);
 
         _cluster.Act("tasks force all FAILED");
         var kill = Events.Last();
-        Send(StatusOf(TaskState.Killed));
+        Send(StatusOf(answer));
+        Send(StatusOf(TaskState.Finished));
+        recorder.Observe(_cluster.Simulator, [_framework.Record], known: null);
 
+        Assert.Equal(workDone, recorder.Finished.Count);
         Assert.Equal("t", kill.Kill?.TaskId.Value);
         Assert.Equal("Running Failed", States);
     }

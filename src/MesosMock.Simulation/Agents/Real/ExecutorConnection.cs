@@ -33,7 +33,7 @@ internal sealed class ExecutorConnection(
 
     // Tasks that an action or a fault has ended, and whose end the executor has not reported. The
     // executor still runs them, so the number of its tasks bounds this set.
-    private readonly HashSet<TaskId> _endedByMock = [];
+    private readonly Dictionary<TaskId, ClusterTask> _endedByMock = [];
 
     // What the master sends while the agent waits for the executor after a restart. A real agent
     // registers with the master only after that wait, whose timeout bounds this list.
@@ -333,7 +333,7 @@ internal sealed class ExecutorConnection(
     /// </summary>
     private bool TryDiscardForEndedTask(TaskStatusInfo status)
     {
-        if (!_endedByMock.Contains(status.TaskId))
+        if (!_endedByMock.TryGetValue(status.TaskId, out var ended))
         {
             return false;
         }
@@ -350,10 +350,20 @@ internal sealed class ExecutorConnection(
 
         if (status.State.IsTerminal())
         {
+            ended.HasFinishedAnyway = status.State == TaskState.Finished;
             _endedByMock.Remove(status.TaskId);
+            RememberEnd(status.TaskId);
         }
 
         return true;
+    }
+
+    private void RememberEnd(TaskId task)
+    {
+        if (_justEnded.Add(task))
+        {
+            real.Host.SetRealTimer(new EndForgotten(this, task), AcknowledgementTimeMin);
+        }
     }
 
     private TaskStatusInfo Complete(TaskStatusInfo status) => status with
@@ -457,15 +467,15 @@ internal sealed class ExecutorConnection(
     private void Remove(GivenTask given)
     {
         _tasks.Remove(given.Task.Id);
-        if (given.HasEnded && _justEnded.Add(given.Task.Id))
+        if (given.HasEnded)
         {
-            real.Host.SetRealTimer(new EndForgotten(this, given.Task.Id), AcknowledgementTimeMin);
+            RememberEnd(given.Task.Id);
         }
 
         if (given is { IsSent: true, HasEnded: false }
             && !given.Updates.Any(status => status.State.IsTerminal()))
         {
-            _endedByMock.Add(given.Task.Id);
+            _endedByMock[given.Task.Id] = given.Task;
             Kill(given.Task.Id, policy: null);
         }
     }
