@@ -39,6 +39,7 @@ internal sealed record FaultSequence(IReadOnlyList<(TimeSpan After, ExploreFault
         {
             // The tasks must be as old as in the file of a finding, which learns the replicas anew.
             Delay = Steadiness.LearningTime - Steadiness.StartTime,
+            IsBurst = true,
             MayGiveUp = failsOften,
             CausesBackoff = failsOften,
             NeedsFollowers = Faults.Any(fault => fault.NeedsFollowers),

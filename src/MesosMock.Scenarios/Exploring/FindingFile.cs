@@ -18,7 +18,14 @@ internal static class FindingFile
         }
 
         tables.AddRange(GradeCluster.LinesOf(server));
-        return $"seed = {plan.Server.Cluster.Seed}\n{CheckFile.Write(steps, file.Variables)}"
+        var head = $"seed = {plan.Server.Cluster.Seed}\n";
+        if (facts.SubscribeTime > TimeSpan.Zero)
+        {
+            var limit = DurationText.Format(plan.Timeout + facts.SubscribeTime);
+            head += $"subscribe_timeout = '{limit}'\n";
+        }
+
+        return head + CheckFile.Write(steps, file.Variables)
             + string.Concat(tables.Select(line => $"{line}\n"));
     }
 

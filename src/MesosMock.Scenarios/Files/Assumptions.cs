@@ -14,8 +14,8 @@ internal sealed record Assumptions : Expectation
     /// <summary>Whether <c>steady</c> forgets what an earlier scenario has learned.</summary>
     public bool LearnsAnew { get; init; }
 
-    /// <summary>Whether it restarts all its tasks when one fails.</summary>
-    public bool IsGang { get; init; }
+    /// <summary>How many tasks it restarts when one fails, with that one.</summary>
+    public int GangSize { get; init; } = 1;
 
     /// <summary>How long it may take to subscribe, if that is more than the host allows.</summary>
     public TimeSpan SubscribeTimeout { get; init; }

@@ -11,7 +11,10 @@ internal static class ScenarioReader
     public static readonly TimeSpan TimeoutDefault = TimeSpan.FromMinutes(10);
 
     private static readonly string[] Keys =
-        ["name", SeedKey, "timeout", "config", "cluster", "variables", "job", "step"];
+    [
+        "name", SeedKey, "timeout", "subscribe_timeout", "config", "cluster", "variables", "job",
+        "step",
+    ];
 
     private static readonly OptionType<IReadOnlyList<string>> TaskNames =
         OptionTypes.List(OptionTypes.AnyText, "a list of task names");
@@ -76,6 +79,10 @@ internal static class ScenarioReader
             ? given
             : Path.GetFileNameWithoutExtension(path);
         var timeout = root.ReadDuration("timeout") ?? TimeoutDefault;
+        var assumptions = new Assumptions
+        {
+            SubscribeTimeout = root.ReadDuration("subscribe_timeout") ?? TimeSpan.Zero,
+        };
         var cluster = ReadCluster(path, document, root, overrides);
         var jobTable = root.Table("job");
         var job = jobTable is null ? null : ReadJob(new ScenarioTable(file, jobTable, "job: "));
@@ -99,8 +106,8 @@ internal static class ScenarioReader
                 Steps = steps,
                 NeedsProcess = stepReader.NeedsProcess || job?.ExitCode is not null,
                 Assumptions = job is null
-                    ? new Assumptions()
-                    : new Assumptions { Kind = FrameworkKind.Batch, Job = job },
+                    ? assumptions
+                    : assumptions with { Kind = FrameworkKind.Batch, Job = job },
             };
         }
 

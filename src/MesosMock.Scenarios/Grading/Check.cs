@@ -56,6 +56,9 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
     /// <summary>Whether it combines failures that other checks have alone.</summary>
     public bool IsDeep => Requires.Count > 0;
 
+    /// <summary>Whether <c>explore</c> has drawn its failures.</summary>
+    public bool IsBurst { get; init; }
+
     /// <summary>A call that the framework must have made before; null for none.</summary>
     public string? ShownBy { get; init; }
 
@@ -146,6 +149,15 @@ internal sealed record CheckStep(string Text, Damage Damage = Damage.Wrong)
 
     /// <summary>Whether it forbids to kill or to replace a healthy task.</summary>
     public bool IsGuard { get; init; }
+
+    /// <summary>Whether it waits for the first running task after a start.</summary>
+    public bool AwaitsFirstTask { get; init; }
+
+    /// <summary>Whether it waits for the replacement of an unreachable task.</summary>
+    public bool AwaitsReplacement => Template.NamesIn(Text).Contains(CheckFile.ReplacementLimit);
+
+    /// <summary>Whether it waits for <c>steady</c> at the end of a round of the check.</summary>
+    public bool AwaitsRecovery { get; init; }
 
     /// <summary>Whether the step makes sense for a framework.</summary>
     public Predicate<FrameworkFacts> Fits { get; init; } = _ => true;

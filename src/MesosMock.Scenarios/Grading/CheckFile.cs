@@ -9,6 +9,9 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     /// <summary>The expression for a framework that has a running task.</summary>
     public const string Runs = "count(task(state=RUNNING, framework={framework})) > 0";
 
+    /// <summary>The variable for the time in which an unreachable task may be replaced.</summary>
+    public const string ReplacementLimit = "replaced";
+
     // docs/scheduler-http-api.md, Network partitions: five heartbeats may be missed.
     private const int HeartbeatsMissed = 5;
 
@@ -25,14 +28,14 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
 
     /// <summary>Forbids a KILL that ends a task. A KILL for a task that has ended does no harm.
     /// </summary>
-    public static CheckStep NoKill { get; } = new(
+    private static CheckStep NoKill { get; } = new(
         "never = 'call(KILL) and event(UPDATE, framework={framework}, state=KILLED)', "
             + "because = 'it killed a healthy task'")
     {
         IsGuard = true,
     };
 
-    public static CheckStep NoCopy { get; } = new(
+    private static CheckStep NoCopy { get; } = new(
         "never = 'copies(task(framework={framework})) > 1', "
             + "because = 'it launched work again that still ran'",
         Damage.Twice)
@@ -54,7 +57,11 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
 
     /// <summary>The steps up to the check's own verdict.</summary>
     public IReadOnlyList<CheckStep> OwnSteps =>
-        [.. Opening, .. Guards, .. check.Steps.Where(step => step.Fits(facts)), .. Closing];
+    [
+        .. Opening,
+        .. Guards,
+        .. check.Steps.Where(step => step.Fits(facts)).Concat(Closing).Select(AllowWaiting),
+    ];
 
     /// <summary>The last steps in <c>full</c>. A framework that sits still is steady, too, and
     /// only a restart shows what it has stored.</summary>
@@ -109,18 +116,16 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         {
             var noticed = (HeartbeatsMissed * plan.Server.Cluster.HeartbeatInterval) + Margin;
             var deaf = Durations.Max(noticed + Margin, FixedHeartbeatTimeout);
-            var tasks = facts.Seen.Replicas ?? facts.Seen.Job.Finished.Count;
-            var tasksOfAttempt = facts.IsGang ? tasks : 1;
             return
             [
                 ("prompt", DurationText.Format(Prompt + Steadiness.CalmTime)),
                 ("timeout", DurationText.Format(Timeout + Steadiness.CalmTime)),
-                ("replaced", DurationText.Format(facts.KeepsWaiting ? Margin : plan.Timeout)),
+                (ReplacementLimit, DurationText.Format(plan.Timeout)),
                 ("noticed", DurationText.Format(noticed)),
                 ("deaf", DurationText.Format(deaf)),
                 ("silence", DurationText.Format(deaf + (2 * Margin))),
                 ("end", IsJob ? "FINISHED" : "FAILED"),
-                ("launches", $"{AttemptsMax * tasksOfAttempt}"),
+                ("launches", $"{AttemptsMax * facts.GangSize}"),
                 ("tasks", $"{facts.Seen.Replicas}"),
             ];
         }
@@ -160,7 +165,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         {
             var waits = facts.FirstTaskTime + facts.RolloutTime;
             var mayRestart = plan.IsSupervised || check.Needs == Needs.Restart || check.IsDeep
-                || !CheckCatalogue.All.Contains(check); // a burst of explore
+                || check.IsBurst;
 
             // An agent doubles its pauses, so it may repeat a missed update as much later again.
             return mayRestart ? waits + (2 * facts.SubscribeTime) : waits;
@@ -212,12 +217,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
                 text = $"after = '{DurationText.Format(check.Lasts)}', {text}";
             }
 
-            if (MayWait)
-            {
-                text += ", otherwise = 'weak'";
-            }
-
-            return [new CheckStep(text)];
+            return [new CheckStep(text) { AwaitsRecovery = true }];
         }
     }
 
@@ -227,7 +227,10 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     {
         var limit = DurationText.Format(timeout);
         var waitForTask = new CheckStep(
-            $"wait = '{Runs}', within = '{limit}', because = 'no task ran in {limit}'");
+            $"wait = '{Runs}', within = '{limit}', because = 'no task ran in {limit}'")
+        {
+            AwaitsFirstTask = true,
+        };
         return needsWork ? [Work, waitForTask] : [waitForTask];
     }
 
@@ -262,6 +265,10 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
             + Write([.. Opening, .. lint, .. afterOpening], Variables)
             + string.Concat(GradeCluster.LinesOf(plan.Server).Select(line => $"{line}\n"));
     }
+
+    private CheckStep AllowWaiting(CheckStep step) => step.AwaitsRecovery && MayWait
+        ? step with { Text = $"{step.Text}, otherwise = 'weak'" }
+        : step;
 
     private List<CheckStep> ProbeLiveness(string fault)
     {

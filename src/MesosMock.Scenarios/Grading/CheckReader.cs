@@ -182,6 +182,7 @@ internal static class CheckReader
             $"after = '{DurationText.Format(check.Lasts)}', "
                 + "expect = 'steady', within = '{prompt}', late = '{timeout}'")
         {
+            AwaitsRecovery = true,
             Estimate = check.RecoveryEstimate + Steadiness.CalmTime,
         };
         var secondTime = check.Steps.Prepend(recovery).Select(step => step with

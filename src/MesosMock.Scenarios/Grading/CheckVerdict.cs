@@ -23,8 +23,7 @@ internal sealed class CheckVerdict(
 
     private bool HasDied => Framework.HasExited && !check.MayExit && !HasExitedAsUsual;
 
-    private Moment? FirstFailure =>
-        result.Timeline.Marks.FirstOrDefault(mark => mark.Text != Step.Work);
+    private Moment? FirstFailure => result.Timeline.FirstFailure;
 
     private bool HasExitedAsUsual => IsJob && Framework.ExitCode == facts.Seen.ExitCode;
 
@@ -61,6 +60,7 @@ internal sealed class CheckVerdict(
         {
             return JudgeFindings(calm, findings, Severity.Error)
                 ?? JudgeFindings(calm, findings, Severity.Warning)
+                ?? JudgeFlaps(calm, facts.Flaps)
                 ?? calm with { Sentence = "no error and no warning" };
         }
 
@@ -140,6 +140,14 @@ internal sealed class CheckVerdict(
         return worst ?? plain with { Sentence = DescribeRecovery() + DescribeMethod() };
     }
 
+    /// <returns>Null for a single flap, which may be an update of its FrameworkInfo.</returns>
+    private static CheckResult? JudgeFlaps(CheckResult calm, int flaps)
+    {
+        var sentence = $"it did not stay steady: {flaps} times it subscribed again, or launched "
+            + "and killed a second copy of a task";
+        return flaps > 1 ? Weak(calm, WeakReason.Other, sentence) : null;
+    }
+
     private static bool HasEndedScenario(StepResult step) =>
         step.Verdict is Verdict.Unclear or Verdict.NotApplicable;
 
@@ -209,7 +217,7 @@ internal sealed class CheckVerdict(
         // The liveness probe fails one more task.
         var failures = file.Liveness.Count > 0 ? 2 : 1;
         var launches = result.Timeline.Launches.Count();
-        if (launches <= failures * facts.Seen.Replicas)
+        if (launches <= failures * facts.GangSize)
         {
             return null;
         }
@@ -332,7 +340,7 @@ internal sealed class CheckVerdict(
 
         if (step.Problem is { } problem)
         {
-            return JudgeProblem(plain, problem);
+            return JudgeProblem(plain, problem, source);
         }
 
         // A framework that the first failure has ended cannot meet the second.
@@ -354,11 +362,25 @@ internal sealed class CheckVerdict(
         return step.Verdict switch
         {
             Verdict.NotApplicable =>
-                plain with { Verdict = step.Verdict, Sentence = step.Because ?? step.Details[0] },
+                plain with { Verdict = step.Verdict, Sentence = ExplainUnmetNeed(step) },
             Verdict.Unclear => JudgeNotInjected(plain),
             Verdict.Fail => JudgeFailedStep(plain, step, source),
             _ => JudgeWeakStep(plain, step, source),
         };
+    }
+
+    private string ExplainUnmetNeed(StepResult step)
+    {
+        foreach (var (wait, source) in result.Steps.Zip(file.OwnSteps))
+        {
+            if (source.AwaitsReplacement && wait.Duration >= wait.Step.Within)
+            {
+                var limit = DurationText.Format(wait.Step.Within);
+                return $"it did not replace the unreachable task in {limit}; --timeout allows more";
+            }
+        }
+
+        return step.Because ?? step.Details[0];
     }
 
     private CheckResult JudgeNotInjected(CheckResult plain)
@@ -389,7 +411,8 @@ internal sealed class CheckVerdict(
             return Weak(plain, WeakReason.Slow, Explain(step, source));
         }
 
-        if (result.Timeline.Lanes.Any(StayedUnreachable))
+        var waits = result.Timeline.Lanes.Where(StayedUnreachable).Select(FindWaitForReplacement);
+        if (waits.Any(wait => step.Duration - wait <= step.Step.Within))
         {
             // How long it waits for such a task is its policy.
             return null;
@@ -398,6 +421,19 @@ internal sealed class CheckVerdict(
         var limit = DurationText.Format(file.Prompt);
         var sentence = $"{DescribeRecoveryTime(step)}; the limit for a pass is {limit}";
         return Weak(plain, WeakReason.Slow, sentence);
+    }
+
+    private TimeSpan FindWaitForReplacement(Lane lost)
+    {
+        var lostAt = lost.Stretches.First(stretch => stretch.Phase == Phase.Away).From;
+        var later = result.Timeline.Launches.Where(lane => lane.Stretches[0].From > lostAt);
+
+        // Without names, any later task of a job may be the replacement.
+        var replacement = IsJob && Framework.IsByNumber
+            ? later.LastOrDefault()
+            : later.FirstOrDefault(lane => lane.Work == lost.Work) ?? later.FirstOrDefault();
+        var replacedAt = replacement?.Stretches[0].From ?? lostAt;
+        return TimeSpan.FromSeconds(replacedAt - lostAt);
     }
 
     private bool StayedUnreachable(Lane lane)
@@ -431,7 +467,7 @@ internal sealed class CheckVerdict(
         return wasLate ? $"{reason}; it took {time}" : $"{reason}; waited for {time}";
     }
 
-    private CheckResult JudgeProblem(CheckResult plain, Problem problem)
+    private CheckResult JudgeProblem(CheckResult plain, Problem problem, CheckStep source)
     {
         var sentence = Describe(problem);
         var isWorkDamaged = problem.Damage is Damage.Lost or Damage.Twice;
@@ -449,10 +485,10 @@ internal sealed class CheckVerdict(
             return Failed(plain, problem.Damage, sentence);
         }
 
-        var isAtClosingStep = Closing.Problem is not null;
+        var isAtEndOfRound = source.AwaitsRecovery || Closing.Problem is not null;
         var mayGiveUp = IsJob && check.MayGiveUp;
         var isExcused = file.MayWait || mayGiveUp;
-        if (isAtClosingStep && isExcused)
+        if (isAtEndOfRound && isExcused)
         {
             var excuse = file.IsTimeoutTooShort
                 ? $"--profile full waits for {DurationText.Format(check.TimeoutOfFull)}"

@@ -66,11 +66,14 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     /// <summary>How long a rolling update may keep it from being steady.</summary>
     public TimeSpan RolloutTime { get; init; }
 
-    /// <summary>Whether it is known to restart other tasks when one fails.</summary>
-    public bool IsGang { get; init; }
+    /// <summary>How many tasks it is known to restart when one fails, with that one.</summary>
+    public int GangSize { get; init; } = 1;
 
-    /// <summary>Whether it is known not to replace an unreachable task in time.</summary>
-    public bool KeepsWaiting { get; init; }
+    public bool IsGang => GangSize > 1;
+
+    /// <summary>How often it has subscribed again, or killed a new copy of a healthy task, while
+    /// nothing was broken.</summary>
+    public int Flaps { get; init; }
 
     /// <summary>How long a new process takes to subscribe, as when it waits for a lease; zero if
     /// it is quick.</summary>
@@ -117,11 +120,13 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
 
         if (result.Check == CheckCatalogue.TaskFailed)
         {
+            var failedAt = played.Timeline.FirstFailure?.At;
+            var killed = played.Timeline.Lanes
+                .Count(lane => lane.GotKillWhileLive && lane.Stretches[0].From <= failedAt);
+
             // The rest of a pod is killed in any case.
-            var killed = played.Timeline.Lanes.Count(lane => lane.WasKilled && !lane.IsLaunch);
-            var killedByJob = Kind == FrameworkKind.Batch && played.Timeline.Count("KILL") > 0;
             var killedMin = Seen.HasPods ? Math.Max(1, (Seen.Replicas ?? 0) - 1) : 1;
-            return this with { IsGang = killed >= killedMin || killedByJob };
+            return this with { GangSize = killed >= killedMin ? killed + 1 : 1 };
         }
 
         if (result.Check == CheckCatalogue.Restart)

@@ -9,7 +9,6 @@ internal sealed class Grader(
     GradePlan plan, MockStarter start, IGradeListener listener, CancellationToken cancellationToken)
 {
     private const string Interrupted = "the run was interrupted";
-    private const string KillLost = "kill-lost";
 
     private static readonly TimeSpan ControlMargin = TimeSpan.FromSeconds(10);
 
@@ -17,9 +16,6 @@ internal sealed class Grader(
     private readonly Dictionary<Check, CheckResult> _reported = [];
     private FrameworkFacts _facts = FrameworkFacts.Unknown;
     private CheckResult? _baseline;
-
-    // Only saves time: the checks that begin later do not wait for a replacement again.
-    private volatile bool _keepsWaiting;
 
     /// <summary>Gets the results so far after each failed or weak check, one call at a time.
     /// </summary>
@@ -262,17 +258,11 @@ internal sealed class Grader(
 
         var facts = await learnedFacts;
         facts = required.Aggregate(facts, (known, earlier) => known.LearnDesign(earlier));
-        facts = facts with { KeepsWaiting = _keepsWaiting };
         var result = await player.PlayAsync(check, facts);
         if (MayShowOwnKills(result) && await KillsWithoutFaultAsync(result, player))
         {
             facts = facts with { HasTimeLimit = true, RolloutTime = plan.Timeout / 2 };
             result = await player.PlayAsync(check, facts);
-        }
-
-        if (check.Id == KillLost)
-        {
-            _keepsWaiting = HasKeptWaiting(result.Timeline);
         }
 
         return Report(result);
@@ -282,14 +272,6 @@ internal sealed class Grader(
     {
         var hasKilled = result.Timeline.Lanes.Any(lane => lane.WasKilled && !lane.WasLost);
         return result.HasReplacedHealthyTask || (result.WeakReason == WeakReason.Slow && hasKilled);
-    }
-
-    private bool HasKeptWaiting(Timeline timeline)
-    {
-        var limit = plan.Timeout.TotalSeconds;
-        var launchTimes = timeline.Launches.Select(lane => lane.Stretches[0].From);
-        var healedAt = timeline.Marks.FirstOrDefault(mark => mark.At > limit)?.At;
-        return healedAt is not null && launchTimes.All(time => time >= healedAt);
     }
 
     /// <summary>Why a check does not apply after those that it requires; null if it does. One bug
@@ -326,8 +308,8 @@ internal sealed class Grader(
         return hasSevereDamage || hasLostId || !result.HasRecovered;
     }
 
-    /// <summary>Runs the framework for the same time without a fault. If it kills a task then, too,
-    /// it has a time limit for its tasks.</summary>
+    /// <summary>Runs the framework for the same time without a fault. If it kills an old task then,
+    /// too, and gets steady again, it has a time limit or a rolling update.</summary>
     private async Task<bool> KillsWithoutFaultAsync(CheckResult result, ICheckPlayer player)
     {
         if (player is SharedPlayer)
@@ -336,13 +318,22 @@ internal sealed class Grader(
         }
 
         var time = Durations.RoundUpToSeconds(result.Duration) + ControlMargin;
-        CheckStep[] steps = [CheckFile.NoKill, CheckFile.NoCopy, CheckFile.Pause(time)];
+        CheckStep[] steps =
+        [
+            new("need = 'copies(task(framework={framework})) > 1 "
+                + "or event(UPDATE, framework={framework}, state=KILLED)', "
+                + $"within = '{DurationText.Format(time)}'"),
+            new("need = 'steady', within = '{timeout}'"),
+        ];
         var control = new Check(result.Check.Id, Profile.Quick, Description: "", steps)
         {
             Ending = Ending.Open,
         };
         var controlResult = await player.PlayAsync(control, _facts);
-        return controlResult.HasReplacedHealthyTask;
+        var timeline = controlResult.Timeline;
+        var hasKilledOldTask =
+            timeline.Lanes.Except(timeline.WithdrawnCopies).Any(lane => lane.WasKilled);
+        return hasKilledOldTask && controlResult.Played is { Verdict: Verdict.Pass };
     }
 
     private CheckResult Report(CheckResult result)

@@ -15,6 +15,8 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
 
     private readonly List<ScenarioResult> _results = [];
     private bool _needsWork;
+    private TimeSpan _firstTaskTime;
+    private int _flaps;
 
     /// <summary>Waits two minutes for the work of a job, plus the quiet time that shows the end of
     /// a job whose process does not exit.</summary>
@@ -70,7 +72,8 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             Calls = [.. messages.Select(call => call.Text).Distinct()],
             NeedsWork = _needsWork,
             SubscribeTime = plan.IsByHand ? TimeSpan.Zero : FindSubscribeTime(),
-            FirstTaskTime = FindFirstTaskTime(),
+            FirstTaskTime = _firstTaskTime,
+            Flaps = _flaps,
             BaselineRules = FrameworkFacts.WorstSeverityByRule(findings),
         };
         if (plan.Jobs > 1 && MayHaveCheckpoint(facts))
@@ -85,12 +88,16 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     private TimeSpan FindSubscribeTime() =>
         FrameworkFacts.KeepIfLong(_results.Max(result => result.SubscribeTime));
 
-    private TimeSpan FindFirstTaskTime()
+    private static int CountFlaps(ScenarioResult calm)
     {
-        var waits = _results.SelectMany(result => result.Steps)
-            .Where(step => step is { Verdict: Verdict.Pass, Step.Expression: CheckFile.Runs })
-            .Select(step => step.Duration);
-        return FrameworkFacts.KeepIfLong(waits.DefaultIfEmpty().Max());
+        if (calm.Standstill is not null)
+        {
+            return 0;
+        }
+
+        var subscriptions = calm.Timeline.Messages
+            .Count(call => call.Text == "SUBSCRIBE" && call.At > calm.SubscribeTime.TotalSeconds);
+        return subscriptions + calm.Timeline.WithdrawnCopies.Count();
     }
 
     /// <summary>The last occurrence of each finding in all scenarios, the oldest first.</summary>
@@ -176,6 +183,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         {
             if (await TryStepsAsync(learning, CheckCatalogue.Baseline.Steps))
             {
+                _flaps = CountFlaps(LastRun);
                 return facts;
             }
 
@@ -191,7 +199,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
     /// <summary>Lets one task finish, and sees what comes after it.</summary>
     private async Task<FrameworkFacts> FindKindByFinishingTaskAsync()
     {
-        var limit = DurationText.Format(Steadiness.JobEndTime + FindFirstTaskTime());
+        var limit = DurationText.Format(Steadiness.JobEndTime + _firstTaskTime);
         var isAsBefore = await TryStepsAsync(
             new Assumptions(),
             new CheckStep("do = 'tasks force task({task}) FINISHED'"),
@@ -290,12 +298,24 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
 
     private Task<bool> TryWaitForTaskAsync(string limit) => TryStepsAsync(
         new Assumptions(),
-        new CheckStep($"need = '{CheckFile.Runs}', within = '{limit}', because = 'no task ran'"));
+        new CheckStep($"need = '{CheckFile.Runs}', within = '{limit}', because = 'no task ran'")
+        {
+            AwaitsFirstTask = true,
+        });
 
     private async Task<bool> TryStepsAsync(
         Assumptions assumptions, params IReadOnlyList<CheckStep> steps)
     {
         _results.Add(await bed.PlayAsync(assumptions, steps));
+        foreach (var (step, source) in LastRun.Steps.Zip(steps))
+        {
+            if (source.AwaitsFirstTask && step.Verdict == Verdict.Pass)
+            {
+                var wait = FrameworkFacts.KeepIfLong(step.Duration);
+                _firstTaskTime = Durations.Max(_firstTaskTime, wait);
+            }
+        }
+
         return LastRun.Verdict == Verdict.Pass;
     }
 

@@ -59,7 +59,7 @@ internal sealed class TestBed(
             Kind = facts.Kind,
             Job = facts.Seen.Job,
             MayReplaceTasks = !check.KeepsTasks || facts.HasTimeLimit || file.RestartsGang,
-            IsGang = facts.IsGang,
+            GangSize = facts.GangSize,
 
             // These checks expect an exit, which a supervisor would hide.
             IsSupervised = plan.IsSupervised && !check.MayExit,

@@ -102,12 +102,13 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
 
     private bool CanAnswer => Record is { CanAnswer: true };
 
-    private JobOutcome Job => new([.. Finished], IsDetached ? null : ExitCode);
+    private JobOutcome Job => new([.. _recorder.Finished], IsDetached ? null : ExitCode)
+    {
+        RepeatsAllowed = RepeatsAllowed,
+    };
 
-    /// <summary>A gang loses the work of all its tasks with one of them.</summary>
-    private IReadOnlyList<FinishedTask> Finished => Assumptions.IsGang && _recorder.HasLostTask
-        ? [.. _recorder.Finished.Select(task => task with { WasLost = true })]
-        : _recorder.Finished;
+    /// <summary>With each task, a gang loses the work of its other members.</summary>
+    private int RepeatsAllowed => _recorder.LostTasks * (Assumptions.GangSize - 1);
 
     private Framework? Record =>
         _judge is null ? null : _simulator.FrameworkTable.Known.Find(_judge.Framework.Id);
@@ -160,7 +161,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
             HasProcess = IsStarted && !IsDetached,
             IsStopped = isDown,
             ExitCode = IsDetached ? null : exitCode,
-            Finished = Finished,
+            Finished = _recorder.Finished,
+            RepeatsAllowed = RepeatsAllowed,
         };
         _judge?.Look(_facts);
         var isDeadByOwnFault = Problem is { Damage: Damage.Dead } && Doubt is null;
@@ -175,7 +177,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     {
         if (line is Step.Work or Step.Restart or Step.Pause)
         {
-            _recorder.Mark(line);
+            _recorder.Mark(line, givesWork: line == Step.Work);
         }
     }
 

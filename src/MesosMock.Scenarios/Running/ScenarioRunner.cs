@@ -21,7 +21,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     private const int PauseFactor = 4;
 
     private static readonly TimeSpan TickInterval = TimeSpan.FromMilliseconds(50);
-    private static readonly TimeSpan SubscribeTime = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan SubscribeTime = TimeSpan.FromSeconds(60);
 
     private readonly MasterServer _server;
     private readonly ClientSetup _setup;

@@ -21,11 +21,24 @@ internal sealed record Timeline(
     public IEnumerable<Lane> Launches =>
         Lanes.Where(lane => lane.IsLaunch && lane.Stretches[0].From >= FirstMark);
 
+    /// <summary>Null if nothing was broken.</summary>
+    public Moment? FirstFailure => Marks.FirstOrDefault(mark => !mark.GivesWork);
+
+    /// <summary>The new tasks that were killed, while an older one for their work runs on.
+    /// </summary>
+    public IEnumerable<Lane> WithdrawnCopies =>
+        Lanes.Where(lane => lane.WasKilled && HasOlderCopy(lane));
+
     private double FirstMark => Marks is [var first, ..] ? first.At : double.MaxValue;
 
     /// <summary>How many messages of a type there were after the first action.</summary>
     public int Count(string type) =>
         Messages.Count(call => call.At >= FirstMark && call.Text == type);
+
+    private bool HasOlderCopy(Lane task) => Lanes.Any(other =>
+        other is { Kind: LaneKind.Task, HasEnded: false }
+        && other.Work == task.Work
+        && other.Stretches[0].From < task.Stretches[0].From);
 }
 
 /// <summary>The states of one stream, agent or task.</summary>
@@ -53,6 +66,9 @@ internal sealed record Lane(LaneKind Kind, string Name, string Work)
 
     /// <summary>Whether its framework has ended a task by a KILL.</summary>
     public bool WasKilled { get; set; }
+
+    /// <summary>Whether a KILL came before a task's end. It may still have finished.</summary>
+    public bool GotKillWhileLive { get; set; }
 }
 
 internal enum LaneKind
@@ -82,4 +98,8 @@ internal enum Phase
 }
 
 /// <summary>Something that took no time.</summary>
-internal sealed record Moment(double At, string Text);
+internal sealed record Moment(double At, string Text)
+{
+    /// <summary>Whether it is the command of <c>--work</c>, which breaks nothing.</summary>
+    public bool GivesWork { get; init; }
+}

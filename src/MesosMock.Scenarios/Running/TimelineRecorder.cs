@@ -42,8 +42,8 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
 
     public IReadOnlyList<FinishedTask> Finished => _finished.Values;
 
-    /// <summary>Whether a task has failed, or has become unreachable.</summary>
-    public bool HasLostTask { get; private set; }
+    /// <summary>How many tasks have failed, or have become unreachable.</summary>
+    public int LostTasks { get; private set; }
 
     /// <summary>Looks at the cluster after a turn.</summary>
     /// <param name="simulator">The cluster.</param>
@@ -114,7 +114,8 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
     }
 
     /// <summary>Takes note of a line that the journal knows nothing of.</summary>
-    public void Mark(string line) => AddUpTo(_marks, new Moment(_now, line), MarksMax);
+    public void Mark(string line, bool givesWork) =>
+        AddUpTo(_marks, new Moment(_now, line) { GivesWork = givesWork }, MarksMax);
 
     /// <summary>What there is so far. Agents that were always well are left out.</summary>
     public Timeline Close() => new(
@@ -185,11 +186,17 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
             _finished[key] = new FinishedTask(task.Info.Name, wasLost);
         }
 
+        var wasOver = lane.HasEnded || lane.WasLost;
         lane.HasEnded = task.State == TaskState.Finished || hasEnded;
         lane.WasLost |= task.Place == TaskPlace.Unreachable;
         lane.WasKilled = task.IsKillAsked && task.State == TaskState.Killed;
         var hasFailed = hasEnded && task.State != TaskState.Finished && !lane.WasKilled;
-        HasLostTask |= hasFailed || lane.WasLost;
+        lane.GotKillWhileLive |= lane.WasKilled || (task.IsKillAsked && !hasEnded);
+        if (!wasOver && (hasFailed || lane.WasLost))
+        {
+            LostTasks++;
+        }
+
         if (keepsFinished && hasFailed && task.Process is not null)
         {
             _failedRealTasks.Add(task);

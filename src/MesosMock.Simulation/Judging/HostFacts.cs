@@ -16,6 +16,9 @@ internal sealed record HostFacts
 
     /// <summary>The tasks of a batch job that have finished.</summary>
     public IReadOnlyList<FinishedTask> Finished { get; init; } = [];
+
+    /// <inheritdoc cref="JobOutcome.RepeatsAllowed"/>
+    public int RepeatsAllowed { get; init; }
 }
 
 /// <summary>

@@ -7,6 +7,9 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
 {
     public JobNames Names { get; init; }
 
+    /// <summary>How many tasks may finish again, because their gang has lost a member.</summary>
+    public int RepeatsAllowed { get; init; }
+
     /// <summary>Whether only the numbers of tasks can be compared with a run without faults.
     /// </summary>
     public bool IsByNumber(JobOutcome usual)
@@ -52,6 +55,7 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
         var finished = Finished.ToLookup(WorkOf);
         var lost = new List<string>();
         var twice = new List<string>();
+        var repeats = 0;
         foreach (var (work, expected) in usual.Finished.CountBy(WorkOf))
         {
             if (finished[work].Count() < expected)
@@ -60,8 +64,10 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
             }
 
             // A framework that replaces an unreachable task cannot keep both from finishing.
-            if (finished[work].Count(task => !task.WasLost) > expected)
+            var surplus = finished[work].Count(task => !task.WasLost) - expected;
+            if (surplus > 0)
             {
+                repeats += surplus;
                 twice.Add(work);
             }
         }
@@ -71,7 +77,7 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
             return CreateProblem(ProblemKind.WorkUnfinished, lost);
         }
 
-        if (twice.Count > 0)
+        if (repeats > RepeatsAllowed)
         {
             return CreateProblem(ProblemKind.WorkFinishedTwice, twice) with { IsFinal = true };
         }

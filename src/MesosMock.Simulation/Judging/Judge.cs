@@ -301,7 +301,10 @@ internal sealed class Judge
     {
         _jobsAreReplicas = true;
         var usual = Expected.Job;
-        var job = new JobOutcome(host.Finished, host.ExitCode);
+        var job = new JobOutcome(host.Finished, host.ExitCode)
+        {
+            RepeatsAllowed = host.RepeatsAllowed,
+        };
         var difference = usual is null ? null : job.CompareWith(usual, Name);
         if (absence is { Kind: ProblemKind.ProcessEnded })
         {

@@ -16,6 +16,8 @@ internal sealed class WorkComparison
 
     // The number of agents, if each had one service; else null.
     private readonly int? _agentsCovered;
+    private bool _isDaemon;
+    private long _launchesSeen;
     private Instant _steadyAt;
     private long? _comparedFingerprint;
     private Problem? _cachedProblem;
@@ -35,6 +37,7 @@ internal sealed class WorkComparison
         _steadyAt = simulator.Now;
         Replicas =
             tasks.Services.Count(task => !task.IsKillAsked && task.State != TaskState.Killing);
+        _launchesSeen = Framework.Launches;
         _agentsCovered = Replicas > 1 && RunsOnEachAgent(tasks) ? Replicas : null;
         if (learnsWork)
         {
@@ -113,7 +116,8 @@ internal sealed class WorkComparison
     {
         var census = TakesCensus ? TakeCensus(ofServices: true) : null;
         var hasNameless = census is { HasNameless: true };
-        var followsAgents = tasks.Running > _agentsCovered && RunsOnEachAgent(tasks);
+        LearnDaemon(tasks);
+        var followsAgents = _isDaemon && tasks.Running > _agentsCovered && RunsOnEachAgent(tasks);
         var mayGrow = MayGrow || followsAgents;
         Copies = census is null ? [] : FindCopies(census, mayGrow);
         var problem = new Problem(ProblemKind.WorkMissing, Framework.Info.Name)
@@ -157,6 +161,15 @@ internal sealed class WorkComparison
         }
 
         return null;
+    }
+
+    /// <summary>Spread replicas also move to a new agent, but only a daemon launches there while
+    /// no task is missing.</summary>
+    private void LearnDaemon(TaskSurvey tasks)
+    {
+        var hasGrown = Framework.Launches > _launchesSeen && tasks.Services.Count > _agentsCovered;
+        _isDaemon |= hasGrown && RunsOnEachAgent(tasks);
+        _launchesSeen = Framework.Launches;
     }
 
     /// <summary>Whether each active agent has exactly one service, as those of a daemon do.

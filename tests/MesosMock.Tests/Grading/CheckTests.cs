@@ -26,6 +26,8 @@ public sealed class CheckTests
         [Bug.ResubscribesWithoutPause] = "master-refuses weak",
         [Bug.ForgetsItsId] = "scheduler-restart lost",
         [Bug.FightsForItsId] = "takeover wrong",
+        [Bug.DropsIdAtAnyError] = "takeover twice",
+        [Bug.StaysWithRedirectTarget] = "master-redirects dead",
         [Bug.InsistsOnRemovedId] = "id-removed dead",
         [Bug.KeepsReplacedTasks] = "agent-returns twice, half-the-agents twice, kill-lost twice",
         [Bug.WaitsForUnreachable] = "agent-dies weak",
@@ -188,7 +190,8 @@ public sealed class CheckTests
     [InlineData(Bug.ResubscribesWithoutPause, "master-refuses",
         "its pauses do not grow: 6 tries in the last 10 s")]
     [InlineData(Bug.None, "master-failover", "subscribed again 7.8 s after the failure began")]
-    [InlineData(Bug.WaitsForUnreachable, "kill-lost", "it sends no KILL")]
+    [InlineData(Bug.WaitsForUnreachable, "kill-lost",
+        "it did not replace the unreachable task in 2m; --timeout allows more")]
     [InlineData(Bug.ExitsSoonAfterItsStream, "stream-closed", "the process has exited with code 1")]
     [InlineData(Bug.ForgetsItsId, "scheduler-restart",
         "flawed came back with a new id, and left its tasks behind")]

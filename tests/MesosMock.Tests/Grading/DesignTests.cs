@@ -80,7 +80,11 @@ public sealed class DesignTests
     public async Task A_daemon_may_grow_with_the_cluster(Bug bug, string expected)
     {
         CheckStep[] steps =
-            [new("do = 'agents add 1'"), .. CheckCatalogue.Find("agent-returns").Steps];
+        [
+            new("do = 'agents add 1'"),
+            new("wait = 'steady'"),
+            .. CheckCatalogue.Find("agent-returns").Steps,
+        ];
         var check = CheckCatalogue.Find("agent-returns") with { Steps = steps };
 
         var grade = await RunAsync(

@@ -18,6 +18,7 @@ internal abstract class FlawedClient(
     private bool _isSubscribed;
     private int _acceptedCalls;
     private int _refusals;
+    private int _leader = 1;
     private int _unhandled;
     private double _subscribeAt = master.Now.TotalSeconds + traits.WaitAtStart(store);
     private double _heardAt;
@@ -57,6 +58,10 @@ internal abstract class FlawedClient(
                 return;
             }
 
+            Disconnect();
+        }
+        else if (_isSubscribed && Now - _subscribeAt > traits.StreamLife)
+        {
             Disconnect();
         }
         else if (_isSubscribed)
@@ -183,7 +188,7 @@ internal abstract class FlawedClient(
         }
     }
 
-    /// <summary>It knows only the first master.</summary>
+    /// <summary>It is given only the first master.</summary>
     private bool TryReachLeader()
     {
         if (master.RefusesConnections)
@@ -192,13 +197,14 @@ internal abstract class FlawedClient(
             return false;
         }
 
-        var first = master.Cluster.Master.All[0];
-        if (first.Leader > first.Number)
+        var asked = master.Cluster.Master.All[Has(Bug.StaysWithRedirectTarget) ? _leader - 1 : 0];
+        _leader = asked.Leader ?? _leader;
+        if (asked.Leader > asked.Number)
         {
             Meet(Mishap.Redirect);
         }
 
-        return first.Leader is not null && ExitCode is null;
+        return asked.Leader is not null && ExitCode is null;
     }
 
     private void Subscribe()
@@ -237,8 +243,9 @@ internal abstract class FlawedClient(
 
     private void OnError(string text)
     {
-        ExitIf(text.Contains("failed over") && !Has(Bug.FightsForItsId));
-        if (text.Contains("removed") && !Has(Bug.InsistsOnRemovedId))
+        var isRemoved = text.Contains("removed") || Has(Bug.DropsIdAtAnyError);
+        ExitIf(text.Contains("failed over") && !Has(Bug.FightsForItsId) && !isRemoved);
+        if (isRemoved && !Has(Bug.InsistsOnRemovedId))
         {
             Id = null;
         }

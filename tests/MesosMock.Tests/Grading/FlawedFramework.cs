@@ -332,6 +332,10 @@ internal sealed partial class FlawedFramework(
         if (status.State == TaskState.Failed)
         {
             _failed[status.TaskId] = slot;
+            if (Traits.KillsFailedTask)
+            {
+                Send(CallType.Kill, call => call with { Kill = new() { TaskId = status.TaskId } });
+            }
         }
 
         var hasEnded = status.State is TaskState.Finished or TaskState.Lost;

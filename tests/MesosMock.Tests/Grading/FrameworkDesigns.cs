@@ -24,6 +24,7 @@ public enum Design
 internal sealed partial class FlawedFramework
 {
     private double? _warmAt;
+    private (WorkSlot Slot, TaskId Task, AgentId? Agent)? _beforeUpdate;
 
     /// <summary>A gang starts again when all its old tasks have ended.</summary>
     private bool MayLaunch =>
@@ -84,11 +85,21 @@ internal sealed partial class FlawedFramework
     /// <summary>Replaces one old task at a time, and launches before it kills.</summary>
     private void RollUpdate()
     {
+        if (_beforeUpdate is { Slot: { IsConfirmed: true, Task: { } copy } } before)
+        {
+            _strays.Remove(before.Task);
+            _strays[copy] = Now + 1;
+            before.Slot.Task = before.Task;
+            before.Slot.Agent = before.Agent;
+            _beforeUpdate = null;
+        }
+
         var releasedAt = Now - (Now % Traits.UpdateEvery);
         var isWell = _strays.Count == 0 && _slots.TrueForAll(slot => slot.IsConfirmed);
         if (isWell && _slots.Find(slot => slot.LaunchedAt < releasedAt) is { Task: { } task } old)
         {
             _strays[task] = Now + Traits.Overlap;
+            _beforeUpdate = Traits.WithdrawsUpdates ? (old, task, old.Agent) : null;
             Free(old, 0);
         }
     }

@@ -71,6 +71,15 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// <summary>Seconds for which a new task of an update runs beside the old one.</summary>
     public double Overlap { get; init; } = 2;
 
+    /// <summary>Whether an update kills its new task, and not the old one.</summary>
+    public bool WithdrawsUpdates { get; init; }
+
+    /// <summary>Seconds after which it closes a healthy stream.</summary>
+    public double StreamLife { get; init; } = double.MaxValue;
+
+    /// <summary>Whether it sends a KILL for a task that has failed.</summary>
+    public bool KillsFailedTask { get; init; }
+
     public double WaitAtStart(FrameworkStore store) => store.Id is null ? Boot : Boot + Lease;
 }
 
@@ -125,6 +134,8 @@ public enum Bug
     ResubscribesWithoutPause,
     ForgetsItsId,
     FightsForItsId,
+    DropsIdAtAnyError,
+    StaysWithRedirectTarget,
     InsistsOnRemovedId,
     KeepsReplacedTasks,
     WaitsForUnreachable,

@@ -178,9 +178,12 @@ internal sealed class KillReconnected : FrameworkRule
 
     private bool HasUnreplacedLoss()
     {
+        // It may have heard of the loss only now, or had no time to react before its stream ended.
+        var recently = (Framework.Streams[^2].EndedAt ?? Now) - Repeats.Minute;
         var lastLaunch = Framework.Tasks.All.Max(task => task.LaunchedAt);
         return Framework.Tasks.All.Any(task => !task.IsLive && !task.IsKillAsked
-            && task.State != TaskState.Finished && task.StateSince > lastLaunch);
+            && task.State != TaskState.Finished && task.StateSince > lastLaunch
+            && task.StateSince > recently);
     }
 
     /// <param name="Replacement">The first task that was launched anew.</param>

@@ -1,0 +1,149 @@
+using MesosMock.Scenarios.Exploring;
+using static MesosMock.Tests.Grading.SimulatedGrade;
+
+namespace MesosMock.Tests.Grading;
+
+/// <summary>What is allowed for a design does not excuse a bug that resembles it.</summary>
+public sealed class DesignLimitTests
+{
+    private const string Cut = "agents partition agent({agent}) --detect 1s --return-after never";
+    private const string Add = "agents add 1";
+
+    [Theory]
+    [InlineData(Design.Task, Purpose.Batch, 1)]
+    [InlineData(Design.Gang, Purpose.Batch, 3)]
+    [InlineData(Design.Gang, Purpose.Service, 3)]
+    public async Task Only_kills_of_live_tasks_make_a_gang(Design design, Purpose purpose, int size)
+    {
+        var grade = await RunAsync(
+            new(Purpose: purpose) { Design = design, KillsFailedTask = true }, Only("task-failed"));
+
+        Assert.Equal(size, grade.Facts.LearnDesign(grade.Checks[0]).GangSize);
+    }
+
+    [Theory]
+    [InlineData(2, false)]
+    [InlineData(3, true)]
+    public void A_gang_may_repeat_only_as_much_work_as_it_has_lost(int repeats, bool isTwice)
+    {
+        FinishedTask[] work = [new("a", false), new("b", false), new("c", false)];
+        var run = new JobOutcome([.. work, .. work[..repeats]], 0) { RepeatsAllowed = 2 };
+
+        Assert.Equal(isTwice, run.CompareWith(new(work, 0), "job") is not null);
+    }
+
+    [Theory]
+    [InlineData(false, "pass")]
+    [InlineData(true, "twice")]
+    public async Task A_rolling_update_must_kill_the_older_copy(bool withdraws, string word)
+    {
+        var traits = new FrameworkTraits { UpdateEvery = 45, WithdrawsUpdates = withdraws };
+        CheckStep[] steps = [CheckFile.Pause(TimeSpan.FromMinutes(1))];
+        var check = CheckCatalogue.Find("stream-closed") with { Steps = steps };
+
+        Assert.Equal(word, await WordAsync(traits, check));
+    }
+
+    [Theory]
+    [InlineData(Add, Cut, "pass")]
+    [InlineData(Cut, Add, "twice")]
+    public async Task A_launch_while_a_task_is_missing_is_no_growth(
+        string first, string second, string word)
+    {
+        string[] lines = [first, second, "agents heal agent({agent})"];
+        var steps = lines.Select(line => new CheckStep($"after = '10s', do = '{line}'"));
+        var check = CheckCatalogue.Find("task-lost") with { Steps = [.. steps] };
+
+        Assert.Equal(word, await WordAsync(new() { Design = Design.Daemon, Patience = 99 }, check));
+    }
+
+    [Theory]
+    [InlineData(double.MaxValue, false, "pass")]
+    [InlineData(double.MaxValue, true, "weak")]
+    [InlineData(13, false, "weak")]
+    public async Task A_framework_that_flaps_does_not_pass_the_baseline(
+        double streamLife, bool withdraws, string word)
+    {
+        var traits = new FrameworkTraits
+        {
+            UpdateEvery = 30,
+            StreamLife = streamLife,
+            WithdrawsUpdates = withdraws,
+        };
+
+        Assert.Equal(word, await WordAsync(traits, CheckCatalogue.Baseline));
+    }
+
+    [Theory]
+    [InlineData(60, 1, "pass")]
+    [InlineData(5, 60, "slow")]
+    public async Task Only_the_wait_for_an_unreachable_task_is_not_slow(
+        double wait, double lateness, string word)
+    {
+        var traits = new FrameworkTraits(Bug.RelaunchesLate) { Patience = wait };
+        CheckStep[] steps =
+            [new($"do = '{Cut}'"), new("after = '2s', do = 'tasks force task({task}) FAILED'")];
+        var check = CheckCatalogue.Find("task-lost") with { Steps = steps };
+
+        Assert.Equal(word, await WordAsync(traits with { Lateness = lateness }, check));
+    }
+
+    [Fact]
+    public async Task The_wait_for_a_replacement_does_not_depend_on_earlier_checks()
+    {
+        var traits = new FrameworkTraits(Bug.WaitsForUnreachable);
+
+        var alone = await RunAsync(traits, Only("refused-kill"));
+        var second = await RunAsync(traits, Only("kill-lost", "refused-kill"));
+
+        Assert.Equal(alone.Checks[0].Duration, second.Checks[1].Duration);
+    }
+
+    [Theory]
+    [InlineData(true, "weak")]
+    [InlineData(false, "lost")]
+    public async Task A_check_that_allows_waiting_does_so_in_each_round(bool mayWait, string word)
+    {
+        var recovery = CheckCatalogue.Find("twice-cut").Steps.Single(step => step.AwaitsRecovery);
+        var check = CheckCatalogue.Find("task-lost") with
+        {
+            Steps = [new($"do = '{Cut}'"), recovery],
+            Ending = mayWait ? Ending.SteadyOrWaiting : Ending.Steady,
+        };
+
+        Assert.Equal(word, await WordAsync(new(Bug.WaitsForUnreachable), check));
+    }
+
+    [Theory]
+    [InlineData(Design.Gang, "twice")]
+    [InlineData(Design.Task, "n/a")]
+    public async Task A_crash_at_an_early_kill_is_judged(Design design, string word)
+    {
+        var check = CheckCatalogue.Find("crash-kill") with { Requires = [] };
+
+        Assert.Equal(word, await WordAsync(new(Bug.KeepsReplacedTasks) { Design = design }, check));
+    }
+
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(70, false)]
+    public async Task Only_the_export_for_a_slow_framework_waits_longer(int boot, bool givesUp)
+    {
+        var plan = Only("task-failed");
+        var grade = await RunAsync(new() { Boot = boot }, plan);
+        var text = FindingFile.Write(grade.Checks[0], grade.Facts, plan);
+        var scenario = ScenarioReader.Read("a.toml", text, ScenarioOverrides.None).Scenario;
+        Assert.NotNull(scenario);
+
+        var result = await new SimulatedRunner(scenario.Server, new() { Boot = 70 })
+            .PlayAsync(scenario, CancellationToken.None);
+
+        Assert.Equal(givesUp, result.HasNoFramework);
+    }
+
+    private static async Task<string> WordAsync(FrameworkTraits traits, Check check)
+    {
+        var plan = Quick() with { Checks = [check], Kind = FrameworkKind.Service };
+        return (await RunAsync(traits, plan)).Checks[0].Word;
+    }
+}
