@@ -293,7 +293,7 @@ internal sealed class Framework(Uri home, CancellationToken stop)
         if (state == "TASK_FINISHED" && !_hasHinted)
         {
             _hasHinted = true;
-            Log("hint: tasks run on with `mesosmock --like-mesos`");
+            Log("hint: tasks run on with `mesosmock --like-mesos`, unless a rule has run_for");
         }
     }
 

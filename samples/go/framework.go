@@ -350,7 +350,7 @@ func (f *framework) onUpdate(u status) {
 	}
 	if u.State == "TASK_FINISHED" && !f.hinted {
 		f.hinted = true
-		log("hint: tasks run on with `mesosmock --like-mesos`")
+		log("hint: tasks run on with `mesosmock --like-mesos`, unless a rule has run_for")
 	}
 }
 

@@ -254,7 +254,7 @@ public class Framework {
         }
         if (state.equals("TASK_FINISHED") && !hinted) {
             hinted = true;
-            log("hint: tasks run on with `mesosmock --like-mesos`");
+            log("hint: tasks run on with `mesosmock --like-mesos`, unless a rule has run_for");
         }
     }
 

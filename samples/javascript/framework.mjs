@@ -192,7 +192,7 @@ class Framework {
         if (uuid) await this.call("ACKNOWLEDGE", { agent_id, task_id, uuid });
         if (state === "TASK_FINISHED" && !this.hinted) {
             this.hinted = true;
-            log("hint: tasks run on with `mesosmock --like-mesos`");
+            log("hint: tasks run on with `mesosmock --like-mesos`, unless a rule has run_for");
         }
     }
 

@@ -203,7 +203,7 @@ class Framework:
             self.call("ACKNOWLEDGE", {key: status[key] for key in ("agent_id", "task_id", "uuid")})
         if state == "TASK_FINISHED" and not self.hinted:
             self.hinted = True
-            log("hint: tasks run on with `mesosmock --like-mesos`")
+            log("hint: tasks run on with `mesosmock --like-mesos`, unless a rule has run_for")
 
     def on_error(self, message):
         if message == "Framework failed over":

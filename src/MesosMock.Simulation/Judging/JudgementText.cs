@@ -99,6 +99,7 @@ internal static class JudgementText
             DoubtKind.NoRoom when subject is "" => "no agent is alive and active",
             DoubtKind.NoRoom => $"no agent has room for {subject}",
             DoubtKind.NoOffers => $"{subject} gets no offers",
+            DoubtKind.NoLeader when doubt.EndLine is null => "the next master does not lead yet",
             DoubtKind.NoLeader => "no master is leading",
             DoubtKind.FaultActive => $"{subject} is in force",
             DoubtKind.NotDetected => $"the master still waits for {subject}",

@@ -165,10 +165,18 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
             : size;
     }
 
-    private Doubt? FindNoLeader() =>
-        !simulator.Masters.HasLeader
-            ? new(DoubtKind.NoLeader, EndLine: Doubt.HealAll)
-            : null;
+    private Doubt? FindNoLeader()
+    {
+        var masters = simulator.Masters;
+        if (masters.HasLeader)
+        {
+            return null;
+        }
+
+        // A failover ends by itself, so nobody should be told to heal it.
+        var isBlocked = masters.Group.OutagesOfElection > 0;
+        return new(DoubtKind.NoLeader, EndLine: isBlocked ? Doubt.HealAll : null);
+    }
 
     private Doubt? FindFault(Blocks needs)
     {

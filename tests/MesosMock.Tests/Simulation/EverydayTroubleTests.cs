@@ -203,6 +203,14 @@ public sealed class EverydayTroubleTests
         Assert.StartsWith("recovered", after.End);
     }
 
+    [Fact]
+    public void The_story_of_a_failover_waits_for_the_next_master()
+    {
+        var story = new HandRun().Act("master failover --gap 20s", 10);
+
+        Assert.EndsWith("the next master does not lead yet", story.End);
+    }
+
     private static IEnumerable<bool> Results(TaskStory story) =>
         story.Framework.Updates.Select(status => status.CheckStatus?.Tcp?.Succeeded).OfType<bool>();
 
