@@ -36,13 +36,14 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
 
     // A new master hears again of a finished task whose update was not acknowledged.
     private readonly OrderedDictionary<(TaskId, Instant), FinishedTask> _finished = [];
+    private readonly HashSet<string> _lostLaunches = [];
     private double _now;
     private bool _isIncomplete;
     private bool _hasLooked;
 
     public IReadOnlyList<FinishedTask> Finished => _finished.Values;
 
-    /// <summary>How many tasks have failed, or have become unreachable.</summary>
+    /// <summary>How many tasks have failed, become unreachable, or never started.</summary>
     public int LostTasks { get; private set; }
 
     /// <summary>Looks at the cluster after a turn.</summary>
@@ -111,6 +112,10 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
         {
             AddUpTo(_messages, new Moment(at, entry.Type), CallsMax);
         }
+        else if (isOwn && keepsFinished && entry is { Kind: JournalKind.Event, Task: { } task })
+        {
+            NoteLostLaunch(task, entry.State);
+        }
     }
 
     /// <summary>Takes note of a line that the journal knows nothing of.</summary>
@@ -147,6 +152,19 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
         }
 
         return task.State == TaskState.Running ? Phase.Well : Phase.Changing;
+    }
+
+    /// <summary>A launch that the master never took has no lane, and shows only in an update.
+    /// </summary>
+    private void NoteLostLaunch(string task, string? state)
+    {
+        TaskState[] losses =
+            [TaskState.Lost, TaskState.Dropped, TaskState.Unknown, TaskState.Gone];
+        var isLoss = losses.Any(loss => EnumNames<TaskState>.Name(loss) == state);
+        if (isLoss && !_tasks.Exists(lane => lane.Name == task) && _lostLaunches.Add(task))
+        {
+            LostTasks++;
+        }
     }
 
     private void ObserveAgent(Agent agent)
