@@ -108,11 +108,12 @@ jobs:
           path: artifacts
       - name: The tag is the version
         run: test "v$(dotnet msbuild src/MesosMock -getProperty:Version)" = "$GITHUB_REF_NAME"
-      - name: Packages
-        run: dotnet nuget push 'artifacts/*.nupkg' --source nuget.org --api-key "$KEY"
-        env:
-          KEY: ${{ secrets.NUGET_API_KEY }}
       - name: Release
         run: gh release create "$GITHUB_REF_NAME" artifacts/* --generate-notes
         env:
           GH_TOKEN: ${{ github.token }}
+      - name: Packages
+        if: env.KEY != ''
+        run: dotnet nuget push 'artifacts/*.nupkg' --source nuget.org --api-key "$KEY"
+        env:
+          KEY: ${{ secrets.NUGET_API_KEY }}
