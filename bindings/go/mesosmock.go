@@ -35,6 +35,7 @@ type Cluster struct {
 
 	t          testing.TB
 	controlURL string
+	token      string
 }
 
 // Start starts a mock and the framework's command, in which {url} stands for the master.
@@ -74,6 +75,7 @@ func StartWith(t testing.TB, options Options, command ...string) *Cluster {
 
 	c := &Cluster{
 		URL: started.URL, Timeout: time.Minute, t: t, controlURL: started.ControlURL,
+		token: strings.TrimSpace(os.Getenv("MESOSMOCK_TOKEN")),
 	}
 	t.Cleanup(func() {
 		t.Helper()
@@ -88,6 +90,8 @@ func StartWith(t testing.TB, options Options, command ...string) *Cluster {
 // Act runs an action, such as "agents kill agent(S0)".
 func (c *Cluster) Act(action string) {
 	c.t.Helper()
+	// A restart would hide an earlier crash.
+	c.wait(always, 0, false)
 	c.post("actions", map[string]any{"action": action})
 }
 
@@ -142,7 +146,15 @@ func (c *Cluster) post(route string, body map[string]any) {
 	if err != nil {
 		c.t.Fatal(err)
 	}
-	response, err := http.Post(c.controlURL+"/"+route, "application/json", bytes.NewReader(encoded))
+	request, err := http.NewRequest("POST", c.controlURL+"/"+route, bytes.NewReader(encoded))
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	request.Header.Set("Content-Type", "application/json")
+	if c.token != "" {
+		request.Header.Set("Authorization", "Bearer "+c.token)
+	}
+	response, err := http.DefaultClient.Do(request)
 	if err != nil {
 		c.t.Fatal(err)
 	}
@@ -167,31 +179,32 @@ func (c *Cluster) post(route string, body map[string]any) {
 func arguments(options Options, command []string) []string {
 	words := append([]string{"--json", "--port", "0", "--like-mesos"}, options.Flags...)
 	words = append(words, "--exit-with", strconv.Itoa(os.Getpid()))
-	words = append(words, defaultSeed(options.Flags)...)
 	if options.ConfigFile != "" {
 		words = append(words, "--config", options.ConfigFile)
-	} else if options.Agents == 0 {
+	}
+
+	given := map[string]bool{}
+	for _, word := range words {
+		given[strings.Split(word, "=")[0]] = true
+	}
+	hasFile := given["--config"] || given["-config"] || given["-c"]
+	seed := os.Getenv("MESOSMOCK_SEED")
+	if seed == "" && !hasFile {
+		seed = "1"
+	}
+	if seed != "" && !given["--seed"] {
+		words = append(words, "--seed", seed)
+	}
+	if options.Agents == 0 && !hasFile && !given["--from-state"] {
 		options.Agents = 3
 	}
-	if options.Agents != 0 {
+	if options.Agents != 0 && !given["--agents"] {
 		words = append(words, "--agents", strconv.Itoa(options.Agents))
 	}
 	if len(command) > 0 {
 		words = append(words, "--")
 	}
 	return append(words, command...)
-}
-
-func defaultSeed(flags []string) []string {
-	for _, flag := range flags {
-		if flag == "--seed" {
-			return nil
-		}
-	}
-	if seed := os.Getenv("MESOSMOCK_SEED"); seed != "" {
-		return []string{"--seed", seed}
-	}
-	return []string{"--seed", "1"}
 }
 
 func stop(mock *exec.Cmd) error {

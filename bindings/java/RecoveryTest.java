@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -55,6 +56,10 @@ class RecoveryTest {
 
         /** Starts the mock and the framework's command, in which {url} stands for the master. */
         void start(String... command) throws IOException, InterruptedException {
+            if (mock != null) {
+                throw new IllegalStateException("the cluster has started already");
+            }
+
             log = Files.createTempFile("mesosmock", ".log");
             log.toFile().deleteOnExit();
             mock = new ProcessBuilder(words(command)).redirectError(log.toFile()).start();
@@ -70,6 +75,8 @@ class RecoveryTest {
 
         /** Runs an action, such as "agents kill agent(S0)". */
         void act(String action) throws IOException {
+            // A restart would hide an earlier crash.
+            await(ALWAYS, Duration.ZERO, false);
             post("actions", "{\"action\":" + quote(action) + "}");
         }
 
@@ -103,13 +110,13 @@ class RecoveryTest {
 
         @Override
         public void afterEach(ExtensionContext test) throws IOException, InterruptedException {
-            if (url == null) {
+            if (mock == null) {
                 return;
             }
 
             try {
                 // The framework may have crashed after the last expectation.
-                if (test.getExecutionException().isEmpty()) {
+                if (controlUrl != null && test.getExecutionException().isEmpty()) {
                     await(ALWAYS, Duration.ZERO, false);
                 }
             } finally {
@@ -122,13 +129,18 @@ class RecoveryTest {
             words.add("--like-mesos");
             words.addAll(flags);
             words.add("--exit-with=" + ProcessHandle.current().pid());
-            if (!flags.contains("--seed")) {
-                words.add("--seed=" + System.getenv().getOrDefault("MESOSMOCK_SEED", "1"));
-            }
             if (configFile != null) {
                 words.add("--config=" + configFile);
             }
-            if (agents != null || configFile == null) {
+
+            var given = words.stream().map(word -> word.split("=", 2)[0]).toList();
+            boolean hasFile = Stream.of("--config", "-config", "-c").anyMatch(given::contains);
+            String seed = System.getenv().getOrDefault("MESOSMOCK_SEED", "");
+            if (!given.contains("--seed") && (!seed.isEmpty() || !hasFile)) {
+                words.add("--seed=" + (seed.isEmpty() ? "1" : seed));
+            }
+            boolean hasAgents = hasFile || given.contains("--from-state");
+            if (!given.contains("--agents") && (agents != null || !hasAgents)) {
                 words.add("--agents=" + (agents == null ? 3 : agents));
             }
             if (command.length > 0) {
@@ -145,6 +157,8 @@ class RecoveryTest {
             }
 
             int code = mock.waitFor();
+            mock = null;
+            controlUrl = null;
             if (code != 0) {
                 String text = Files.readString(log);
                 throw new IOException("mesosmock exited with code " + code + ":\n" + text);
@@ -163,6 +177,10 @@ class RecoveryTest {
             var request = (HttpURLConnection) address.openConnection(Proxy.NO_PROXY);
             try {
                 request.setRequestProperty("Content-Type", "application/json");
+                String token = System.getenv().getOrDefault("MESOSMOCK_TOKEN", "").strip();
+                if (!token.isEmpty()) {
+                    request.setRequestProperty("Authorization", "Bearer " + token);
+                }
                 request.setDoOutput(true);
                 request.getOutputStream().write(body.getBytes(UTF_8));
                 if (request.getResponseCode() != HttpURLConnection.HTTP_OK) {

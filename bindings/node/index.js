@@ -52,12 +52,17 @@ export async function start(test, command = [], options = {}) {
  * @param {readonly string[]} command
  * @param {Options} options
  */
-function argumentsOf(command, { configFile, agents = configFile ? undefined : 3, flags = [] }) {
+function argumentsOf(command, { configFile, agents, flags = [] }) {
     const words = ["--json", "--port", "0", "--like-mesos", ...flags];
     words.push("--exit-with", `${process.pid}`);
-    if (!flags.includes("--seed")) words.push("--seed", process.env.MESOSMOCK_SEED || "1");
     if (configFile) words.push("--config", configFile);
-    if (agents !== undefined) words.push("--agents", `${agents}`);
+
+    const given = new Set(words.map((word) => word.split("=")[0]));
+    const hasFile = ["--config", "-config", "-c"].some((name) => given.has(name));
+    const seed = process.env.MESOSMOCK_SEED;
+    if (!given.has("--seed") && (seed || !hasFile)) words.push("--seed", seed || "1");
+    if (!hasFile && !given.has("--from-state")) agents ??= 3;
+    if (agents !== undefined && !given.has("--agents")) words.push("--agents", `${agents}`);
     if (command.length > 0) words.push("--", ...command);
     return words;
 }
@@ -66,6 +71,7 @@ function argumentsOf(command, { configFile, agents = configFile ? undefined : 3,
 class Cluster {
     timeout = 60_000;
     #controlUrl;
+    #token = process.env.MESOSMOCK_TOKEN?.trim();
     #hasFailed = false;
 
     /**
@@ -79,6 +85,8 @@ class Cluster {
 
     /** @param {string} action */
     async act(action) {
+        // A restart would hide an earlier crash.
+        await this.#wait(ALWAYS, 0);
         await this.#post("actions", { action });
     }
 
@@ -141,6 +149,7 @@ class Cluster {
             headers: { "Content-Type": "application/json" },
             agent: false,
         });
+        if (this.#token) sent.setHeader("Authorization", `Bearer ${this.#token}`);
         const [response] = await once(sent.end(JSON.stringify(body)), "response");
         const { report, error, nearest = [] } = JSON.parse(await text(response));
         if (response.statusCode === 200) return;

@@ -40,6 +40,7 @@ class MockCluster:
         self.timeout: float = 60
         """The seconds that an expectation may take."""
         self._control_url = ""
+        self._token = ""
         self._has_failed = False
         self._process: subprocess.Popen[bytes] | None = None
 
@@ -65,13 +66,17 @@ class MockCluster:
 
         words = [_find_program(), "--json", "--port", "0", "--like-mesos", *flags]
         words += ["--exit-with", str(os.getpid())]
-        if "--seed" not in flags:
-            words += ["--seed", os.environ.get("MESOSMOCK_SEED") or "1"]
         if config_file is not None:
             words += ["--config", os.fspath(config_file)]
-        elif agents is None:
+
+        given = {word.split("=")[0] for word in words}
+        has_file = not given.isdisjoint(["--config", "-config", "-c"])
+        seed = os.environ.get("MESOSMOCK_SEED")
+        if "--seed" not in given and (seed or not has_file):
+            words += ["--seed", seed or "1"]
+        if agents is None and not has_file and "--from-state" not in given:
             agents = 3
-        if agents is not None:
+        if agents is not None and "--agents" not in given:
             words += ["--agents", str(agents)]
         if command:
             words += ["--", *(os.fspath(word) for word in command)]
@@ -89,9 +94,12 @@ class MockCluster:
         started = json.loads(line)
         self.url = started["url"]
         self._control_url = started["control_url"]
+        self._token = os.environ.get("MESOSMOCK_TOKEN", "").strip()
 
     def act(self, action: str) -> None:
         """Runs an action, such as "agents kill agent(S0)"."""
+        # A restart would hide an earlier crash.
+        self._wait(_ALWAYS, 0)
         self._post("actions", action=action)
 
     def wait_for(self, expression: str) -> None:
@@ -158,6 +166,8 @@ class MockCluster:
             json.dumps(body).encode(),
             {"Content-Type": "application/json"},
         )
+        if self._token:
+            request.add_header("Authorization", f"Bearer {self._token}")
         without_proxy = urllib.request.build_opener(urllib.request.ProxyHandler({}))
         try:
             without_proxy.open(request).close()

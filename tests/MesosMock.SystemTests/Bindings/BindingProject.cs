@@ -17,7 +17,7 @@ internal sealed class BindingProject(Binding binding) : IDisposable
 
         // Only the system's Python sees the pytest that .ci/install has installed.
         var script = $"""
-            cp '{sources}'/tests/*.* '{sources}/../idle.sh' .
+            cp '{sources}'/tests/*.* '{sources}'/../*.sh '{sources}/../seed.toml' .
             cp '{sources}/{binding.FirstTest}' .
             mkdir bin
             ln -s /usr/bin/python3 $(command -v {Tools}) {program} bin
@@ -38,7 +38,8 @@ internal sealed class BindingProject(Binding binding) : IDisposable
         if (played.Steps is { } steps)
         {
             var lines = steps.Select(words => string.Join('\t', words));
-            return RunAsync($"{path}\n{binding.RunSteps}", folder, string.Join('\n', lines));
+            var script = $"{path}\nexport MESOSMOCK_TOKEN=secret\n{binding.RunSteps}";
+            return RunAsync(script, folder, string.Join('\n', lines));
         }
 
         var sample = Recipe.TextOf($"samples/{binding.Sample}");
