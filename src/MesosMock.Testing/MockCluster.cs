@@ -313,7 +313,7 @@ public sealed class MockCluster : IAsyncDisposable
     /// <summary>Heals all faults, disarms rules, ends temporary ratios and resumes time.</summary>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> HealAsync(CancellationToken cancellationToken = default) =>
-        Control.ActAsync("heal", cancellationToken);
+        PanicAsync(cancellationToken); // an older mock knows only that name
 
     /// <inheritdoc cref="HealAsync"/>
     [EditorBrowsable(EditorBrowsableState.Never)]

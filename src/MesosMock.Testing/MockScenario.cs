@@ -111,7 +111,8 @@ public static class MockScenario
             throw new ArgumentException(string.Join(Environment.NewLine, loaded.Problems));
         }
 
-        var unknownNames = options.Variables.Keys.Except(loaded.Variables);
+        var unknownNames = options.Variables.Keys
+            .Where(name => ScenarioOverrides.FindVariable(name, loaded.Variables) is null);
         if (unknownNames.FirstOrDefault() is { } name)
         {
             throw new ArgumentException(

@@ -171,8 +171,15 @@ internal static class ScenarioReader
                         + "number");
             }
 
-            var ownValue = TomlText.TextOf(entry.Value) ?? "";
-            file.Variables[entry.Key] = overrides.Variables.GetValueOrDefault(entry.Key, ownValue);
+            file.Variables[entry.Key] = TomlText.TextOf(entry.Value) ?? "";
+        }
+
+        foreach (var (name, value) in overrides.Variables)
+        {
+            if (ScenarioOverrides.FindVariable(name, file.Variables.Keys) is { } variable)
+            {
+                file.Variables[variable] = overrides.Variables.GetValueOrDefault(variable, value);
+            }
         }
     }
 
@@ -264,6 +271,14 @@ internal sealed record ScenarioOverrides(IReadOnlyDictionary<string, string> Var
 
     /// <summary>The keys of the cluster that other options override.</summary>
     public IReadOnlyList<FlagValue> Flags { get; init; } = [];
+
+    /// <summary>The variable that <c>--set NAME</c> replaces; null if there is none.</summary>
+    public static string? FindVariable(string name, IEnumerable<string> variables)
+    {
+        // The files of grade --show were released with "patience" for "timeout".
+        string[] candidates = name == "patience" ? [name, "timeout"] : [name];
+        return candidates.Intersect(variables).FirstOrDefault();
+    }
 }
 
 /// <summary>The result of reading a scenario file.</summary>

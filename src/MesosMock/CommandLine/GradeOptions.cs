@@ -256,9 +256,10 @@ internal sealed class GradeOptions(string name)
         var checks = new HashSet<Check>();
         foreach (var pattern in patterns)
         {
-            var glob = new Glob(CheckIds.Current(pattern));
+            var glob = new Glob(pattern);
             var matches = CheckCatalogue.All
-                .Where(check => glob.Matches(check.Id, ignoreCase: true))
+                .Where(check => glob.Matches(check.Id, ignoreCase: true)
+                    || glob.Matches(CheckIds.Released(check.Id), ignoreCase: true))
                 .ToArray();
             if (matches.Length == 0)
             {

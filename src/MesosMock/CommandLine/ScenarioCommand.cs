@@ -165,7 +165,9 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         var loaded = paths.Select(path => ScenarioReader.Load(path, overrides)).ToArray();
         string[] known = [.. loaded.SelectMany(file => file.Variables)];
         problems.AddRange(loaded.SelectMany(file => file.Problems));
-        foreach (var unknown in values.Keys.Except(known))
+        var unknownNames =
+            values.Keys.Where(name => ScenarioOverrides.FindVariable(name, known) is null);
+        foreach (var unknown in unknownNames)
         {
             var suggestion = NearestName.Suggest(unknown, known);
             problems.Add($"{_set.Name}: no file has a variable \"{unknown}\"{suggestion}");
@@ -228,7 +230,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         foreach (var pair in line.GetValue(_set) ?? [])
         {
             var variable = pair.Split('=')[0];
-            if (scenario.Variables.ContainsKey(variable))
+            if (ScenarioOverrides.FindVariable(variable, scenario.Variables.Keys) is not null)
             {
                 words.AddRange([_set.Name, pair]);
             }

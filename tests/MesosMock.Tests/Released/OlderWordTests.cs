@@ -17,6 +17,32 @@ public sealed class OlderWordTests
         Assert.Contains("variables.timeout = '45s'", older.Output);
     }
 
+    [Fact]
+    public async Task A_pattern_matches_the_released_id()
+    {
+        var older = await CommandLineHarness.InvokeAsync(["grade", "--list", "--only", "pea*"]);
+
+        Assert.Equal(0, older.Code);
+        Assert.Contains("baseline", older.Output);
+    }
+
+    [Theory]
+    [InlineData("", "7s")]
+    [InlineData("variables.patience = '1s'", "45s")]
+    public async Task Patience_sets_the_timeout_unless_the_file_has_both(string own, string timeout)
+    {
+        var shown = await CommandLineHarness.InvokeAsync(
+            ["grade", "--show", "baseline", "--timeout", "40s"]);
+        using var file = new TemporaryFile($"{own}\n{shown.Output}");
+        var values = new Dictionary<string, string> { ["patience"] = "7s" };
+
+        var loaded = ScenarioReader.Load(file.Path, new(values, Seed: null));
+        var check = await CommandLineHarness.InvokeAsync(
+            ["scenario", "check", file.Path, "--set", "patience=7s"]);
+
+        Assert.Equal((0, timeout), (check.Code, loaded.Scenario?.Variables["timeout"]));
+    }
+
     [Theory]
     [InlineData("peace")]
     [InlineData("baseline")]

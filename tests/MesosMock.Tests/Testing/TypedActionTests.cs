@@ -47,9 +47,10 @@ public sealed class TypedActionTests
         },
     };
 
-    // A test starts its framework itself, and stops it through RunningFramework.
-    private static IEnumerable<ActionInfo> InLibrary =>
-        ActionCatalogue.InfosWithAliases.Where(info => info.Noun != SchedulerActions.Noun);
+    // A test starts its framework itself, and stops it through RunningFramework. The library sends
+    // "heal" by its older name, which a released mock knows too.
+    private static IEnumerable<ActionInfo> InLibrary => ActionCatalogue.InfosWithAliases
+        .Where(info => info.Noun != SchedulerActions.Noun && info.Name != HealAllAction.Name);
 
     [Fact]
     public async Task Every_action_of_the_catalogue_has_a_method()
