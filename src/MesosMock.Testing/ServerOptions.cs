@@ -1,5 +1,6 @@
 using System.Net;
 using MesosMock.Configuration;
+using MesosMock.Configuration.Keys;
 using MesosMock.Configuration.Tables;
 using MesosMock.Server.Security;
 
@@ -14,7 +15,9 @@ internal static class ServerOptions
     /// <exception cref="ArgumentException">An option or the file is invalid.</exception>
     public static MasterServerOptions Of(MockClusterOptions options)
     {
-        var server = options.ConfigFile is { } path ? Load(path) : CreateDefault();
+        var server = options.ConfigFile is { } path
+            ? Load(path, options.LikeMesos)
+            : CreateDefault(options.LikeMesos);
         return server with
         {
             Speed = options.Speed == Defaults.Speed ? server.Speed : options.Speed,
@@ -35,24 +38,41 @@ internal static class ServerOptions
     public static MasterServerOptions WithOpenControl(MasterServerOptions server) =>
         server with { IsControlEnabled = true, IsControlReadOnly = false, ControlToken = null };
 
-    private static MasterServerOptions CreateDefault() => new()
+    private static MasterServerOptions CreateDefault(bool isLikeMesos)
     {
-        Address = IPAddress.Loopback,
-        Port = 0,
-        Cluster = new() { Seed = Defaults.Seed },
-    };
+        var cluster = new ClusterOptions { Seed = Defaults.Seed };
+        return new()
+        {
+            Address = IPAddress.Loopback,
+            Port = 0,
+            Cluster = isLikeMesos ? cluster.AsRealistic().StartingTasksQuickly() : cluster,
+        };
+    }
 
-    private static MasterServerOptions Load(string path)
+    private static MasterServerOptions Load(string path, bool isLikeMesos)
     {
         var seed = new FlagValue("seed", nameof(Defaults.Seed), $"{Defaults.Seed}", IsNumber: true);
-        var loaded = ConfigurationLoader.Load(
-            TestRun.PathOf(path), [seed with { IsFallback = true }]);
+        List<FlagValue> flags = [seed with { IsFallback = true }];
+        if (isLikeMesos)
+        {
+            var option = nameof(Defaults.LikeMesos);
+            flags.Add(new(SettingsReader.LikeMesosKey, option, "true", IsNumber: false));
+        }
+
+        var loaded = ConfigurationLoader.Load(TestRun.PathOf(path), flags);
         if (loaded.Settings is not { } settings)
         {
             throw new ArgumentException(string.Join(Environment.NewLine, loaded.Problems));
         }
 
-        return WithOpenControl(ScenarioReader.Confine(settings.Server));
+        var cluster = settings.Cluster;
+        if (isLikeMesos)
+        {
+            // The last rule keeps all tasks running. ClusterOf adds it after those of Configure.
+            cluster = cluster with { TaskRules = [.. cluster.TaskRules.SkipLast(1)] };
+        }
+
+        return WithOpenControl(ScenarioReader.Confine(settings.Server with { Cluster = cluster }));
     }
 
     private static AuthenticationOptions AuthenticationOf(MockClusterOptions options)
@@ -107,12 +127,11 @@ internal static class ServerOptions
             cluster = cluster with { Agents = [agents] };
         }
 
-        if (options.LikeMesos || options.Realistic)
+        if (options.Realistic)
         {
             cluster = cluster.AsRealistic();
         }
 
-        cluster = options.LikeMesos ? cluster.StartingTasksQuickly() : cluster;
         cluster = options.Configure?.Invoke(cluster) ?? cluster;
         foreach (var group in cluster.Agents)
         {

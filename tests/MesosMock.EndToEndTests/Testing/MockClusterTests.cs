@@ -39,6 +39,24 @@ public sealed class MockClusterTests
     }
 
     [Fact]
+    public void Like_Mesos_keeps_the_keys_of_a_file()
+    {
+        const string Keys = """
+            emulation.task_state.delay_task_starting = "9s"
+            agents = [{ count = 1, hostname = "own" }]
+            """;
+        using var plain = new TemporaryFile(Keys);
+        using var withKey = new TemporaryFile($"like_mesos = true\n{Keys}");
+
+        var byOption = ServerOptions.Of(new() { ConfigFile = plain.Path, LikeMesos = true });
+        var byKey = ServerOptions.Of(new() { ConfigFile = withKey.Path });
+
+        Assert.Equal(byKey.Cluster.TaskState, byOption.Cluster.TaskState);
+        Assert.Equal("own", byOption.Cluster.Agents[0].Hostname);
+        Assert.Single(byOption.Cluster.TaskRules);
+    }
+
+    [Fact]
     public async Task Clusters_at_the_same_time_do_not_meet()
     {
         await using var one = await MockCluster.StartAsync(Patient with { Seed = 7, Agents = 3 });
