@@ -20,9 +20,9 @@ internal sealed class Observers
     {
         _simulator = simulator;
         RealTime = new RealTime(simulator);
-        Scheduler = new SchedulerWatch(simulator);
 
         var judges = new Judges(simulator);
+        Scheduler = new SchedulerWatch(simulator, judges);
         Stories = new StoryRecorder(simulator, judges);
         _related = new RelatedActions(simulator, Stories.Drafts);
         WaitJudge = new WaitJudge(simulator, judges);

@@ -70,6 +70,14 @@ internal sealed class WaitHandler(EndpointServices services)
                 context.RequestAborted, services.Stopping);
             Task over = wait.Met.WaitAsync(asked.Timeout, services.Streams.Time, stop.Token);
             var exitCode = asked.FailsOnExit ? await WaitForExitAsync(over) : null;
+
+            // A batch job exits with 0 when it is done, and a test then looks at what it did.
+            var needsNoMoreCalls = asked.IsNever || wait.Met.IsCompleted;
+            if (exitCode == 0 && needsNoMoreCalls && !await RunsServicesAsync())
+            {
+                exitCode = null;
+            }
+
             if (exitCode is null)
             {
                 await over.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -113,6 +121,9 @@ internal sealed class WaitHandler(EndpointServices services)
         return scheduler.ExitCode;
     }
 
+    private ValueTask<bool> RunsServicesAsync() => services.Loop.ReadAsync(
+        static cluster => cluster.Simulator.Observers.Scheduler.RunsServices());
+
     private async Task<ControlAnswer> AnswerAsync(
         HttpContext context, PendingWait wait, WaitRequest asked, int? exitCode)
     {
@@ -124,9 +135,7 @@ internal sealed class WaitHandler(EndpointServices services)
             hasHeld ? [] : wait.Expression.FindUnmet(),
             wait.After);
 
-        // A batch job exits with 0 when it is done, and a test then looks at what it did.
-        var isDone = exitCode == 0 && hasHeld;
-        if (exitCode is not null && !isDone)
+        if (exitCode is not null)
         {
             var exit = $"the framework exited with code {exitCode}";
             return await FailAsync(context, wait, exit, failed with { Time = $"because {exit}" });

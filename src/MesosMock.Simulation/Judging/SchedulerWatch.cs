@@ -2,7 +2,7 @@ namespace MesosMock.Simulation.Judging;
 
 /// <summary>What the observers know of the framework's process. The host tells it before each
 /// turn. Like real time, it is no part of a run.</summary>
-internal sealed class SchedulerWatch(Simulator simulator)
+internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
 {
     /// <summary>Null unless the mock runs the framework.</summary>
     public SchedulerView? View { get; private set; }
@@ -17,6 +17,22 @@ internal sealed class SchedulerWatch(Simulator simulator)
         Name ??= simulator.FrameworkTable.Known.FirstOrDefault(known => known.CanAnswer)?.Info.Name;
     }
 
+    /// <summary>Whether the framework has tasks that keep running, or had them when it was steady.
+    /// </summary>
+    public bool RunsServices()
+    {
+        if (judges.All.Any(judge => judge.Framework.Info.Name == Name && HasReplicas(judge)))
+        {
+            return true;
+        }
+
+        // A framework has no judge before the first action or wait for steady.
+        return simulator.FrameworkTable.Known
+            .Where(framework => framework.Info.Name == Name)
+            .SelectMany(framework => framework.Tasks)
+            .Any(task => Steadiness.IsLive(task) && task.IsService(simulator));
+    }
+
     public HostFacts FactsFor(Judge judge)
     {
         if (View is not { } view || judge.Framework.Info.Name != Name)
@@ -25,8 +41,7 @@ internal sealed class SchedulerWatch(Simulator simulator)
         }
 
         // A batch job exits with 0 when it is done. The judge finds out whether it was.
-        var runsServices = judge.Steady is { Replicas: > 0 };
-        var mayBeDone = view.ExitCode == 0 && !runsServices;
+        var mayBeDone = view.ExitCode == 0 && !HasReplicas(judge);
         return new HostFacts
         {
             HasProcess = true,
@@ -34,4 +49,6 @@ internal sealed class SchedulerWatch(Simulator simulator)
             ExitCode = mayBeDone ? null : view.ExitCode,
         };
     }
+
+    private static bool HasReplicas(Judge judge) => judge.Steady is { Replicas: > 0 };
 }

@@ -45,10 +45,48 @@ public sealed class HostedFrameworkTests
             "wait", """{"expr":"call(KILL)","timeout":"1d","fail_on_exit":true}""");
         var (met, _) = await mock.Control.PostAsync(
             "wait", """{"expr":"not call(KILL)","fail_on_exit":true}""");
+        var (never, _) = await mock.Control.PostAsync(
+            "wait", """{"expr":"call(KILL)","never":true,"timeout":0,"fail_on_exit":true}""");
+        var (held, _) = await mock.Control.PostAsync(
+            "wait", """{"expr":"not call(KILL)","never":true,"fail_on_exit":true}""");
         var (plain, _) = await mock.Control.PostAsync("wait", """{"expr":"not call(KILL)"}""");
 
         Assert.Equal($"the framework exited with code {code}", unmet.Text("error"));
-        Assert.Equal((statusIfMet, 200), (met, plain));
+        Assert.Equal((statusIfMet, statusIfMet, 408, 200), (met, never, held, plain));
+    }
+
+    [LinuxTheory(Linux.Processes)]
+    [InlineData("10m", true, 200)]
+    [InlineData("2h", true, 408)]
+    [InlineData("2h", false, 408)]
+    public async Task Only_a_batch_job_may_exit_with_0(string runTime, bool isRemoved, int expected)
+    {
+        const string Script = """
+            "$0" demo-framework "$1" &
+            while [ -s "$2" ]; do sleep 0.1; done
+            kill -KILL $!
+            wait
+            """;
+        using var config =
+            new TemporaryFile($"[[task_rule]]\nmatch = 'task(*)'\nrun_for = '{runTime}'");
+        using var keepAlive = new TemporaryFile("yes");
+        await using var mock = await MockProcess.StartAsync(
+            "--like-mesos", "--config", config.Path,
+            "--", "sh", "-c", Script, MockProgram.Path, "{url}", keepAlive.Path);
+        var (running, _) = await mock.Control.PostAsync(
+            "wait", """{"expr":"count(task(state=RUNNING)) > 0","timeout":"2m"}""");
+
+        if (isRemoved)
+        {
+            await mock.Control.DoAsync("frameworks remove all");
+        }
+
+        await File.WriteAllTextAsync(keepAlive.Path, "");
+        await UntilLoggedAsync(mock, "scheduler exited with code 0");
+        var (status, _) = await mock.Control.PostAsync(
+            "wait", """{"expr":"count(agent(*)) > 0","fail_on_exit":true}""");
+
+        Assert.Equal((200, expected), (running, status));
     }
 
     [LinuxFact(Linux.Processes)]
