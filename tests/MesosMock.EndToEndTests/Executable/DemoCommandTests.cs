@@ -8,10 +8,10 @@ public sealed class DemoCommandTests
     [LinuxFact(Linux.Processes)]
     public async Task What_is_broken_runs_again()
     {
-        await using var mock = await MockProcess.StartAsync("demo", "--speed", "20");
+        // At a higher speed, a short stall makes the demo give a task up before the test fails it.
+        await using var mock = await MockProcess.StartAsync("demo");
         await mock.Control.WaitAsync(ServicesRun);
 
-        // The number in the id is not certain: after a stall of a second, the demo launches anew.
         await mock.Control.DoAsync("tasks force task:web-1 FAILED");
         await mock.Control.WaitAsync("count(task(state=RUNNING,name=web-1)) == 1");
         await mock.Control.DoAsync("agents partition agent:S1 --return-after 60s");
