@@ -471,7 +471,7 @@ public sealed class MockCluster : IAsyncDisposable
     /// <param name="action">A line of the action language, such as <c>master failover</c>.</param>
     /// <param name="within">Timeout of the recovery; null for a minute, as for the start.</param>
     /// <param name="cancellationToken">Cancels the waits.</param>
-    /// <exception cref="ExpectationException">The framework has not recovered.</exception>
+    /// <exception cref="ExpectationException">It has not recovered, or nothing was hit.</exception>
     /// <exception cref="ControlException">The action is invalid, or not possible now.</exception>
     public async Task ExpectRecoveryAsync(
         string action, TimeSpan? within = null, CancellationToken cancellationToken = default)
@@ -481,6 +481,10 @@ public sealed class MockCluster : IAsyncDisposable
         await ActAsync(action, cancellationToken).ConfigureAwait(false);
         await ExpectSteadyAsync(within ?? minute, cancellationToken).ConfigureAwait(false);
         await ExpectNoFindingsAsync("error", cancellationToken).ConfigureAwait(false);
+        if (await Control.FindMissAsync(cancellationToken).ConfigureAwait(false) is { } report)
+        {
+            throw new ExpectationException(report, journal: []);
+        }
     }
 
     /// <summary>Creates the one runner of scenarios that a mock can have.</summary>

@@ -315,6 +315,20 @@ public sealed class ControlClient : IDisposable
         return ControlJson.Read<WaitReport>(response.Text);
     }
 
+    /// <returns>The mock's report if the last action has hit nothing; else null.</returns>
+    internal async Task<string?> FindMissAsync(CancellationToken cancellationToken)
+    {
+        var body = new JsonObject { ["expr"] = "count(agent(*)) >= 0", ["fail_on_miss"] = true };
+        var response = await SendAsync("wait", body, cancellationToken).ConfigureAwait(false);
+        if (response.Status == (int)HttpStatusCode.RequestTimeout)
+        {
+            return JsonNode.Parse(response.Text)?["report"]?.GetValue<string>();
+        }
+
+        ThrowIfRefused(response);
+        return null;
+    }
+
     /// <summary>The machine-readable description of the control API.</summary>
     /// <param name="cancellationToken">Cancels the request.</param>
     /// <returns>An OpenAPI document.</returns>

@@ -11,6 +11,7 @@ internal sealed class WaitHandler(EndpointServices services)
 
     private const string Never = "never";
     private const string FailOnExit = "fail_on_exit";
+    private const string FailOnMiss = "fail_on_miss";
 
     // A journal may keep millions, and reading them holds up the cluster.
     private const int ReportedEntriesMax = 100_000;
@@ -25,7 +26,7 @@ internal sealed class WaitHandler(EndpointServices services)
     public async Task<ControlAnswer?> WaitAsync(HttpContext context)
     {
         var (request, unreadable) = await ControlBody.ReadAsync(
-            context, services.Bodies, "expr", "timeout", "after", Never, FailOnExit);
+            context, services.Bodies, "expr", "timeout", "after", Never, FailOnExit, FailOnMiss);
         if (unreadable is not null)
         {
             return unreadable;
@@ -55,7 +56,8 @@ internal sealed class WaitHandler(EndpointServices services)
             request.GetProperty("expr").ToString(),
             timeout,
             IsNever: request.Find(Never)?.ValueKind == JsonValueKind.True,
-            FailsOnExit: request.Find(FailOnExit)?.ValueKind == JsonValueKind.True);
+            FailsOnExit: request.Find(FailOnExit)?.ValueKind == JsonValueKind.True,
+            FailsOnMiss: request.Find(FailOnMiss)?.ValueKind == JsonValueKind.True);
         return await AnswerWhenOverAsync(context, wait, asked);
     }
 
@@ -124,6 +126,13 @@ internal sealed class WaitHandler(EndpointServices services)
     private ValueTask<bool> RunsServicesAsync() => services.Loop.ReadAsync(
         static cluster => cluster.Simulator.Observers.Scheduler.RunsServices());
 
+    private ValueTask<bool> HasLastActionMissedAsync()
+    {
+        var before = services.Journal.LastAction - 1;
+        return services.Loop.ReadAsync(
+            cluster => cluster.Simulator.Observers.Stories.HasOnlyMissed(before));
+    }
+
     private async Task<ControlAnswer> AnswerAsync(
         HttpContext context, PendingWait wait, WaitRequest asked, int? exitCode)
     {
@@ -139,6 +148,15 @@ internal sealed class WaitHandler(EndpointServices services)
         {
             var exit = $"the framework exited with code {exitCode}";
             return await FailAsync(context, wait, exit, failed with { Time = $"because {exit}" });
+        }
+
+        if (asked.FailsOnMiss && await HasLastActionMissedAsync())
+        {
+            const string Miss = "the action has hit nothing";
+            var advice = new Unmet(
+                "no task or message was affected; agent(framework=*) selects agents with tasks");
+            var missed = failed with { Time = $"because {Miss}", Unmet = [advice] };
+            return await FailAsync(context, wait, Miss, missed);
         }
 
         if (asked.IsNever && hasHeld)
@@ -241,7 +259,7 @@ internal sealed class WaitHandler(EndpointServices services)
             return $"\"after\" must be the number of an entry of the journal, or \"{LastAction}\"";
         }
 
-        var notBoolean = Array.Find([Never, FailOnExit], name =>
+        var notBoolean = Array.Find([Never, FailOnExit, FailOnMiss], name =>
             request.Find(name) is { ValueKind: not (JsonValueKind.True or JsonValueKind.False) });
         return notBoolean is null ? null : $"\"{notBoolean}\" must be true or false";
     }
@@ -271,5 +289,5 @@ internal sealed class WaitHandler(EndpointServices services)
     }
 
     private sealed record WaitRequest(
-        string Expression, TimeSpan Timeout, bool IsNever, bool FailsOnExit);
+        string Expression, TimeSpan Timeout, bool IsNever, bool FailsOnExit, bool FailsOnMiss);
 }

@@ -55,6 +55,23 @@ public sealed class HostedFrameworkTests
         Assert.Equal((statusIfMet, statusIfMet, 408, 200), (met, never, held, plain));
     }
 
+    [LinuxFact(Linux.Processes)]
+    public async Task A_test_can_demand_that_its_action_has_hit_something()
+    {
+        await using var mock = await MockProcess.StartAsync(
+            "--like-mesos", "--agents", "1", "--", MockProgram.Path, "demo-framework", "{url}");
+        var url = new Uri($"http://127.0.0.1:{mock.Port}");
+        using var control = new MesosMock.Testing.ControlClient(url);
+        await mock.Control.WaitAsync("count(task(state=RUNNING)) > 0");
+
+        await mock.Control.DoAsync("fault add kill.lost");
+        var missed = await control.FindMissAsync(CancellationToken.None);
+        await mock.Control.DoAsync("agents kill agent(framework=*) --mode one");
+
+        Assert.Contains("because the action has hit nothing", missed);
+        Assert.Null(await control.FindMissAsync(CancellationToken.None));
+    }
+
     [LinuxTheory(Linux.Processes)]
     [InlineData("10m", true, 200)]
     [InlineData("2h", true, 408)]

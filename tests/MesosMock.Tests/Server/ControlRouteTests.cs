@@ -38,7 +38,9 @@ public sealed class ControlRouteTests
         Assert.All(CtlQuery.All, question =>
         {
             var isWait = question.Name == CtlQuery.Wait;
-            string[] words = isWait ? ["expr"] : [];
+
+            // The expression is no option, and the other three are for the test libraries alone.
+            string[] words = isWait ? ["expr", "never", "fail_on_exit", "fail_on_miss"] : [];
             var route = $"{(isWait ? "POST" : "GET")} /{question.Name}";
             Assert.Equal(
                 operations[route].Order(StringComparer.Ordinal),
