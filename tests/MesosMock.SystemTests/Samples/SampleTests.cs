@@ -24,9 +24,9 @@ public sealed class SampleTests
     /// <summary>What follows each action of the page, in its order.</summary>
     private static readonly string[] Recoveries =
     [
-        "event(UPDATE, task=web-1.2, state=TASK_RUNNING)",
-        "event(UPDATE, task=web-0.2, state=TASK_RUNNING)",
-        "event(UPDATE, task=web-0.1, state=TASK_KILLED)",
+        "event(UPDATE, task=web-*.2, state=TASK_RUNNING)",
+        "event(UPDATE, task=web-*.1, state=TASK_KILLED)",
+        "event(UPDATE, task=web-1.*, state=TASK_RUNNING)",
         "event(SUBSCRIBED) and call(RECONCILE)",
         "event(SUBSCRIBED) and call(RECONCILE)",
     ];
