@@ -99,7 +99,10 @@ public sealed class HostedFrameworkTests
         }
 
         await File.WriteAllTextAsync(keepAlive.Path, "");
-        await UntilLoggedAsync(mock, "scheduler exited with code 0");
+
+        // The log tells of the exit a moment before a wait sees it, so this waits for the latter.
+        await mock.Control.PostAsync(
+            "wait", """{"expr":"count(agent(*)) == 0","timeout":"2m","fail_on_exit":true}""");
         var (status, _) = await mock.Control.PostAsync(
             "wait", """{"expr":"count(agent(*)) > 0","fail_on_exit":true}""");
 
