@@ -70,7 +70,8 @@ internal sealed class WaitHandler(EndpointServices services)
             await services.Loop.ReadAsync(static _ => true);
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(
                 context.RequestAborted, services.Stopping);
-            Task over = wait.Met.WaitAsync(asked.Timeout, services.Streams.Time, stop.Token);
+            Task decided = asked.IsNever ? wait.Met : Task.WhenAny(wait.Met, wait.Failed);
+            var over = decided.WaitAsync(asked.Timeout, services.Streams.Time, stop.Token);
             var exitCode = asked.FailsOnExit ? await WaitForExitAsync(over) : null;
 
             // A batch job exits with 0 when it is done, and a test then looks at what it did.
@@ -169,6 +170,12 @@ internal sealed class WaitHandler(EndpointServices services)
         if (hasHeld || hasNeverHeld)
         {
             return ControlAnswer.Create(json => json.WriteNumber("seq"u8, sequence));
+        }
+
+        if (wait.Failed.IsCompleted)
+        {
+            const string Final = "the framework can no longer recover";
+            return await FailAsync(context, wait, Final, failed with { Time = $"because {Final}" });
         }
 
         return await FailAsync(context, wait, "it did not hold in time", failed);

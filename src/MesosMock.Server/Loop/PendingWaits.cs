@@ -78,6 +78,10 @@ internal sealed class PendingWaits(JournalStore journal)
                 {
                     wait.Complete(journal.Last);
                 }
+                else if (wait.Expression.HasFailed)
+                {
+                    wait.Fail();
+                }
             }
         }
     }
@@ -98,6 +102,9 @@ internal sealed class PendingWaits(JournalStore journal)
 internal sealed class PendingWait(WaitExpression expression, long after)
 {
     private readonly TaskCompletionSource<long> _met =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    private readonly TaskCompletionSource _failed =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public WaitExpression Expression => expression;
@@ -162,5 +169,10 @@ internal sealed class PendingWait(WaitExpression expression, long after)
     /// <summary>Completes with the number of the newest entry at that moment.</summary>
     public Task<long> Met => _met.Task;
 
+    /// <summary>Completes when the expression can no longer become true.</summary>
+    public Task Failed => _failed.Task;
+
     public void Complete(long sequence) => _met.TrySetResult(sequence);
+
+    public void Fail() => _failed.TrySetResult();
 }

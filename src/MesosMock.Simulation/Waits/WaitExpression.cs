@@ -36,6 +36,9 @@ public sealed class WaitExpression
     /// </summary>
     internal Doubt? Doubt => _root.Doubt;
 
+    /// <summary>Whether the expression is only <c>steady</c>, and can no longer hold.</summary>
+    internal bool HasFailed => _root is SteadyCondition { HasFailed: true };
+
     /// <summary>Parses an expression.</summary>
     /// <param name="text">The text.</param>
     /// <param name="expression">The expression; null on an error.</param>

@@ -44,6 +44,11 @@ internal sealed class WaitJudge(Simulator simulator, Judges judges) : IJudgesLis
             return new(Verdict.Open, new Problem(ProblemKind.NotSubscribed, "the framework"));
         }
 
+        if (_isPinned && awaited.Problem is { } failure && IsBeyondRepair(failure))
+        {
+            return new(Verdict.Fail, failure);
+        }
+
         var relevant = isDisturbed ? judges.All.Prepend(awaited) : [awaited];
         var unsteady = relevant.FirstOrDefault(judge => judge.Problem is not null);
         if (unsteady is not null)
@@ -107,6 +112,11 @@ internal sealed class WaitJudge(Simulator simulator, Judges judges) : IJudgesLis
             _isPinned = true;
         }
     }
+
+    /// <summary>A process can be started again, and the next test's framework follows one that
+    /// has left.</summary>
+    private static bool IsBeyondRepair(Problem problem) =>
+        problem is { IsFinal: true, Kind: not (ProblemKind.ProcessEnded or ProblemKind.Left) };
 
     /// <summary>Why the framework's baseline is not known yet; null if it is.</summary>
     private static Problem? FindUnlearned(Judge judge, WorkComparison baseline)

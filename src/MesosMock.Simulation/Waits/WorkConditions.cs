@@ -82,9 +82,13 @@ internal sealed class SteadyCondition : StateCondition
     public const string Word = "steady";
 
     private TimeSpan? _began;
+    private TimeSpan? _failedAt;
     private Doubt? _doubt;
 
     public override Doubt? Doubt => _doubt;
+
+    /// <summary>Whether the framework can no longer become steady. Not set in a scenario.</summary>
+    public bool HasFailed { get; private set; }
 
     public override Truth Evaluate(in WaitFacts facts)
     {
@@ -101,9 +105,11 @@ internal sealed class SteadyCondition : StateCondition
             return Truth.Unknown;
         }
 
-        _began ??= simulator.Observers.RealTime.Now;
+        var now = simulator.Observers.RealTime.Now;
+        _began ??= now;
         var judgement = simulator.Observers.WaitJudge.Decide(_began.Value);
         _doubt = judgement.Doubt;
+        TrackFailure(judgement.Verdict, now);
         if (judgement.Problem is { } problem)
         {
             var excuse = _doubt is null ? "" : $"; unclear: {_doubt.Text}";
@@ -112,7 +118,7 @@ internal sealed class SteadyCondition : StateCondition
         }
 
         // The client may just have done something to the framework that has not shown yet.
-        var isEarly = simulator.Observers.RealTime.Now - _began < Steadiness.CalmTime;
+        var isEarly = now - _began < Steadiness.CalmTime;
         if (isEarly)
         {
             WhyNot = $"steady needs a wait of {SpanText.Rough(Steadiness.CalmTime)}";
@@ -121,6 +127,21 @@ internal sealed class SteadyCondition : StateCondition
 
         WhyNot = null;
         return Truth.True;
+    }
+
+    private void TrackFailure(Verdict verdict, TimeSpan now)
+    {
+        if (verdict == Verdict.Fail)
+        {
+            _failedAt ??= now;
+        }
+        else
+        {
+            _failedAt = null;
+        }
+
+        // The delay lets the story and the linter see the consequences, for the report.
+        HasFailed = now - _failedAt >= Steadiness.CalmTime;
     }
 }
 

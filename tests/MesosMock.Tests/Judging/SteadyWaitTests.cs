@@ -42,6 +42,28 @@ public sealed class SteadyWaitTests
         Assert.Contains(unmet, Wait(run, 60));
     }
 
+    [Theory]
+    [InlineData(Bug.DropsIdAtSilence, "frameworks silence all", true)]
+    [InlineData(Bug.KillsTasksWhenSubscribed, "frameworks disconnect all", true)]
+    [InlineData(Bug.IgnoresFailed, "tasks force task({task}) FAILED", false)]
+    [InlineData(Bug.None, "frameworks remove all", false)]
+    [InlineData(Bug.None, "master failover", false)]
+    public void It_fails_early_only_if_the_framework_can_no_longer_recover(
+        Bug bug, string line, bool failsEarly)
+    {
+        var run = new HandRun(bug);
+        Assert.Equal("", Wait(run, 6));
+        Assert.True(WaitExpression.TryParse("steady", out var steady, out _));
+
+        run.Act(line, 0);
+        for (var i = 0; !steady!.IsMet(run.Cluster) && !steady.HasFailed && i < 200; i++)
+        {
+            run.Wait(1);
+        }
+
+        Assert.Equal(failsEarly, steady.HasFailed);
+    }
+
     [Fact]
     public void It_learns_the_whole_level_of_a_framework_that_is_starting()
     {
