@@ -13,6 +13,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
 
     private static readonly TimeSpan ObservingTime = TimeSpan.FromSeconds(40);
     private static readonly TimeSpan LivenessTime = TimeSpan.FromSeconds(7);
+    private static readonly TimeSpan OverdueTime = TimeSpan.FromSeconds(15);
 
     // Where the status cannot be redrawn, it is printed after so long a silence.
     private static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(30);
@@ -198,6 +199,12 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
             return 0;
         }
 
+        return Math.Max(SecondsLeftMin, UsualTimeLeft(check).TotalSeconds);
+    }
+
+    /// <summary>What a framework that passes still needs; negative if that time is over.</summary>
+    private TimeSpan UsualTimeLeft(Check check)
+    {
         var left = Durations.Max(check.Estimate, _jobTime);
         if (_plan.Profile == Profile.Full && _jobTime == TimeSpan.Zero)
         {
@@ -211,15 +218,27 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
             left -= _time.GetElapsedTime(_running[index].Start);
         }
 
-        return Math.Max(SecondsLeftMin, left.TotalSeconds);
+        return left;
+    }
+
+    /// <summary>A failing check waits out its limits, and may then run again.</summary>
+    private string DescribeTimeLeft()
+    {
+        var isOverdue = _running.Exists(run => UsualTimeLeft(run.Check) < -OverdueTime);
+        var estimate = Estimate(_jobs);
+        if (isOverdue && estimate < Limits.Usual.Timeout)
+        {
+            return "waiting for the framework";
+        }
+
+        return $"about {Text(estimate)} left";
     }
 
     private string DescribeRunning()
     {
         var total = _plan.Checks.Count;
         var done = total - _plan.Checks.Count(_pending.Contains);
-        var progress = Status?.Invoke()
-            ?? $"{done} of {total} done, about {Text(Estimate(_jobs))} left";
+        var progress = Status?.Invoke() ?? $"{done} of {total} done, {DescribeTimeLeft()}";
         var ids = string.Join(", ", _running.Select(other => other.Check.Id));
         var line = $"{progress}; running: {ids}";
         var rest = $"… ({_running.Count})";

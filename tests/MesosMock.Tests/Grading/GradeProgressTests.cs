@@ -45,6 +45,18 @@ public sealed class GradeProgressTests : IDisposable
         Assert.Contains("the checks that apply to it will take about 6 min", $"{_output}");
     }
 
+    [Fact]
+    public void No_time_is_promised_while_a_check_is_overdue()
+    {
+        var plan = SimulatedGrade.Only("task-failed");
+        using var progress = new GradeProgress(plan, _output, isTerminal: false, _time);
+
+        progress.OnBegin(plan.Checks[0]);
+        _time.Advance(TimeSpan.FromSeconds(70));
+
+        Assert.EndsWith("done, waiting for the framework; running: task-failed\n", $"{_output}");
+    }
+
     [Theory]
     [InlineData(true, 1)]
     [InlineData(false, 31)]
