@@ -12,13 +12,18 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
         var pairs = action.Pairs.Select(pair => $"{pair.Key}={pair.Value}");
         var given = Info.Parameters
             .Where(parameter => action.Arguments.Given.Contains(parameter.Name))
-            .Where(parameter =>
-                parameter.Type is not (ParameterType.State or ParameterType.Json))
+            .Where(IsListed)
             .ToLookup(parameter => parameter.IsPositional, Describe);
         string[] words = [DescribeDeed(), .. given[true], .. pairs];
         string[] parts = [string.Join(' ', words), .. given[false]];
         return StorySteps.Clip(string.Join(", ", parts));
     }
+
+    /// <summary>The deed names a state, JSON is too long, and the console adds --if-last by itself.
+    /// </summary>
+    private static bool IsListed(ActionParameter parameter) =>
+        parameter.Type is not (ParameterType.State or ParameterType.Json)
+        && parameter.Name != UndoAction.IfLast;
 
     private string DescribeDeed()
     {

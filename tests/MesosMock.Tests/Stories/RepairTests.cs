@@ -31,6 +31,17 @@ public sealed class RepairTests
             Play(Bug.KeepsReplacedTasks, lines).ExportFailed(), Bug.KeepsReplacedTasks);
 
     [Fact]
+    public void The_undo_of_the_console_is_told_without_its_option()
+    {
+        var run = Play(Bug.None, $"{Cut}@20");
+        var undo = $"undo {run.Stories[0].Sequence}";
+
+        var story = run.Act($"{undo} --if-last", 20);
+
+        Assert.Contains(story.Steps, step => step.Text == undo);
+    }
+
+    [Fact]
     public void The_limit_begins_anew()
     {
         var lines = "agents deactivate agent(S2)@20;tasks force task({task}) FAILED@100";
