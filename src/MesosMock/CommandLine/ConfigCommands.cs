@@ -172,10 +172,27 @@ internal static class ConfigCommands
                 return ExitCodes.Usage;
             }
 
-            context.Output.Write(ConfigurationExplanation.Write(loaded.Rows));
+            context.Output.Write(ConfigurationExplanation.Write(MarkImplied(loaded.Rows)));
             return ExitCodes.Good;
         });
         return command;
+    }
+
+    /// <summary>Settings such as like_mesos change keys that the user has not given.</summary>
+    private static List<ConfigurationRow> MarkImplied(IReadOnlyList<ConfigurationRow> rows)
+    {
+        var defaultRows = ConfigurationLoader.Load(path: null, flags: []).Rows;
+        var defaults = defaultRows.ToDictionary(row => row.Path, row => row.Value);
+        var marked = new List<ConfigurationRow>();
+        foreach (var row in rows)
+        {
+            var isImplied = row.Source == ConfigurationRow.DefaultSource
+                && defaults.TryGetValue(row.Path, out var usual)
+                && usual != row.Value;
+            marked.Add(isImplied ? row with { Source = "implied by another setting" } : row);
+        }
+
+        return marked;
     }
 
     private static Command CreateDecode(CommandContext context)

@@ -72,6 +72,16 @@ public sealed class ConfigCommandTests
     }
 
     [Fact]
+    public async Task Explain_does_not_call_a_value_of_like_mesos_a_default()
+    {
+        var plain = await CommandLineHarness.InvokeAsync(["config", "explain"]);
+        var likeMesos = await CommandLineHarness.InvokeAsync(["config", "explain", "--like-mesos"]);
+
+        Assert.DoesNotContain("implied", plain.Output);
+        Assert.Matches("capacity = \"finite\" +# implied by another setting", likeMesos.Output);
+    }
+
+    [Fact]
     public async Task Decode_writes_typed_json()
     {
         var answer = await CommandLineHarness.InvokeAsync(["config", "decode"], "a = 1");
