@@ -45,7 +45,7 @@ internal static class ScenarioExport
 
     public static Form FormOf(StoryChoice story, ConsoleContext context)
     {
-        var help = $"{OneStory}: with what was in force; {WholeRun}: every action so far";
+        var help = $"{OneStory}: with the faults of that time; {WholeRun}: every action so far";
         FormField[] fields = [CreateFileField(), new("actions", help, OneStory)];
         return new Form($"keep as a test: {story.Title}", fields, texts =>
         {

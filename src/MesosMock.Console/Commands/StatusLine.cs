@@ -29,7 +29,7 @@ internal static class StatusLine
         if (WidthOf(parts) > room && parts.Exists(part => part.IsActive))
         {
             var count = app.Context.View?.ActiveChanges.Count;
-            var summary = $"{count} in force: {app.KeyOf(GlobalKeys.ActiveChanges)}";
+            var summary = $"{count} active: {app.KeyOf(GlobalKeys.ActiveChanges)}";
             parts.Add(new Part(Summary, ToneText.Of(Tone.Failed, summary)));
         }
 

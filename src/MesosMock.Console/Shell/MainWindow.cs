@@ -130,7 +130,7 @@ internal sealed class MainWindow : Runnable
             layout.Stories,
             $"What followed ─ {stories} all · {_app.KeyOf(GlobalKeys.Export)} keep as a test",
             _panels.WriteStories);
-        _active.Show(layout.ActiveChanges, $"In force ─ {active} ends", _panels.WriteActiveChanges);
+        _active.Show(layout.ActiveChanges, $"Active ─ {active} ends", _panels.WriteActiveChanges);
     }
 
     private bool WriteSize(TextLine line)

@@ -101,7 +101,7 @@ internal static class JudgementText
             DoubtKind.NoOffers => $"{subject} gets no offers",
             DoubtKind.NoLeader when doubt.EndLine is null => "the next master does not lead yet",
             DoubtKind.NoLeader => "no master is leading",
-            DoubtKind.FaultActive => $"{subject} is in force",
+            DoubtKind.FaultActive => $"{subject} is still on",
             DoubtKind.NotDetected => $"the master still waits for {subject}",
             DoubtKind.TooSlow =>
                 $"the computer was too slow, and {subject} were lost; run less beside the mock",

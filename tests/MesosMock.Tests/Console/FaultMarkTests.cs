@@ -25,7 +25,7 @@ public sealed class FaultMarkTests
     public void F_lists_the_faults_with_their_targets_and_heals_them()
     {
         using var console = new DrivenConsole().Press("F");
-        Assert.Contains("nothing is in force", console.Screen());
+        Assert.Contains("nothing is active", console.Screen());
 
         console.Press("3", "x", "b", "F");
         Assert.Matches("a  fault 1 agent.black-hole .*S0", console.Screen());
@@ -34,7 +34,7 @@ public sealed class FaultMarkTests
 
         Assert.Equal("fault heal 1", console.Answers[^1].Line);
         Assert.True(console.Answers[^1].Reply.IsSuccess);
-        Assert.Contains("nothing is in force", console.Press("F").Screen());
+        Assert.Contains("nothing is active", console.Press("F").Screen());
     }
 
     [Fact]

@@ -21,7 +21,7 @@ internal static class ActiveChangeMenu
             .ToArray();
         if (changes.Count + faults.Length == 0)
         {
-            context.Notify("nothing is in force: no agent is away, no fault or ratio is set");
+            context.Notify("nothing is active: no agent is away, no fault or ratio is set");
             return;
         }
 
@@ -46,7 +46,7 @@ internal static class ActiveChangeMenu
         var isCut = changes.Count > ends.Length;
         var more = isCut ? $"the first {ends.Length} of {changes.Count} · " : "";
         context.Open(new Menu(
-            "in force", $"{more}a letter ends it · Esc closes", [.. ends, .. disarmed])
+            "active", $"{more}a letter ends it · Esc closes", [.. ends, .. disarmed])
         {
             Unlisted = armed,
         });

@@ -25,7 +25,7 @@ internal static class GlobalKeys
     [
         new(Undo, "u", "undo", "undoes the last action, or heals its damage",
             context => context.Act(context.UndoLine)),
-        new(ActiveChanges, "F", "in force",
+        new(ActiveChanges, "F", "active",
             "lists outages, faults and ratios, with a key to end each",
             ActiveChangeMenu.Open),
         new(Stories, "W", "stories", "shows what followed each action",

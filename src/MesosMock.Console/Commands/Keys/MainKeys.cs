@@ -59,7 +59,7 @@ internal static class MainKeys
     public static readonly KeyGroup Mend = new("mend",
     [
         new("u", "undo", [GlobalKeys.Undo]),
-        new("F", "what is in force", [GlobalKeys.ActiveChanges]),
+        new("F", "what is active", [GlobalKeys.ActiveChanges]),
         new("!", "heal all", ["panic"]),
         new("A", "do as suggested", [GlobalKeys.Suggested]),
     ]);

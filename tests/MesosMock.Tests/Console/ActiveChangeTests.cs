@@ -1,7 +1,7 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>One list has all that is in force, and a key for each ends it.</summary>
-public sealed class InForceTests
+/// <summary>One list has all that is active, and a key for each ends it.</summary>
+public sealed class ActiveChangeTests
 {
     [Theory]
     [InlineData("agents kill agent(S0)", "✖ S0 dead")]
@@ -45,7 +45,7 @@ public sealed class InForceTests
     {
         var console = new PlayedConsole(50, 24).Press("c Right K y , R 5 Enter");
 
-        Assert.Matches("‖ paused .* 4 in force: F", console.Screen.Split('\n')[0]);
+        Assert.Matches("‖ paused .* 4 active: F", console.Screen.Split('\n')[0]);
     }
 
     [Fact]
