@@ -32,6 +32,19 @@ public sealed partial class PageTests
         Assert.Empty(wrong);
     }
 
+    [Fact]
+    public void Each_page_of_the_manual_begins_with_an_example_that_is_run()
+    {
+        const int FirstScreen = 20;
+        var manual = Pages.All.Where(page => page.StartsWith("docs/", StringComparison.Ordinal));
+
+        var examples = Pages.Blocks.Where(block => block.Line <= FirstScreen)
+            .Where(block => block is { IsCommand: true, Excuse: null } or { OtherTest: not null });
+
+        Assert.NotEmpty(manual);
+        Assert.Empty(manual.Except(examples.Select(block => block.Page)));
+    }
+
     /// <summary>Those tests run the blocks of the manual.</summary>
     [Fact]
     public void What_the_readme_repeats_of_the_manual_is_the_same()

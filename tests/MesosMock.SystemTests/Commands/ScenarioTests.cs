@@ -41,14 +41,18 @@ public sealed class ScenarioTests : IDisposable
             Condition = "if STATE_FILE and os.path.exists(STATE_FILE):",
         };
 
-        Assert.Equal(3, examples.Length);
+        Assert.Equal(4, examples.Length);
         await Task.WhenAll(
             RecipeRun.AssertFindsAsync(
                 SampleBug.ReplacesNoTask, run => run.RunScenarioAsync(examples[0])),
             RecipeRun.AssertFindsAsync(
                 SampleBug.KeepsCopies,
                 run => run.RunScenarioAsync(run.Shorten(examples[1], "60s\" },\n]", "7s\" },\n]"))),
-            RecipeRun.AssertFindsAsync(loadsNoState, run => run.RunScenarioAsync(examples[2])));
+            RecipeRun.AssertFindsAsync(
+                SampleBug.ReplacesNoTask,
+                run => run.RunScenarioAsync(
+                    run.Shorten(examples[2], "\"steady\" }", "\"steady\", within = \"10s\" }"))),
+            RecipeRun.AssertFindsAsync(loadsNoState, run => run.RunScenarioAsync(examples[3])));
     }
 
     [FactWith("python3", "sh", "setsid")]

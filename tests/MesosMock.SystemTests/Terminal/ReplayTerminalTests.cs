@@ -11,6 +11,9 @@ public sealed class ReplayTerminalTests
         "crashed = {\"TASK_FINISHED\": False, \"TASK_FAILED\": True}[state] and",
         "KeyError: 'TASK_DROPPED'");
 
+    private static readonly string CommandOfManual =
+        Pages.Blocks.Single(block => block.OtherTest == nameof(ReplayTerminalTests)).Text;
+
     private readonly List<(string Screen, string Caption)> _scenes = [];
 
     [FactWith("tmux", "python3")]
@@ -19,7 +22,7 @@ public sealed class ReplayTerminalTests
         await using var screen = await TmuxScreen.OpenAsync(width: 116, height: 32);
         var framework = await StartAsync(screen, CrashesAtDrop.BrokenSource);
 
-        await ShootAsync(screen, "▸● web", "mesosmock -- python3 framework.py");
+        await ShootAsync(screen, "▸● web", CommandOfManual);
         await screen.PressAsync("f", "d");
         await ShootAsync(screen, CrashesAtDrop.Symptom, "f d drops a task: the framework crashes");
         await screen.PressAsync(".");
@@ -86,7 +89,8 @@ public sealed class ReplayTerminalTests
         var framework = Path.Combine(screen.Folder, "framework.py");
         await File.WriteAllTextAsync(framework, source);
         await screen.EnterAsync($"cd {screen.Folder}");
-        await screen.StartMockAsync("--seed 7 --color true -- python3 framework.py");
+        await screen.StartMockAsync(
+            CommandOfManual.ReplaceOnce("mesosmock", "--seed 7 --color true"));
         await screen.WaitForAsync("3 running");
         return framework;
     }

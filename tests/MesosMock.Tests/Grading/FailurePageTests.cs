@@ -8,14 +8,21 @@ public sealed class FailurePageTests
     private const string Head = """
         # Failures
 
-        One failure can have four names, because there are four ways to cause it:
+        One failure can have four names, because there are four ways to cause it. Each of these
+        lines partitions agents of a running mock:
 
-        - An [action](CONTROL.md) causes it now: `mesosmock ctl agents partition agent:S0`.
-        - A [fault](FAULTS.md) causes it by a rule: `mesosmock ctl fault add update.duplicate`.
-        - A [ratio](CONFIGURATION.md#how-tasks-end) causes it at random:
-          `mesosmock ctl ratio set agent_partitioned=0.1`.
-        - A [check](GRADE.md) causes it, and judges your framework:
-          `mesosmock grade --only agent-returns -- ./scheduler '{url}'`.
+        <!-- shows: fault 1 added -->
+
+        ```sh
+        mesosmock ctl agents partition agent:S0
+        mesosmock ctl fault add agent.partition-return --every 5m
+        mesosmock ctl ratio set agent_partitioned=0.1
+        ```
+
+        The first is an [action](CONTROL.md), which happens now. The second adds a
+        [fault](FAULTS.md), which fires by a rule. The third sets a [ratio](CONTROL.md#ratios),
+        which hits at random. The fourth way is a [check](GRADE.md), which also judges your
+        framework: `mesosmock grade --only agent-returns -- ./scheduler '{url}'`.
 
         Their defaults can differ. The master notices `agents partition` after 1 s, and
         `agent.partition-return` after 75 s. This table is generated.
@@ -54,7 +61,7 @@ public sealed class FailurePageTests
         new("conn.slow", "frameworks throttle"),
         new("framework.removed", "frameworks expire", "id-removed"),
         new("The framework's process crashes", "scheduler restart", "scheduler-restart"),
-        new("An offer is rescinded", "offers rescind", "offer-held"),
+        new("An offer that the framework holds is rescinded", "offers rescind", "offer-held"),
         new("offer.timeout", "offers expire"),
         new("offer.drought", "frameworks no-offers", "offer-drought"),
         new("message.held", "messages hold"),

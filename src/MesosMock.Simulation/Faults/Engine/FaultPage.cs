@@ -11,8 +11,17 @@ public static partial class FaultPage
         """
         # Faults
 
-        This page is [generated from the code](WRITING_A_FAULT.md). Add a fault to a running mock
-        with `mesosmock ctl fault add ID KEY=VALUE…`, or write a rule into the configuration file:
+        A fault is a rule that fires until you heal it. These lines make a running mock send each
+        status update three times for a minute, and show how often each rule has fired:
+
+        <!-- shows: update.duplicate -->
+
+        ```sh
+        mesosmock ctl fault add update.duplicate copies=3 for 1m
+        mesosmock ctl faults
+        ```
+
+        A rule in [the configuration file](CONFIGURATION.md) is on from the start:
 
             [[fault]]
             fault = "update.duplicate"
@@ -52,6 +61,7 @@ public static partial class FaultPage
           simulated time unless stated. A share is `0.3` or `"30%"`. A list has commas, and `""`
           means all. Task states and message types are written like `gone-by-operator`.
           `mesosmock help ID` lists all allowed values.
+        - This page is [generated from the code](WRITING_A_FAULT.md).
 
         """;
 
