@@ -128,11 +128,29 @@ public sealed class OfferConstraintsFilterTests
 
     [Theory]
     [InlineData("(a|b){200}")]
+    [InlineData("(?:(?:){20000}){40000}")]
     [InlineData("((a{1,20}){1,20}){1,20}")]
     public void Large_patterns_are_refused(string pattern) => Assert.Matches(
         "^A role eng has an invalid 'AttributeConstraint': Regex '.*' is too complex: program size"
             + " of [0-9]+ is larger than maximum of 100 allowed$",
         Error([[Constraint("rack", new() { TextNotMatches = new(pattern) })]]));
+
+    [Fact]
+    public void A_deeply_nested_pattern_is_refused()
+    {
+        const int Depth = 100_000;
+        var pattern = string.Concat(Enumerable.Repeat("(?:", Depth)) + new string(')', Depth);
+
+        var error = Error([[Constraint("rack", new() { TextMatches = new(pattern) })]]);
+
+        Assert.Contains("is too complex", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_pattern_that_ends_in_a_comment_is_refused() => Assert.Contains(
+        "Failed to construct regex",
+        Error([[Constraint("rack", new() { TextMatches = new("(?x)a#b") })]]),
+        StringComparison.Ordinal);
 
     [Theory]
     [InlineData("node-[0-9]{1,4}\\.example\\.(com|net)")]

@@ -197,14 +197,19 @@ internal static class ConstraintRegex
     {
         try
         {
-            // The constructor throws for an invalid pattern. Compile would not do here: the group
+            // The constructor throws for an invalid pattern. Compile alone would not do: the group
             // that it adds could pair with the pattern's own parentheses.
             _ = new Regex(Translate(pattern), RegexOptions.NonBacktracking);
             var size = RegexProgramSize.Estimate(pattern);
-            return size > sizeMax
-                ? $"Regex '{pattern}' is too complex: program size of {size}"
-                    + $" is larger than maximum of {sizeMax} allowed"
-                : null;
+            if (size > sizeMax)
+            {
+                return $"Regex '{pattern}' is too complex: program size of {size}"
+                    + $" is larger than maximum of {sizeMax} allowed";
+            }
+
+            // A pattern may be valid only by itself: the comment in (?x)a#b swallows what follows.
+            _ = Compile(pattern);
+            return null;
         }
         catch (RegexParseException exception)
         {
@@ -266,6 +271,9 @@ internal static class RegexProgramSize
     private const int SizeMax = 1_000_000;
     private const int RepetitionsMax = 250_000;
 
+    // A deeper pattern counts as too large, because it could overflow the stack.
+    private const int DepthMax = 200;
+
     // One instruction opens a group, and one closes it.
     private const int InstructionsPerGroup = 2;
 
@@ -273,31 +281,37 @@ internal static class RegexProgramSize
     public static int Estimate(string pattern)
     {
         var position = 0;
-        return Frame + EstimateGroup(pattern, ref position);
+        return Frame + EstimateGroup(pattern, ref position, depth: 0);
     }
 
     // Walks up to the closing parenthesis or the end.
-    private static int EstimateGroup(string pattern, ref int position)
+    private static int EstimateGroup(string pattern, ref int position, int depth)
     {
+        if (depth > DepthMax)
+        {
+            position = pattern.Length;
+            return SizeMax;
+        }
+
         var size = 0;
         while (position < pattern.Length && pattern[position] != ')')
         {
-            size = Math.Min(size + EstimateRepeated(pattern, ref position), SizeMax);
+            size = Math.Min(size + EstimateRepeated(pattern, ref position, depth), SizeMax);
         }
 
         position++;
         return size;
     }
 
-    private static int EstimateRepeated(string pattern, ref int position)
+    private static int EstimateRepeated(string pattern, ref int position, int depth)
     {
-        var size = EstimateAtom(pattern, ref position);
+        var size = EstimateAtom(pattern, ref position, depth);
         while (position < pattern.Length && pattern[position] is '*' or '+' or '?' or '{')
         {
             if (pattern[position] == '{')
             {
                 var repetitions = ReadRepetitions(pattern, ref position);
-                size = Math.Min(size * repetitions, SizeMax);
+                size = (int)Math.Min((long)size * repetitions, SizeMax);
             }
             else
             {
@@ -310,14 +324,14 @@ internal static class RegexProgramSize
         return size;
     }
 
-    private static int EstimateAtom(string pattern, ref int position)
+    private static int EstimateAtom(string pattern, ref int position, int depth)
     {
         switch (pattern[position])
         {
             case '(':
                 position++;
                 SkipGroupOptions(pattern, ref position);
-                return InstructionsPerGroup + EstimateGroup(pattern, ref position);
+                return InstructionsPerGroup + EstimateGroup(pattern, ref position, depth + 1);
 
             case '[':
                 SkipClass(pattern, ref position);
