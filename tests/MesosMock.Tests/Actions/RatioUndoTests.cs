@@ -22,6 +22,17 @@ public sealed class RatioUndoTests
         Assert.Equal(0.2, _cluster.Cluster.View.Ratios.RatioTaskFailed);
     }
 
+    [Fact]
+    public void A_refusal_names_the_lasting_value_that_would_come_back()
+    {
+        _cluster.Act("ratio set failed=0.8");
+        _cluster.Act("ratio set failed=0.1 for 30s");
+
+        var reply = _cluster.Apply(new Command.Act("ratio set task_lost=0.5"));
+
+        Assert.Contains("is 1.3; allowed: at most 1", reply.Body, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("")]
     [InlineData(" then=0.2")]

@@ -276,8 +276,13 @@ internal sealed class SetRatios : ClusterAction
 
         var preview = overrides.Active.With(changes);
         var isTemporary = span is not null;
-        var staysValid = isTemporary || overrides.Lasting.With(changes).IsValid;
-        if (preview.IsValid && staysValid)
+        if (preview.IsValid && !isTemporary)
+        {
+            // The sum must also fit once the temporary values have ended.
+            preview = overrides.Lasting.With(changes);
+        }
+
+        if (preview.IsValid)
         {
             return null;
         }
