@@ -3,6 +3,10 @@ namespace MesosMock.Simulation.Resources;
 /// <summary>Rules for role names (src/common/roles.cpp, <c>roles::validate</c>).</summary>
 internal static class RoleValidation
 {
+    // Differs from Mesos, which has no limit. Each ancestor is a role with its full name, so a role
+    // of 20,000 components would take 800 MB.
+    private const int ComponentsMax = 200;
+
     /// <summary>Checks one role name; <c>*</c> alone is valid.</summary>
     public static string? Validate(string role) => role switch
     {
@@ -12,6 +16,8 @@ internal static class RoleValidation
         [.., '/'] => $"Role '{role}' cannot end with a slash",
         _ when role.Contains("//", StringComparison.Ordinal) =>
             $"Role '{role}' cannot contain two adjacent slashes",
+        _ when role.AsSpan().Count('/') >= ComponentsMax =>
+            $"Role '{role}' cannot have more than {ComponentsMax} components",
         _ => ValidateComponents(role),
     };
 

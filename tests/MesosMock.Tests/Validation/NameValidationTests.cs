@@ -2,6 +2,15 @@ namespace MesosMock.Tests.Validation;
 
 public sealed class NameValidationTests
 {
+    [Fact]
+    public void A_role_has_at_most_200_components()
+    {
+        var deepest = string.Join('/', Enumerable.Repeat("a", 200));
+
+        Assert.Null(RoleValidation.Validate(deepest));
+        Assert.EndsWith("more than 200 components", RoleValidation.Validate($"{deepest}/a"));
+    }
+
     [Theory]
     [InlineData("", "ID must not be empty")]
     [InlineData(".", "'.' is disallowed")]
