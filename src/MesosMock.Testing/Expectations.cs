@@ -52,8 +52,10 @@ internal sealed class Expectations(ControlClient control, Uri url)
         }
 
         var unmet = UnmetOf(report, expression);
-        var failed = new FailedExpectation(
-            $"within {timeout.TotalSeconds:0.###} s", expression, unmet, after);
+        var time = report.IsFinal
+            ? $"because {FailureText.CannotRecover}"
+            : $"within {timeout.TotalSeconds:0.###} s";
+        var failed = new FailedExpectation(time, expression, unmet, after);
         throw await CreateFailureAsync(failed, test, cancellationToken).ConfigureAwait(false);
     }
 

@@ -122,7 +122,7 @@ public sealed record ActionParameterDescription
 public sealed record WaitReport
 {
     /// <summary>Number of the newest journal entry when the expression held.</summary>
-    /// <value>Null if it did not hold in time.</value>
+    /// <value>Null if it did not hold in time, or can no longer hold.</value>
     [JsonPropertyName("seq")]
     public long? Sequence { get; init; }
 
@@ -143,6 +143,12 @@ public sealed record WaitReport
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyList<UnmetCondition>? Unmet { get; init; }
+
+    /// <summary>Whether the wait ended early, since the framework can no longer recover.</summary>
+    [JsonInclude]
+    [JsonPropertyName("final")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool IsFinal { get; init; }
 }
 
 internal sealed record UnmetCondition(string Seen, string? Nearest);

@@ -86,6 +86,8 @@ internal sealed record ReportedEntry(
 /// </summary>
 internal static partial class FailureText
 {
+    public const string CannotRecover = "the framework can no longer recover";
+
     private const int EntriesPerKindMax = 5;
     private const int MessagesMax = 20;
     private const int NamesMax = 8;

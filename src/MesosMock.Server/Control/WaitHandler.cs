@@ -174,7 +174,7 @@ internal sealed class WaitHandler(EndpointServices services)
 
         if (wait.Failed.IsCompleted)
         {
-            const string Final = "the framework can no longer recover";
+            const string Final = FailureText.CannotRecover;
             return await FailAsync(context, wait, Final, failed with { Time = $"because {Final}" });
         }
 
@@ -195,6 +195,7 @@ internal sealed class WaitHandler(EndpointServices services)
                 json.WriteStrings("nearest", failed.Unmet.Select(condition => condition.Text));
                 json.WriteObjects("unmet", failed.Unmet, condition => Write(condition, json));
                 json.WriteBoolean("forgotten"u8, wait.Expression.IsForgotten);
+                json.WriteBoolean("final"u8, wait.Failed.IsCompleted);
                 json.WriteString("unclear"u8, wait.Expression.Doubt?.Text);
                 json.WriteString("report"u8, report);
             },

@@ -44,7 +44,8 @@ internal sealed class WaitJudge(Simulator simulator, Judges judges) : IJudgesLis
             return new(Verdict.Open, new Problem(ProblemKind.NotSubscribed, "the framework"));
         }
 
-        if (_isPinned && awaited.Problem is { } failure && IsBeyondRepair(failure))
+        var hasBaseline = _isPinned && awaited.Steady is not null;
+        if (hasBaseline && awaited.Problem is { } failure && IsBeyondRepair(failure))
         {
             return new(Verdict.Fail, failure);
         }

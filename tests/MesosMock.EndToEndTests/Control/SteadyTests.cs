@@ -22,4 +22,19 @@ public sealed class SteadyTests
         Assert.Equal(4, exitCode);
         Assert.Contains("unclear: no agent is alive and active", errors);
     }
+
+    [Fact]
+    [Trait(Tier.Name, Tier.Native)]
+    public async Task A_wait_that_ends_early_does_not_blame_its_timeout()
+    {
+        await using var cluster = await MockCluster.StartAsync(new() { LikeMesos = true });
+        cluster.StartFramework(MockProgram.Path, "demo-framework", "{url}", "--bug", "forgets-id");
+        await cluster.ExpectSteadyAsync(Patience.Max);
+        await cluster.ActAsync("frameworks disconnect all");
+
+        var error = await Assert.ThrowsAsync<ExpectationException>(
+            () => cluster.ExpectSteadyAsync(Patience.Max));
+
+        Assert.Contains("not met because the framework can no longer recover", error.Message);
+    }
 }
