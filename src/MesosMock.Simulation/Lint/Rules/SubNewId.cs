@@ -44,7 +44,8 @@ internal sealed class SubNewId : AttemptRule
             Report(new Claim(
                 old.Id.Value,
                 $"{Name} came back without its id: nobody looks after "
-                    + $"{Counts.Of(old.Record.TaskCounts.Living, "task")} of {old.Id.Value}",
+                    + $"{Counts.Of(old.Record.TaskCounts.Living, "task")} "
+                    + $"of its old id {old.Id.Value}",
                 last.SubscribedEntry,
                 last.EndEntry,
                 entry));
