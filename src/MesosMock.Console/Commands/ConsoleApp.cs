@@ -307,9 +307,11 @@ internal sealed class ConsoleApp
             return echo;
         }
 
+        var isHarmless = ActionCatalogue.Read(result.Line, out _) is { Danger: Danger.None };
+        var heals = result.Undo != UndoKind.Exact && !isHarmless;
         return echo with
         {
-            Undo = result.Undo == UndoKind.Exact ? $"{key} undoes" : $"{key} heals",
+            Undo = heals ? $"{key} heals" : $"{key} undoes",
             UndoLine = $"undo {result.Sequence} --if-last",
         };
     }

@@ -86,6 +86,16 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
+    public void The_way_back_from_a_harmless_action_is_not_called_healing()
+    {
+        var console = WithCluster(out var cluster);
+
+        console.App.Complete("agents add", cluster.Apply(new Command.Act("agents add")));
+
+        Assert.Contains("u undoes", console.Screen());
+    }
+
+    [Fact]
     public void The_echo_names_agents_by_the_short_ids_that_a_line_takes()
     {
         var console = WithCluster(out var cluster);
