@@ -30,7 +30,7 @@ public sealed class RatioUndoTests
 
         var reply = _cluster.Apply(new Command.Act("ratio set task_lost=0.5"));
 
-        Assert.Contains("is 1.3; allowed: at most 1", reply.Body, StringComparison.Ordinal);
+        Assert.Matches("temporary values have ended, the sum of .* is 1.3;", reply.Body);
     }
 
     [Theory]

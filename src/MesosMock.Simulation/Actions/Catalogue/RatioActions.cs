@@ -276,9 +276,10 @@ internal sealed class SetRatios : ClusterAction
 
         var preview = overrides.Active.With(changes);
         var isTemporary = span is not null;
+        var moment = "";
         if (preview.IsValid && !isTemporary)
         {
-            // The sum must also fit once the temporary values have ended.
+            moment = "once the temporary values have ended, ";
             preview = overrides.Lasting.With(changes);
         }
 
@@ -292,8 +293,9 @@ internal sealed class SetRatios : ClusterAction
         var shares = EmulationSettings.All
             .Where(key => key.IsShare && key.IsOfAgents == isOfAgents && key.Share(preview) > 0)
             .Select(key => $"{key.Name} {key.Read(preview)}");
+        var terms = string.Join(" + ", shares);
         return ActionRefusal.Bad(string.Create(
             CultureInfo.InvariantCulture,
-            $"the sum of {string.Join(" + ", shares)} is {sum:0.######}; allowed: at most 1"));
+            $"{moment}the sum of {terms} is {sum:0.######}; allowed: at most 1"));
     }
 }
