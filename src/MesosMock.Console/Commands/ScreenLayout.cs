@@ -11,7 +11,7 @@ internal readonly record struct ScreenLayout(
     private const int LargeWidth = 160;
     private const int LargeHeight = 36;
 
-    // From this width on, what is in force has a panel.
+    // From this width on, what is active has a panel.
     private const int PanelsWidth = 110;
     private const int ActiveChangesWidth = 36;
     private const int ActiveChangesHeight = 8;

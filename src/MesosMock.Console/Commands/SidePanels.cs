@@ -4,7 +4,7 @@ using MesosMock.Simulation.Judging;
 namespace MesosMock.Console.Commands;
 
 /// <summary>The lines of the two panels that stand beside every pane: what followed the actions,
-/// and what is in force.</summary>
+/// and what is active.</summary>
 internal sealed class SidePanels(
     ConsoleApp app, Func<string, int, IReadOnlyList<string>> wrap)
 {

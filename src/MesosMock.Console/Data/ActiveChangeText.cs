@@ -1,6 +1,6 @@
 namespace MesosMock.Console.Data;
 
-/// <summary>What is in force, and the conditions of agents, in words and tones.</summary>
+/// <summary>What is active, and the conditions of agents, in words and tones.</summary>
 internal static class ActiveChangeText
 {
     public static Tone ToneOf(ActiveChange item) => item.Kind switch

@@ -19,7 +19,7 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
 
     public bool Includes(long action) => IsWholeRun || Actions.Contains(action);
 
-    /// <summary>Whether an action is only there because it was in force.</summary>
+    /// <summary>Whether an action is only there because it was active.</summary>
     public bool IsPreparation(long action) => Stories is [var first, ..] && action < first.Sequence;
 
     /// <summary>Counts the earlier stories that are left out. A bug may still need them.</summary>

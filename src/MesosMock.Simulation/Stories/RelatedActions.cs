@@ -1,6 +1,6 @@
 namespace MesosMock.Simulation.Stories;
 
-/// <summary>Tells each story which other actions a test of it needs: those that were in force at
+/// <summary>Tells each story which other actions a test of it needs: those that were active at
 /// its start, those that ended them, and jumps in time.</summary>
 internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDraft> stories)
 {
@@ -132,7 +132,7 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
             return true;
         }
 
-        // A repair can be undone, too, but leaves nothing in force.
+        // A repair can be undone, too, but leaves nothing active.
         if (past.Info.Danger == Danger.None || past.Result.UndoAction is not { } undoLine)
         {
             return false;

@@ -76,7 +76,7 @@ internal sealed record StoryChoice(long Sequence, string Title)
 
     private static bool HasGoneWrong(ActionStory story)
     {
-        // An older mock does not say what was in force, so its stories cannot stand alone.
+        // An older mock does not say what was active, so its stories cannot stand alone.
         var isOfOlderMock = story.Judgement is null;
         var endsBadly = story.Outcome is StoryOutcome.Failed or StoryOutcome.Disturbed;
         return !isOfOlderMock && (endsBadly || FindActionBeforeLastingProblem(story) is not null);

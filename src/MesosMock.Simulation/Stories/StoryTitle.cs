@@ -19,8 +19,8 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
         return StorySteps.Clip(string.Join(", ", parts));
     }
 
-    /// <summary>The deed names a state, JSON is too long, and the console adds --if-last by itself.
-    /// </summary>
+    /// <summary>The title already names a state, JSON is too long, and the console adds --if-last
+    /// by itself.</summary>
     private static bool IsListed(ActionParameter parameter) =>
         parameter.Type is not (ParameterType.State or ParameterType.Json)
         && parameter.Name != UndoAction.IfLast;

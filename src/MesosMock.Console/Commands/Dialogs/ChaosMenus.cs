@@ -30,7 +30,7 @@ internal static class ChaosMenus
     // The states after these are under "more".
     private const int UsualStates = 8;
 
-    // These are under "more": they are rare, or undo and the "In force" menu do the same.
+    // These are under "more": they are rare, or undo and the "active" menu do the same.
     private static readonly string[] RareActions =
     [
         "agents new-id", "agents deactivate", "agents reactivate", "agents remove",

@@ -11,8 +11,8 @@ public static partial class FaultPage
         """
         # Faults
 
-        A fault is a rule that fires until you heal it. These lines make a running mock send each
-        status update three times for a minute, and show how often each rule has fired:
+        A fault is a rule that causes a failure, once or repeatedly. These lines make a running mock
+        send each status update three times for a minute, and show how often each rule has fired:
 
         <!-- shows: update.duplicate -->
 
