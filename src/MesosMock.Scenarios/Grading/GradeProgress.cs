@@ -221,14 +221,15 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
         return left;
     }
 
-    /// <summary>A failing check waits out its limits, and may then run again.</summary>
     private string DescribeTimeLeft()
     {
         var isOverdue = _running.Exists(run => UsualTimeLeft(run.Check) < -OverdueTime);
         var estimate = Estimate(_jobs);
+
+        // An overdue check may wait out its whole timeout, so a shorter estimate would mislead.
         if (isOverdue && estimate < Limits.Usual.Timeout)
         {
-            return "waiting for the framework";
+            return "taking longer than usual";
         }
 
         return $"about {Text(estimate)} left";

@@ -114,8 +114,8 @@ internal sealed class WaitJudge(Simulator simulator, Judges judges) : IJudgesLis
         }
     }
 
-    /// <summary>A process can be started again, and the next test's framework follows one that
-    /// has left.</summary>
+    /// <summary>An exit or a TEARDOWN does not count here: the process may be started again, or the
+    /// next test's framework may subscribe.</summary>
     private static bool IsBeyondRepair(Problem problem) =>
         problem is { IsFinal: true, Kind: not (ProblemKind.ProcessEnded or ProblemKind.Left) };
 

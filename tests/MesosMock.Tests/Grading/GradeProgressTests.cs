@@ -54,7 +54,7 @@ public sealed class GradeProgressTests : IDisposable
         progress.OnBegin(plan.Checks[0]);
         _time.Advance(TimeSpan.FromSeconds(70));
 
-        Assert.EndsWith("done, waiting for the framework; running: task-failed\n", $"{_output}");
+        Assert.EndsWith("done, taking longer than usual; running: task-failed\n", $"{_output}");
     }
 
     [Theory]
