@@ -295,7 +295,7 @@ public sealed class MasterServer : IAsyncDisposable
         CancellationToken stopping)
     {
         var start = new Instant(time.GetUtcNow().UtcTicks - DateTime.UnixEpoch.Ticks);
-        var logger = loggers.CreateLogger("MesosMock.Server");
+        var logger = loggers.CreateLogger(ServedLog.Category);
         var fault = new TaskCompletionSource<Exception>(
             TaskCreationOptions.RunContinuationsAsynchronously);
         var processes = options.Cluster.RunsTasks ? new ProcessHost(options, fault, logger) : null;

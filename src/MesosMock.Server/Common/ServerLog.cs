@@ -3,7 +3,8 @@ using Microsoft.Extensions.Logging;
 namespace MesosMock.Server.Common;
 
 /// <summary>
-/// Everything that the server logs; the methods cost nothing while their level is off.
+/// Everything that the server logs; the methods cost nothing while their level is off. Web pages
+/// can read these lines; see <see cref="ServedLog.Category"/>.
 /// </summary>
 internal static partial class ServerLog
 {

@@ -12,6 +12,7 @@ internal sealed class VirtualFiles : IFiles
     public const string MasterLog = "/master/log";
 
     private readonly SortedDictionary<string, string> _attached = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, FoundFile> _inMemory = [];
 
     /// <summary>The attached virtual paths, with their real paths.</summary>
     public IReadOnlyDictionary<string, string> Attached => _attached;
@@ -26,7 +27,7 @@ internal sealed class VirtualFiles : IFiles
         var files = new VirtualFiles();
         if (options.LogFile is { } log)
         {
-            files.Attach(MasterLog, log);
+            files.AttachLog(MasterLog, log, options.ServedLog);
         }
 
         return files;
@@ -47,13 +48,23 @@ internal sealed class VirtualFiles : IFiles
     public void Attach(string virtualPath, string path) =>
         _attached[virtualPath.TrimEnd('/')] = Path.GetFullPath(path);
 
-    /// <summary>Finds the real path of a virtual one.</summary>
+    /// <summary>Attaches a log. With <paramref name="served"/>, the file is never read.</summary>
+    public void AttachLog(string virtualPath, string path, ServedLog? served)
+    {
+        Attach(virtualPath, path);
+        if (served is not null)
+        {
+            _inMemory[virtualPath] = new LogInMemory(Path.GetFileName(path), served);
+        }
+    }
+
+    /// <summary>Finds the real path of a virtual one. A log in memory has none.</summary>
     public bool TryResolve(string virtualPath, [NotNullWhen(true)] out string? path)
     {
         var name = virtualPath.TrimEnd('/');
         foreach (var prefix in SelfAndParents(name))
         {
-            if (_attached.TryGetValue(prefix, out var root))
+            if (_attached.TryGetValue(prefix, out var root) && !_inMemory.ContainsKey(prefix))
             {
                 var rest = name[prefix.Length..].TrimStart('/');
                 path = ResolveBelow(root, rest);
@@ -65,14 +76,15 @@ internal sealed class VirtualFiles : IFiles
         return false;
     }
 
-    public FoundFile? Find(string path) =>
-        TryResolve(path, out var real) ? new RealFile(real) : null;
+    public FoundFile? Find(string path) => TryResolve(path, out var real)
+        ? new RealFile(real)
+        : _inMemory.GetValueOrDefault(path.TrimEnd('/'));
 
     public IReadOnlyList<FileEntry>? Browse(string virtualPath)
     {
         if (!TryResolve(virtualPath, out var path))
         {
-            return null;
+            return _inMemory.ContainsKey(virtualPath.TrimEnd('/')) ? [] : null;
         }
 
         if (!Directory.Exists(path))
@@ -213,6 +225,11 @@ internal sealed record RealFile(string RealPath)
     : FoundFile(Path.GetFileName(RealPath), Directory.Exists(RealPath))
 {
     public override Stream Open() => WorkDirectory.OpenRegular(RealPath);
+}
+
+internal sealed record LogInMemory(string Name, ServedLog Log) : FoundFile(Name, IsDirectory: false)
+{
+    public override Stream Open() => Log.Open();
 }
 
 /// <summary>A file or a directory as a listing shows it (src/common/http.cpp, model).</summary>

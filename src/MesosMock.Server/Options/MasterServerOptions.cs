@@ -139,6 +139,9 @@ public sealed record MasterServerOptions
     /// <value>A path. Default null: there is no such file.</value>
     public string? LogFile { get; init; }
 
+    /// <summary>What is served in place of <see cref="LogFile"/>; null for that file.</summary>
+    internal ServedLog? ServedLog { get; init; }
+
     /// <summary>
     /// Frameworks and tasks of an earlier master, in parts: they run when this one begins.
     /// </summary>

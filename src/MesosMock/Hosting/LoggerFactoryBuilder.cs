@@ -1,4 +1,5 @@
 using System.Globalization;
+using MesosMock.Server.Common;
 using Microsoft.Extensions.Logging;
 using Serilog;
 using Serilog.Core;
@@ -17,9 +18,11 @@ internal static class LoggerFactoryBuilder
     public const string LineTemplate =
         "{Timestamp:HH:mm:ss.fff} {Level:u4} {Message:lj}{NewLine}{Exception}";
 
-    private const string FileTemplate =
-        "{Timestamp:yyyy-MM-ddTHH:mm:ss.fffzzz} {Level:u4} {SourceContext}: "
-        + "{Message:lj}{NewLine}{Exception}";
+    // The text of an exception may quote anything, so only the file has it.
+    public const string ServedTemplate =
+        "{Timestamp:yyyy-MM-ddTHH:mm:ss.fffzzz} {Level:u4} {SourceContext}: {Message:lj}{NewLine}";
+
+    private const string FileTemplate = ServedTemplate + "{Exception}";
 
     /// <summary>Creates the loggers of a run.</summary>
     /// <param name="settings">Settings of the log file.</param>
@@ -48,10 +51,12 @@ internal static class LoggerFactoryBuilder
 
         CheckIsWritable(path);
         var watch = new LogFileWatch(screen, path);
+        var served = new ServedLog();
         var both = new LoggerConfiguration()
             .MinimumLevel.ControlledBy(level)
             .Filter.ByExcluding(IsAbortedConnection)
             .Enrich.With<SafeProperties>()
+            .WriteTo.Sink(new ServedLogSink(served))
             .WriteTo.Logger(screen)
             .WriteTo.Fallible(
                 to => to.File(
@@ -65,7 +70,7 @@ internal static class LoggerFactoryBuilder
                     retainedFileCountLimit: FilesMax),
                 watch)
             .CreateLogger();
-        return new RunLoggers(both, screen, watch);
+        return new RunLoggers(both, screen, watch) { Served = served };
     }
 
     private static QueuedLogSink CreateStandardError() => new(new LoggerConfiguration()
@@ -103,6 +108,9 @@ internal static class LoggerFactoryBuilder
 internal sealed class RunLoggers(Logger logger, Logger screen, LogFileWatch? file) : ILoggerFactory
 {
     private readonly SerilogLoggerFactory _factory = new(logger, dispose: true);
+
+    /// <summary>The lines that Mesos's endpoints may serve; null without a log file.</summary>
+    public ServedLog? Served { get; init; }
 
     /// <summary>Whether writing to the log file has failed.</summary>
     public bool HasBrokenFile => file is { IsBroken: true };
@@ -183,6 +191,26 @@ internal sealed class LogFileWatch(Serilog.ILogger screen, string path) : ILoggi
                 path,
                 exception?.Message ?? message);
         }
+    }
+}
+
+/// <summary>Passes on only the server's entries, so those of a new logger are private.</summary>
+internal sealed class ServedLogSink(ServedLog log) : ILogEventSink
+{
+    private static readonly MessageTemplateTextFormatter Line =
+        new(LoggerFactoryBuilder.ServedTemplate, CultureInfo.InvariantCulture);
+
+    public void Emit(LogEvent logEvent)
+    {
+        var source = logEvent.Properties.GetValueOrDefault(Constants.SourceContextPropertyName);
+        if (source is not ScalarValue { Value: ServedLog.Category })
+        {
+            return;
+        }
+
+        using var text = new StringWriter(CultureInfo.InvariantCulture);
+        Line.Format(logEvent, text);
+        log.Append(text.ToString());
     }
 }
 

@@ -105,7 +105,7 @@ internal static class RunCommand
         var ratios = settings.File is { } path ? new RatioFile(path) : null;
         var start = time.GetTimestamp();
         using var folder = new PrivateFolder();
-        var options = OptionsOf(settings, ratios, production, folder);
+        var options = OptionsOf(settings, ratios, production, folder, loggers);
         var first = await HostedCluster.StartAsync(options, settings.Framework, loggers);
         await using var clusters = new ClusterSeries(first, settings, console, loggers);
         var server = first.Server;
@@ -153,13 +153,18 @@ internal static class RunCommand
     }
 
     private static MasterServerOptions OptionsOf(
-        Settings settings, RatioFile? ratios, ProductionDemo? production, PrivateFolder folder)
+        Settings settings,
+        RatioFile? ratios,
+        ProductionDemo? production,
+        PrivateFolder folder,
+        RunLoggers loggers)
     {
         var options = settings.Server with
         {
             ControlToken = settings.Server.ControlToken ?? MockAddress.Token,
             SaveRatios = ratios is null ? null : ratios.Save,
             LogFile = settings.Log.File,
+            ServedLog = loggers.Served,
             BeginsRecordLater = true,
             Cluster = settings.Cluster with { ChangedKeys = ChangedKeys.Of(settings.Rows) },
         };

@@ -28,7 +28,7 @@ internal sealed class SandboxFiles : IFiles
             || options.Cluster.Acls is not null;
         if (options.LogFile is { } log && !isProtected)
         {
-            _files.Attach(WireNames.AgentLog, log);
+            _files.AttachLog(WireNames.AgentLog, log, options.ServedLog);
             _attached[WireNames.AgentLog] = _files.Attached[WireNames.AgentLog];
         }
 

@@ -1,0 +1,53 @@
+using System.Text;
+
+namespace MesosMock.Server.Common;
+
+/// <summary>
+/// The log that Mesos's endpoints serve in place of the log file. Any web page can read them, and
+/// the file also holds the user's commands and their output, of this run and of others.
+/// </summary>
+/// <param name="bytesMax">The size at which it starts again, like a file that rolls over.</param>
+internal sealed class ServedLog(int bytesMax = 16 * 1024 * 1024)
+{
+    /// <summary>The only logger whose lines are served. Never give it a user's command or its
+    /// output, nor a story or a verdict, which quote them.</summary>
+    public const string Category = "MesosMock.Server";
+
+    private readonly Lock _lock = new();
+
+    // Readers share the array, so a byte is never overwritten.
+    private byte[] _bytes = [];
+    private int _length;
+
+    public void Append(string line)
+    {
+        var encoded = Encoding.UTF8.GetBytes(line);
+        var size = Math.Min(encoded.Length, bytesMax);
+        lock (_lock)
+        {
+            if (_length + size > bytesMax)
+            {
+                _bytes = [];
+                _length = 0;
+            }
+
+            var end = _length + size;
+            if (end > _bytes.Length)
+            {
+                Array.Resize(ref _bytes, Math.Min(2 * end, bytesMax));
+            }
+
+            encoded.AsSpan(0, size).CopyTo(_bytes.AsSpan(_length));
+            _length = end;
+        }
+    }
+
+    /// <summary>The lines so far; later ones do not change the stream.</summary>
+    public Stream Open()
+    {
+        lock (_lock)
+        {
+            return new MemoryStream(_bytes, 0, _length, writable: false);
+        }
+    }
+}
