@@ -27,8 +27,23 @@ public sealed partial class ReleasedCommandLineTests
 
         Assert.Equal(0, answer.Code);
         Assert.NotEmpty(released);
-        Assert.Empty(released.Except(AcceptedWordsOf(command)));
+        Assert.Empty(released.Except(AcceptedWordsOf(command).Select(WithoutBrackets)));
     }
+
+    /// <summary>A new layout of the help must not hide flags from the test above.</summary>
+    [Fact]
+    public void Every_flag_of_a_released_help_is_read()
+    {
+        var lines = Pages.SelectMany(pages => pages).SelectMany(page => page.Split('\n'));
+
+        var flags = lines.Where(line => line.StartsWith("  -", StringComparison.Ordinal));
+
+        Assert.All(flags, line => Assert.NotEmpty(WordsOf(line)));
+    }
+
+    /// <summary>Since 0.4.0 the help writes a value in capitals, without brackets.</summary>
+    private static string WithoutBrackets(string word) =>
+        Regex.Replace(word, "<(.+?)>", value => value.Groups[1].Value.ToUpperInvariant());
 
     /// <summary>What the parser takes, also where the help hides it.</summary>
     private static IEnumerable<string> AcceptedWordsOf(string name)
@@ -40,6 +55,7 @@ public sealed partial class ReleasedCommandLineTests
         [
             .. options.SelectMany(SpellingsOf),
             .. ArgumentsOf(command),
+            .. command.Subcommands.Select(child => child.Name),
             .. command.Subcommands.Select(
                 child => string.Join(' ', ArgumentsOf(child).Prepend(child.Name))),
         ];
@@ -64,11 +80,13 @@ public sealed partial class ReleasedCommandLineTests
             // "-c, -config <FILE>": each name takes the value.
             // The value of grade --fail-on has another name in the help now.
             var value = entry.Groups["value"].Value.Replace("<VERDICT>", "<SEVERITY>");
-            return entry.Groups["names"].Value.Split(", ").Select(name => name + value);
+            var names = entry.Groups["names"].Value.Split(", ");
+            return names.Select(name => WithoutBrackets(name + value));
         }),
     ];
 
     [GeneratedRegex(
-        """^  (?<names>[^ \n]+(, [^ \n]+)*)(?<value>( <\S+>)?)  +\S""", RegexOptions.Multiline)]
+        """^  (?<names>[^ \n]+(, [^ \n]+)*)(?<value>( [^-\s]\S*)?)  +\S""",
+        RegexOptions.Multiline)]
     private static partial Regex Entry();
 }

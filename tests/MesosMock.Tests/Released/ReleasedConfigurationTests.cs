@@ -19,7 +19,7 @@ public sealed class ReleasedConfigurationTests
 
         Assert.Empty(loaded.Problems.Concat(loaded.Warnings));
         Assert.NotNull(loaded.Settings);
-        var values = ReadValues(release)
+        var values = ReadValues(release, file)
             .Select(one => file == "all-keys.toml" ? one : Correct(one));
         Assert.Empty(values.Except(loaded.Rows.Select(row => $"{row.Path} = {row.Value}")));
     }
@@ -35,11 +35,16 @@ public sealed class ReleasedConfigurationTests
         Assert.Empty(released.Select(Squeeze).Except(answer.Output.Split('\n').Select(Squeeze)));
     }
 
-    /// <summary>Each key of a release with its section and its default.</summary>
-    private static IEnumerable<string> ReadValues(string release)
+    /// <summary>Each key of a release with its section and its value in a file.</summary>
+    private static IEnumerable<string> ReadValues(string release, string? file)
     {
+        // Since 0.4.0 the example sets like_mesos, so its values are not the defaults.
+        const string OfExample = "example-values.toml";
+        var hasOwnValues =
+            file == "config.example.toml" && File.Exists(ReleasedFiles.PathOf(release, OfExample));
+        var values = ReleasedFiles.Read(release, hasOwnValues ? OfExample : "all-keys.toml");
         var section = "";
-        foreach (var line in ReleasedFiles.Read(release, "all-keys.toml").Split('\n'))
+        foreach (var line in values.Split('\n'))
         {
             if (line.StartsWith('['))
             {

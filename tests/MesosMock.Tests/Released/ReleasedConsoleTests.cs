@@ -28,13 +28,16 @@ public sealed class ReleasedConsoleTests
         var released = File.ReadAllLines(ReleasedFiles.PathOf(release, "console-keys.txt"));
         var app = new ConsoleApp(PaneTable.Create, TimeProvider.System);
 
+        // Later lists also have the keys that are enabled only at times.
+        var listsAll = release is not (ReleasedFiles.Second or ReleasedFiles.Third);
+
         var lost =
             from line in released
             let parts = line.Split(": ", 2)
             from pane in PanesOf(app, parts[0])
             from key in Spelled.GetValueOrDefault(parts[1], parts[1])
                 .Split(' ', StringSplitOptions.RemoveEmptyEntries)
-            let bindings = app.BindingsOf(pane)
+            let bindings = listsAll ? AllEnabled(app, pane) : app.BindingsOf(pane)
             where Classic.Find(key, bindings) is not { IsRefusal: false } binding
                 || (parts[0] == "everywhere" && !app.Context.Everywhere.Contains(binding))
             select $"{pane.Title}: {key}";
@@ -55,6 +58,21 @@ public sealed class ReleasedConsoleTests
         var changed = ReleasedPanes().SelectMany(pane => FindChanged(pane, map)).Distinct();
 
         Assert.Equal(". P b c d f h o r".Split(' '), changed.Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public void Every_key_and_name_of_the_default_map_has_its_released_meaning()
+    {
+        var map = new KeyMap(new ConsoleFacts().Keys, isClassic: false);
+
+        Assert.All(ReleasedPanes(ReleasedFiles.Fourth), pane =>
+        {
+            // A binding that is only in a menu has no key, but [keys] can name it.
+            var withKey = pane.Keys.Where(key => key.Key.Length > 0).Distinct();
+            Assert.Empty(FindChanged(pane with { Keys = [.. withKey] }, map));
+            var names = pane.Bindings.Select(binding => binding.Name);
+            Assert.Empty(pane.Keys.Select(key => key.Name).Except(names));
+        });
     }
 
     /// <summary>A key that <c>[keys]</c> gave to a name kept its meaning in other panes.</summary>
@@ -101,25 +119,27 @@ public sealed class ReleasedConsoleTests
         }
     }
 
-    private static IEnumerable<ReleasedPane> ReleasedPanes()
+    private static IEnumerable<ReleasedPane> ReleasedPanes(string release = ReleasedFiles.Third)
     {
-        var released = File.ReadAllLines(
-            ReleasedFiles.PathOf(ReleasedFiles.Third, "console-bindings.txt"));
+        var released = File.ReadAllLines(ReleasedFiles.PathOf(release, "console-bindings.txt"));
         Assert.NotEmpty(released);
         var app = new ConsoleApp(PaneTable.Create, TimeProvider.System);
-        foreach (var pane in app.Deck.Panes.Where(pane => pane is not OutputPane))
+        var panes = app.Deck.Panes.Where(pane => released.Any(line => line[0] == pane.Number));
+        foreach (var pane in panes)
         {
             var keys =
                 from line in released
                 let parts = line.Split(": ", 3)
                 where PanesOf(app, parts[0]).Contains(pane)
+                orderby parts[0] == "everywhere"
                 from key in parts[2].Split(' ')
                 select (key, parts[1]);
-            var enabled = app.BindingsOf(pane)
-                .Select(binding => binding with { Applies = () => true });
-            yield return new ReleasedPane([.. keys], [.. enabled]);
+            yield return new ReleasedPane([.. keys], AllEnabled(app, pane));
         }
     }
+
+    private static KeyBinding[] AllEnabled(ConsoleApp app, Pane pane) =>
+        [.. app.BindingsOf(pane).Select(binding => binding with { Applies = () => true })];
 
     private static Pane[] PanesOf(ConsoleApp app, string place)
     {

@@ -9,8 +9,9 @@ internal static class ReleasedFiles
     public const string First = "0e4b604";
     public const string Second = "3218e98";
     public const string Third = "8c392f7";
+    public const string Fourth = "0310462";
 
-    public static IReadOnlyList<string> All { get; } = [First, Second, Third];
+    public static IReadOnlyList<string> All { get; } = [First, Second, Third, Fourth];
 
     public static string Root => Path.Combine(Checkout.Root, "tests", "Released");
 

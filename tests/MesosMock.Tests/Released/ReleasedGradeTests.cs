@@ -7,21 +7,20 @@ namespace MesosMock.Tests.Released;
 public sealed class ReleasedGradeTests
 {
     [Theory]
-    [InlineData("demand", 5)]
-    [InlineData("failover", 6)]
-    [InlineData("nightly", 3)]
-    [InlineData("rack", 6)]
+    [InlineData("demand", 5, 6)]
+    [InlineData("exported", 4)]
+    [InlineData("failover", 6, 7)]
+    [InlineData("nightly", 3, 4)]
+    [InlineData("rack", 6, 7)]
     [InlineData("soak", 5)]
     public void A_scenario_file_loads_without_a_warning_and_with_all_its_steps(
-        string name, int steps)
+        string name, params int[] stepsOldestFirst)
     {
-        foreach (var release in ReleasesThatChanged(name))
-        {
-            var loaded = Load(release, name);
+        var files = ReleasesThatChanged(name).Select(release => Load(release, name)).ToArray();
 
-            Assert.Empty(loaded.Problems.Concat(loaded.Warnings));
-            Assert.Equal(steps, loaded.Scenario?.AllSteps.Count());
-        }
+        Assert.Empty(files.SelectMany(file => file.Problems.Concat(file.Warnings)));
+        var steps = files.Select(file => file.Scenario?.AllSteps.Count() ?? 0);
+        Assert.Equal(stepsOldestFirst, steps.Distinct());
     }
 
     [Theory]
@@ -76,7 +75,8 @@ public sealed class ReleasedGradeTests
     }
 
     /// <summary>One release for each text that a scenario file has had.</summary>
-    private static IEnumerable<string> ReleasesThatChanged(string name) => ReleasedFiles.All.Skip(1)
+    private static IEnumerable<string> ReleasesThatChanged(string name) => ReleasedFiles.All
+        .Where(release => File.Exists(ReleasedFiles.PathOf(release, $"scenarios/{name}.toml")))
         .DistinctBy(release => ReleasedFiles.Read(release, $"scenarios/{name}.toml"));
 
     private static LoadedScenario Load(string release, string name) => ScenarioReader.Load(

@@ -40,7 +40,7 @@ public sealed class ReleasedNameTests
         var answer = await CommandLineHarness.InvokeAsync(["grade", "--list"]);
 
         Assert.NotEmpty(released);
-        Assert.Equal(["peace quick"], released.Except(ChecksIn(answer.Output)));
+        Assert.Empty(released.Except(["peace quick", .. ChecksIn(answer.Output)]));
         var renamed = await CommandLineHarness.InvokeAsync(["grade", "--list", "--only", "peace"]);
         Assert.Equal(["baseline quick"], ChecksIn(renamed.Output));
 

@@ -17,6 +17,16 @@ public sealed class ReleasedRecordTests
         Assert.Equal(100, result.Commands);
     }
 
+    [Fact]
+    public void A_record_of_the_last_release_replays_without_a_difference()
+    {
+        var result = Run(ReleasedFiles.Fourth, "record.jsonl");
+
+        Assert.Null(result.Difference);
+        Assert.False(result.IsCutShort);
+        Assert.Equal(98, result.Commands);
+    }
+
     /// <summary>
     /// Behaviour was corrected since, so their own digests cannot hold. These are the digests of a
     /// replay by 8c392f7. Change one only together with <c>RecordJson.BehaviourVersion</c>.

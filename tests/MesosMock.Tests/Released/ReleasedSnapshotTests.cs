@@ -57,6 +57,19 @@ public sealed class ReleasedSnapshotTests
         Assert.Contains("no harm, 4 of 4 running", stories.Select(one => one.End));
     }
 
+    [Fact]
+    public void The_process_and_the_breakpoints_come_from_a_release_that_has_them()
+    {
+        var before = Read(ReleasedFiles.Third)[^1].View;
+        var view = Read(ReleasedFiles.Fourth)[^1].View;
+
+        Assert.Null(before.Scheduler);
+        Assert.NotNull(view.Scheduler);
+        Assert.Contains("mesosmock demo-framework", view.Scheduler.Command);
+        Assert.Contains("waiting", view.Scheduler.Output.Select(line => line.Text));
+        Assert.Single(view.Breaks?.Breakpoints ?? []);
+    }
+
     [Theory]
     [MemberData(nameof(Releases))]
     public void What_a_released_mock_sent_still_arrives_as_it_was(string release)
