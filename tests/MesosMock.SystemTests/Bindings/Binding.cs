@@ -38,6 +38,11 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
                 mesosmock --version
                 {HasNotices("venv/lib/*/site-packages/mesosmock-*.dist-info/licenses")}
                 """,
+            InstallSources = """
+                python3 -m venv --without-pip --system-site-packages venv
+                cp -r "$sources/mesosmock" venv/lib/*/site-packages
+                printf '[pytest]\naddopts = -p mesosmock.pytest_plugin\n' >pytest.ini
+                """,
             RunFirstTest = $"{RunPytest} ../test_recovery.py",
             RunSteps = $"{RunPytest} ../test_case.py",
         },
@@ -50,6 +55,10 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
                 ls node_modules/mesosmock/types.d.ts
                 {{HasNotices("node_modules/mesosmock")}}
                 """,
+            InstallSources = """
+                mkdir node_modules
+                cp -r "$sources" node_modules/mesosmock
+                """,
             RunFirstTest = "node --test --test-reporter=spec ../recovery.test.mjs",
             RunSteps = "node --test-reporter=spec ../case.test.mjs",
         },
@@ -61,6 +70,11 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
                 ls third_party/mesosmock/LICENSE
                 go test -c -vet=off
                 """,
+            InstallSources = """
+                go mod init example
+                go mod edit -require mesosmock@v0.0.0 -replace "mesosmock=$sources"
+                go test -c -vet=off
+                """,
             NeedsProgramOnPath = true,
             RunFirstTest = "../example.test -test.run Survives",
             RunSteps = "../example.test -test.run Case",
@@ -68,11 +82,18 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
         new("java", "java", "java/Framework.java", "RecoveryTest.java")
         {
             Install = $"javac -Xlint -Werror -cp {JUnitApi}. *.java",
+            InstallSources = $"javac -cp {JUnitApi}. *.java",
             NeedsProgramOnPath = true,
             RunFirstTest = $"{RunJUnit} RecoveryTest",
             RunSteps = $"{RunJUnit} CaseTest",
         },
     ];
+
+    /// <summary>The folder with <c>bindings</c> and <c>samples</c>.</summary>
+    public string Root { get; init; } = Checkout.Root;
+
+    /// <summary>Installs from <c>$sources</c> alone, as a package brings its own program.</summary>
+    public required string InstallSources { get; init; }
 
     public required string Install { get; init; }
 
@@ -81,6 +102,10 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
     public required string RunFirstTest { get; init; }
 
     public required string RunSteps { get; init; }
+
+    /// <summary>This binding as a release had it, with today's program.</summary>
+    public Binding ReleasedIn(string folder) =>
+        this with { Root = folder, Install = InstallSources, NeedsProgramOnPath = true };
 
     private static string CommandsWith(string words) =>
         Blocks.Single(block => block.Text.Contains(words)).Text;

@@ -6,19 +6,20 @@ namespace MesosMock.SystemTests.Bindings;
 internal sealed class BindingProject(Binding binding) : IDisposable
 {
     private const string Tools =
-        "as curl gcc go gzip java javac ld ls mkdir node npm sh sleep tar uname";
+        "as cp curl gcc go gzip java javac ld ls mkdir node npm sh sleep tar uname";
 
     private readonly TemporaryFolder _folder = new();
 
     public async Task InstallAsync()
     {
-        var sources = Path.Combine(Checkout.Root, "bindings", binding.Name);
+        var sources = Path.Combine(binding.Root, "bindings", binding.Name);
         var program = binding.NeedsProgramOnPath ? $"'{MockProgram.Path}'" : "";
 
         // Only the system's Python sees the pytest that .ci/install has installed.
         var script = $"""
-            cp '{sources}'/tests/*.* '{sources}'/../*.sh '{sources}/../seed.toml' .
-            cp '{sources}/{binding.FirstTest}' .
+            sources='{sources}'
+            cp "$sources"/tests/*.* "$sources"/../*.sh "$sources/../seed.toml" .
+            cp "$sources/{binding.FirstTest}" .
             mkdir bin
             ln -s /usr/bin/python3 $(command -v {Tools}) {program} bin
             PATH=$PWD/bin
@@ -42,7 +43,7 @@ internal sealed class BindingProject(Binding binding) : IDisposable
             return RunAsync(script, folder, string.Join('\n', lines));
         }
 
-        var sample = Recipe.TextOf($"samples/{binding.Sample}");
+        var sample = File.ReadAllText(Path.Combine(binding.Root, "samples", binding.Sample));
         if (played.Bug?[binding.Name] is [var old, var replacement])
         {
             sample = sample.ReplaceOnce(old, replacement);

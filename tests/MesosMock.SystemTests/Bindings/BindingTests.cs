@@ -9,8 +9,7 @@ namespace MesosMock.SystemTests.Bindings;
 /// </summary>
 public sealed class BindingTests
 {
-    private static readonly BindingCase[] Cases = JsonSerializer.Deserialize<BindingCase[]>(
-        Recipe.TextOf("bindings/cases.json"), JsonSerializerOptions.Web)!; // it is a list
+    private static readonly BindingCase[] Cases = CasesIn(Checkout.Root);
 
     [Fact]
     public void The_manual_shows_each_first_test() => Assert.All(Binding.All, binding =>
@@ -23,23 +22,71 @@ public sealed class BindingTests
 
     /// <summary>The cases mostly wait, so all languages run at once.</summary>
     [FactAfterPacking]
-    public async Task Each_binding_passes_all_cases_without_dotnet()
+    public Task Each_binding_passes_all_cases_without_dotnet() =>
+        AssertPassAsync(Binding.All.Select(binding => FindProblemsAsync(binding, Cases)));
+
+    [FactAfterPacking]
+    public async Task Each_released_binding_passes_its_cases_with_this_program()
     {
-        var problems = await Task.WhenAll(Binding.All.Select(FindProblemsAsync));
+        foreach (var release in ReleaseFolders.With("bindings"))
+        {
+            await AssertPassAsync(Binding.All
+                .Select(binding => binding.ReleasedIn(release))
+                .Select(binding => FindProblemsAsync(binding, ChooseCases(binding))));
+        }
+    }
+
+    private static BindingCase[] CasesIn(string root) => JsonSerializer.Deserialize<BindingCase[]>(
+        File.ReadAllText(Path.Combine(root, "bindings", "cases.json")),
+        JsonSerializerOptions.Web)!; // it is a list
+
+    /// <summary>Leaves out what today's binding plays with the same files. One short case stays,
+    /// so that the installation is always tried.</summary>
+    private static BindingCase[] ChooseCases(Binding released)
+    {
+        var cases = CasesIn(released.Root);
+        if (!IsUnchanged(released))
+        {
+            return cases;
+        }
+
+        var played = Cases.Select(one => JsonSerializer.Serialize(one));
+        var changed = cases.ExceptBy(played, one => JsonSerializer.Serialize(one));
+        return [.. changed.Union([cases.First(one => one.Steps is not null)])];
+    }
+
+    private static bool IsUnchanged(Binding released)
+    {
+        var folder = Path.Combine(released.Root, "bindings");
+        var shared = Directory.GetFiles(folder)
+            .Where(file => Path.GetFileName(file) != "cases.json");
+        var own = Directory.GetFiles(
+            Path.Combine(folder, released.Name), "*", SearchOption.AllDirectories);
+        var sample = Path.Combine(released.Root, "samples", released.Sample);
+        return shared.Concat(own).Append(sample).All(file =>
+        {
+            var today = Path.Combine(Checkout.Root, Path.GetRelativePath(released.Root, file));
+            return File.Exists(today) && File.ReadAllText(today) == File.ReadAllText(file);
+        });
+    }
+
+    private static async Task AssertPassAsync(IEnumerable<Task<string?[]>> runs)
+    {
+        var problems = await Task.WhenAll(runs);
 
         var text = string.Join("\n\n", problems.SelectMany(some => some).OfType<string>());
-        Assert.NotEmpty(Cases);
+        Assert.All(problems, Assert.NotEmpty);
         Assert.True(text.Length == 0, text);
     }
 
-    private static async Task<string?[]> FindProblemsAsync(Binding binding)
+    private static async Task<string?[]> FindProblemsAsync(Binding binding, BindingCase[] cases)
     {
         using var project = new BindingProject(binding);
         await project.InstallAsync();
 
-        var firstTests = Task.WhenAll(Cases.Where(one => one.Steps is null).Select(PlayAsync));
+        var firstTests = Task.WhenAll(cases.Where(one => one.Steps is null).Select(PlayAsync));
         var problems = new List<string?>();
-        foreach (var one in Cases.Where(one => one.Steps is not null))
+        foreach (var one in cases.Where(one => one.Steps is not null))
         {
             problems.Add(await PlayAsync(one));
         }
@@ -48,7 +95,7 @@ public sealed class BindingTests
 
         async Task<string?> PlayAsync(BindingCase one)
         {
-            var folder = project.CreateFolder($"case{Array.IndexOf(Cases, one)}");
+            var folder = project.CreateFolder($"case{Array.IndexOf(cases, one)}");
             var (exitCode, output) = await project.PlayAsync(one, folder);
             if (one.Steps is [.., ["die"]])
             {

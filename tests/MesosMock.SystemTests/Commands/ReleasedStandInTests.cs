@@ -1,0 +1,27 @@
+using System.Diagnostics;
+
+namespace MesosMock.SystemTests.Commands;
+
+/// <summary>Users keep their suite and the scripts of <c>stand-ins</c> when they upgrade.</summary>
+public sealed class ReleasedStandInTests
+{
+    [FactWith("python3")]
+    public async Task A_suite_that_passed_with_a_release_passes_with_its_scripts()
+    {
+        foreach (var release in ReleaseFolders.With("stand-ins"))
+        {
+            using var folder = new TemporaryFolder();
+            var suite = Path.Combine(release, "stand-ins", "suite.py");
+            var start = new ProcessStartInfo("python3", [suite, MockProgram.Path])
+            {
+                WorkingDirectory = folder.Path,
+            };
+
+            var (exitCode, output, errors) =
+                await Programs.RunAsync(start, timeMax: TimeSpan.FromMinutes(10));
+
+            Assert.True(exitCode == 0, output + errors);
+            Assert.EndsWith("passed\n", output);
+        }
+    }
+}
