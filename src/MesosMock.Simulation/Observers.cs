@@ -40,6 +40,9 @@ internal sealed class Observers
 
     public SchedulerWatch Scheduler { get; }
 
+    /// <summary>The host sets it before each turn; null without <c>--probe</c>.</summary>
+    public ProbeResult? Probe { get; set; }
+
     /// <summary>Whether an observer waits for real time to pass.</summary>
     public bool NeedsTurns => Linter is { IsWatching: true } || Stories.IsFollowing;
 

@@ -1,0 +1,30 @@
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>The newest run of the command of <c>--probe</c>. Runs never overlap.</summary>
+/// <param name="Number">Counts the runs that have ended, from 1.</param>
+/// <param name="State">How it has ended.</param>
+internal sealed record ProbeResult(long Number, ProbeState State)
+{
+    /// <summary>A probe that runs longer is killed.</summary>
+    public static readonly TimeSpan TimeMax = TimeSpan.FromSeconds(10);
+
+    /// <summary>There is a probe, and its first run has not ended.</summary>
+    public static ProbeResult Pending { get; } = new(Number: 0, ProbeState.Pending);
+
+    /// <summary>The exit code of a probe that has found the framework unhealthy.</summary>
+    public int ExitCode { get; init; }
+
+    /// <summary>Its last few lines, safe for a terminal. They may have secrets.</summary>
+    public IReadOnlyList<string> Output { get; init; } = [];
+}
+
+internal enum ProbeState
+{
+    Pending,
+    Healthy,
+    Unhealthy,
+    TimedOut,
+
+    /// <summary>The shell or the program was not found, or is not executable.</summary>
+    NotStarted,
+}
