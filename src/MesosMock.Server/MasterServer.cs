@@ -190,15 +190,6 @@ public sealed class MasterServer : IAsyncDisposable
     /// <summary>Takes a snapshot of the cluster.</summary>
     internal ValueTask<ClusterView> TakeViewAsync() => _services.Loop.TakeViewAsync();
 
-    /// <summary>Stops or resumes the linter's clock. Call it within a turn.</summary>
-    internal void PauseLinter(bool isPaused)
-    {
-        if (_services.Loop.Lint is { } linter)
-        {
-            linter.IsPaused = isPaused;
-        }
-    }
-
     /// <summary>Ends all streams properly and closes all connections.</summary>
     public async Task StopAsync()
     {

@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using MesosMock.Demo;
+using MesosMock.Scenarios.Processes;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.Testing;
@@ -22,14 +23,15 @@ public sealed class MockCluster : IAsyncDisposable
 {
     internal static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(10);
 
-    private readonly MasterServer? _server;
+    private readonly Supervisor _supervisor;
 
     private MockCluster(
-        Uri url, MasterServer? server, ControlClient control, Expectations expectations)
+        Uri url, SupervisedMock? mock, ControlClient control, Expectations expectations)
     {
         Url = url;
         MasterUrls = [url];
-        _server = server;
+        Mock = mock;
+        _supervisor = mock?.Supervisor ?? new Supervisor(new(), TimeProvider.System);
         Control = control;
         Expectations = expectations;
         Faults = new(control);
@@ -84,9 +86,8 @@ public sealed class MockCluster : IAsyncDisposable
 
     internal Expectations Expectations { get; }
 
-    private double Speed { get; init; } = 1;
-
-    private ClientSetup? Setup { get; init; }
+    /// <summary>Null for a mock in another process.</summary>
+    internal SupervisedMock? Mock { get; }
 
     /// <summary>Starts a cluster in this process, on a free port of 127.0.0.1.</summary>
     /// <param name="options">Settings of the cluster; null for the defaults.</param>
@@ -100,27 +101,35 @@ public sealed class MockCluster : IAsyncDisposable
     {
         options ??= new();
         cancellationToken.ThrowIfCancellationRequested();
-        return await StartAsync(ServerOptions.Of(options), options, TestRun.FindName())
+        return await StartAsync(ServerOptions.Of(options), options, new(), TestRun.FindName())
             .ConfigureAwait(false);
     }
 
-    /// <summary>Starts a server. Of the options, only those of expectations and logs count.
-    /// </summary>
+    /// <summary>Starts a server. The options of the cluster itself are ignored.</summary>
     internal static async Task<MockCluster> StartAsync(
-        MasterServerOptions settings, MockClusterOptions options, string? test)
+        MasterServerOptions settings, MockClusterOptions options, FrameworkPlan plan, string? test)
     {
-        var server = await MasterServer.StartAsync(
-            settings, options.Loggers ?? NullLoggerFactory.Instance, TimeProvider.System)
+        var started = new TaskCompletionSource<MockCluster>(
+            TaskCreationOptions.RunContinuationsAsynchronously);
+        var probe = options.Probe is null ? null : new ProbeFunction(options.Probe, started.Task);
+        plan = plan with
+        {
+            Flags = new(IsSupervised: options.Supervise),
+            RunProbe = probe is null ? null : probe.RunAsync,
+        };
+        var loggers = options.Loggers ?? NullLoggerFactory.Instance;
+        var mock = await SupervisedMock
+            .StartAsync(settings, plan, loggers, TimeProvider.System, CancellationToken.None)
             .ConfigureAwait(false);
-        var setup = new ClientSetup(settings, server);
         try
         {
-            return ForServer(server, setup, options, settings.Speed, test);
+            var cluster = ForMock(mock, options, test);
+            started.SetResult(cluster);
+            return cluster;
         }
         catch
         {
-            setup.Dispose();
-            await server.DisposeAsync().ConfigureAwait(false);
+            await mock.DisposeAsync().ConfigureAwait(false);
             throw;
         }
     }
@@ -136,10 +145,17 @@ public sealed class MockCluster : IAsyncDisposable
     /// <returns>The cluster. Disposing it does not stop the mock.</returns>
     /// <exception cref="HttpRequestException">No server answers.</exception>
     /// <exception cref="ControlException">The server is not a mock.</exception>
+    /// <exception cref="ArgumentException">The options have a probe, or supervise.</exception>
     public static async Task<MockCluster> ConnectAsync(
         Uri url, MockClusterOptions? options = null, CancellationToken cancellationToken = default)
     {
         options ??= new();
+        if (options.Probe is not null || options.Supervise)
+        {
+            throw new ArgumentException("Probe and Supervise need a cluster in this process; "
+                + "start the other mock with --probe or --supervise");
+        }
+
         var test = TestRun.FindName();
         var given = options.Access with { Token = options.Token ?? options.Access.Token };
         var access = given.WithEnvironment();
@@ -156,7 +172,7 @@ public sealed class MockCluster : IAsyncDisposable
                 Start = now.Sequence ?? 0,
                 Test = test,
             };
-            return new MockCluster(url, server: null, control, expectations) { Access = access };
+            return new MockCluster(url, mock: null, control, expectations) { Access = access };
         }
         catch
         {
@@ -180,7 +196,7 @@ public sealed class MockCluster : IAsyncDisposable
             Access = Access,
             Services = ["web-1", "web-2", "web-3"],
             BatchSlots = 0,
-            Pace = Speed,
+            Pace = Mock?.Options.Speed ?? 1,
         };
         return Keep(new RunningFramework(
             options.Name,
@@ -195,7 +211,7 @@ public sealed class MockCluster : IAsyncDisposable
     /// environment variable <c>MESOSMOCK_URL</c> has it, too. Likewise there are <c>{masters}</c>
     /// (all URLs, with commas between), <c>{ca_file}</c>, <c>{cert_file}</c> and <c>{key_file}</c>.
     /// In an argument without spaces, <c>{address}</c> is host and port, and <c>{port}</c> the
-    /// port alone.
+    /// port alone. <c>{state_dir}</c> is a folder that lasts as long as the cluster.
     /// </param>
     /// <returns>The framework. It is killed when the cluster ends.</returns>
     /// <exception cref="Win32Exception">The program cannot be started.</exception>
@@ -223,6 +239,11 @@ public sealed class MockCluster : IAsyncDisposable
             Access.CaFile,
             Access.CertFile,
             Access.KeyFile);
+
+        // A test may give each framework a folder of its own.
+        start.Environment.TryGetValue("MESOSMOCK_STATE_DIR", out var folder);
+        folder = folder is null ? _supervisor.FindStateFolder() : settings.Fill(folder);
+        settings = settings with { More = [("state_dir", folder)] };
         start.Arguments = settings.Fill(start.Arguments);
         for (var i = 0; i < start.ArgumentList.Count; i++)
         {
@@ -487,15 +508,11 @@ public sealed class MockCluster : IAsyncDisposable
         }
     }
 
-    /// <summary>Creates the one runner of scenarios that a mock can have.</summary>
-    internal ScenarioRunner CreateRunner(RunPlan plan) =>
-        new(_server!, Setup!, plan, TimeProvider.System); // scenarios start their own mock
-
     /// <summary>Creates a cluster that uses the given client.</summary>
     internal static MockCluster Over(ControlClient control, Uri url)
     {
         var expectations = new Expectations(control, url) { DefaultTimeout = DefaultTimeout };
-        return new MockCluster(url, server: null, control, expectations);
+        return new MockCluster(url, mock: null, control, expectations);
     }
 
     /// <summary>
@@ -511,22 +528,18 @@ public sealed class MockCluster : IAsyncDisposable
         }
         finally
         {
-            Control.Dispose();
-            Setup?.Dispose();
-            if (_server is not null)
+            using (Control)
             {
-                await _server.DisposeAsync().ConfigureAwait(false);
+                IAsyncDisposable owned = Mock is null ? _supervisor : Mock;
+                await owned.DisposeAsync().ConfigureAwait(false);
             }
         }
     }
 
-    private static MockCluster ForServer(
-        MasterServer server,
-        ClientSetup setup,
-        MockClusterOptions options,
-        double speed,
-        string? test)
+    private static MockCluster ForMock(
+        SupervisedMock mock, MockClusterOptions options, string? test)
     {
+        var setup = mock.Setup;
         var url = new Uri(setup.Masters[0]);
         var access = new ClientAccess
         {
@@ -542,13 +555,11 @@ public sealed class MockCluster : IAsyncDisposable
         {
             DefaultTimeout = options.Timeout,
             JournalFolder = options.JournalFolder,
-            InternalError = server.Fault,
+            InternalError = mock.Server.Fault,
             Test = test,
         };
-        return new MockCluster(url, server, control, expectations)
+        return new MockCluster(url, mock, control, expectations)
         {
-            Speed = speed,
-            Setup = setup,
             Access = access,
             MasterUrls = [.. setup.Masters.Select(master => new Uri(master))],
         };
@@ -556,6 +567,7 @@ public sealed class MockCluster : IAsyncDisposable
 
     internal RunningFramework Keep(RunningFramework framework)
     {
+        _supervisor.Adopt(framework.Process);
         Expectations.Frameworks.Enqueue(framework);
         return framework;
     }

@@ -95,6 +95,19 @@ public sealed record MockClusterOptions
     /// <value>Gets the defaults with seed and agents set. Default null: no change.</value>
     public Func<ClusterOptions, ClusterOptions>? Configure { get; init; }
 
+    /// <summary>
+    /// Says whether the framework is healthy, as <c>--probe</c> does. It is called again and again
+    /// from the cluster's start, one call at a time, and its token is cancelled after 10 s. An
+    /// exception counts as unhealthy, and a failure shows its message.
+    /// </summary>
+    /// <value>Default null: no probe.</value>
+    public Func<MockCluster, CancellationToken, Task<bool>>? Probe { get; init; }
+
+    /// <summary>Whether a framework is started again 1 s after it has exited, as with
+    /// <c>--supervise</c>.</summary>
+    /// <value>Default false.</value>
+    public bool Supervise { get; init; }
+
     /// <summary>Default timeout of waits and expectations, in real time.</summary>
     /// <value>Default 10 s.</value>
     public TimeSpan Timeout { get; init; } = MockCluster.DefaultTimeout;

@@ -1,4 +1,5 @@
 using System.Collections.ObjectModel;
+using MesosMock.Scenarios.Processes;
 using MesosMock.Scenarios.Reports;
 using Microsoft.Extensions.Logging;
 
@@ -31,36 +32,30 @@ public static class MockScenario
         ArgumentNullException.ThrowIfNull(startFramework);
         options ??= new();
         var scenario = Load(file, options);
-        var settings = ServerOptions.WithOpenControl(scenario.Server) with
+        MockCluster cluster = null!; // set before a step needs it
+        RunningFramework? newest = null;
+        var plan = new FrameworkPlan
         {
-            Cluster = scenario.Server.Cluster with
+            Start = _ =>
             {
-                RunsTasks = options.RunTasks,
-                IgnoresImages = options.IgnoreImages,
+                newest = startFramework(cluster);
+                return newest;
             },
-            TaskEnvironment = [.. options.TaskEnvironment],
+            Work = options.Work is { } work ? () => RunWorkAsync(work, cluster) : null,
         };
-        var clusterOptions = new MockClusterOptions
-        {
-            JournalFolder = options.JournalFolder,
-            Loggers = options.Loggers,
-        };
-        var cluster = await MockCluster.StartAsync(settings, clusterOptions, TestRun.FindName())
-            .ConfigureAwait(false);
+        cluster = await StartClusterAsync(scenario, options, plan).ConfigureAwait(false);
         await using (cluster.ConfigureAwait(false))
         {
             var lines = TextReport.Begin(scenario).ToList();
-            var runner = cluster.CreateRunner(new RunPlan(Command: null, Work: null)
-            {
-                StartFramework = () => startFramework(cluster),
-                GiveWork = options.Work is { } work ? () => RunWorkAsync(work, cluster) : null,
-                OnStep = step => lines.AddRange(TextReport.Progress(step)),
-            });
+            var mock = cluster.Mock!; // it was started in this process
+            var run = new RunPlan { OnStep = step => lines.AddRange(TextReport.Progress(step)) };
+            var runner = new ScenarioRunner(mock.Server, mock.Supervisor, run, TimeProvider.System);
 
             // On the pool, so that the runner does not depend on the test runner's threads.
             var result = await Task.Run(() => runner.PlayAsync(scenario, cancellationToken))
                 .ConfigureAwait(false);
             cancellationToken.ThrowIfCancellationRequested();
+            result = result with { Output = newest?.Process.LastLines ?? [] };
             var report = string.Join('\n', [.. lines, .. TextReport.End(result, again: [])]);
             var hasFailed = result.Verdict switch
             {
@@ -124,7 +119,30 @@ public static class MockScenario
             throw new ArgumentException($"{file}: do = \"work\" needs the option Work");
         }
 
-        return scenario;
+        var assumptions = scenario.Assumptions with { IsSupervised = options.Supervise };
+        return scenario with { Assumptions = assumptions };
+    }
+
+    private static Task<MockCluster> StartClusterAsync(
+        Scenario scenario, MockScenarioOptions options, FrameworkPlan plan)
+    {
+        var settings = ServerOptions.WithOpenControl(scenario.Server) with
+        {
+            Cluster = scenario.Server.Cluster with
+            {
+                RunsTasks = options.RunTasks,
+                IgnoresImages = options.IgnoreImages,
+            },
+            TaskEnvironment = [.. options.TaskEnvironment],
+        };
+        var clusterOptions = new MockClusterOptions
+        {
+            JournalFolder = options.JournalFolder,
+            Loggers = options.Loggers,
+            Probe = options.Probe,
+            Supervise = options.Supervise,
+        };
+        return MockCluster.StartAsync(settings, clusterOptions, plan, TestRun.FindName());
     }
 
     /// <returns>Why the work failed; null if it did not.</returns>
@@ -159,6 +177,12 @@ public sealed record MockScenarioOptions
     /// <summary>Gives the framework work, for a step <c>do = "work"</c>.</summary>
     /// <value>Default null: the file must have no such step.</value>
     public Func<MockCluster, Task>? Work { get; init; }
+
+    /// <inheritdoc cref="MockClusterOptions.Probe"/>
+    public Func<MockCluster, CancellationToken, Task<bool>>? Probe { get; init; }
+
+    /// <inheritdoc cref="MockClusterOptions.Supervise"/>
+    public bool Supervise { get; init; }
 
     /// <summary>Whether the verdict <c>weak</c> fails the test, too.</summary>
     /// <value>Default false.</value>

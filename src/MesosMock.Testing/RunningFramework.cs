@@ -1,7 +1,7 @@
 using System.Diagnostics;
-using System.Text;
 using MesosMock.Scenarios.Processes;
 using MesosMock.Server.Common;
+using MesosMock.Simulation.Actions;
 
 namespace MesosMock.Testing;
 
@@ -17,19 +17,12 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
 {
     // Older lines are dropped.
     private const int LinesMax = 1000;
-    private const int ReportedLinesMax = 20;
-    private const int LineLengthMax = 100_000;
-
-    private static readonly TimeSpan StopTimeMax = TimeSpan.FromSeconds(30);
 
     private readonly Lock _lock = new();
-    private readonly Queue<string> _lines = new();
-    private readonly UnfinishedLine _outputLine = new();
-    private readonly UnfinishedLine _errorLine = new();
-    private readonly CancellationTokenSource _stop = new();
-    private readonly ChildProcess? _process;
-    private readonly Task<int>? _run;
-    private Task? _disposal;
+    private readonly OutputLog _output = new(isVerbatim: true);
+
+    // The newest start of a program; null for a scheduler in this process.
+    private volatile ChildProcess? _child;
     private string? _finalStatus;
 
     /// <summary>Starts a program.</summary>
@@ -46,13 +39,14 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
             start.FileName = path;
         }
 
-        _process = new ChildProcess(start, settings, TimeProvider.System, new()
+        var options = new ChildOptions { MayHaveGroup = path is not null, HandlesSignals = false };
+        Process = Start(onOutput =>
         {
-            OnOutput = Append,
-            MayHaveGroup = path is not null,
-            HandlesSignals = false,
+            _child = new ChildProcess(
+                start, settings, TimeProvider.System, options with { OnOutput = onOutput });
+            return _child;
         });
-        if (_process.StartError is { } error)
+        if (_child?.StartError is { } error)
         {
             throw error;
         }
@@ -67,28 +61,7 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
         string name, Func<Action<string>, CancellationToken, Task> run, bool isOwn = false)
     {
         Name = name;
-
-        // On the pool, so that it does not depend on the test runner's threads.
-        _run = Task.Run(async () =>
-        {
-            try
-            {
-                await run(AddLine, _stop.Token).ConfigureAwait(false);
-                return 0;
-            }
-            catch (Exception error) when (!isOwn)
-            {
-                // The report of a failure shows it.
-                var isStopped =
-                    error is OperationCanceledException && _stop.IsCancellationRequested;
-                if (!isStopped)
-                {
-                    Append($"{error}\n", isError: true);
-                }
-
-                return 1;
-            }
-        });
+        Process = Start(onOutput => new SchedulerTask(name, run, onOutput, isOwn));
     }
 
     /// <summary>Its last 1000 lines of standard output and standard error, oldest first.</summary>
@@ -96,19 +69,14 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
     {
         get
         {
-            lock (_lock)
-            {
-                if (IsOutputOpen)
-                {
-                    return [.. _lines];
-                }
-
-                // The last line of a program may have no line end.
-                string[] unfinished = [_outputLine.Text.ToString(), _errorLine.Text.ToString()];
-                return [.. _lines, .. unfinished.Where(line => line.Length > 0)];
-            }
+            // The last line of a program may have no line end.
+            var lines = IsOutputOpen ? _output.Lines : _output.WrittenAfter(0);
+            return [.. lines.TakeLast(LinesMax).Select(line => line.Text)];
         }
     }
+
+    /// <summary>The cluster's supervisor must adopt it.</summary>
+    internal SchedulerProcess Process { get; }
 
     /// <summary>The name of its program.</summary>
     internal string Name { get; }
@@ -125,9 +93,9 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
                     return _finalStatus;
                 }
 
-                if (ExitCode is not { } code)
+                if (Process.ExitCode is not { } code)
                 {
-                    return "runs";
+                    return Process.View.IsStopped ? "was stopped by an action" : "runs";
                 }
 
                 if (IsOutputOpen)
@@ -141,51 +109,29 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
         }
     }
 
-    int? IFrameworkProcess.ExitCode => ExitCode;
+    int? IFrameworkProcess.ExitCode => Process.ExitCode;
 
-    IReadOnlyList<string> IFrameworkProcess.LastLines => [.. Output.TakeLast(ReportedLinesMax)];
+    int? IFrameworkProcess.Id => Process.Id;
 
-    private bool IsOutputOpen => _process is { IsOutputOpen: true };
+    bool IFrameworkProcess.IsGone => Process.View.ExitCode is not null;
 
-    /// <summary>Null while it runs, and after the test has stopped it.</summary>
-    private int? ExitCode
-    {
-        get
-        {
-            lock (_lock)
-            {
-                if (_disposal is not null)
-                {
-                    return null;
-                }
-
-                if (_run is { IsCompleted: true })
-                {
-                    return _run.IsCompletedSuccessfully ? _run.Result : 1;
-                }
-
-                return _process?.ExitCode;
-            }
-        }
-    }
+    private bool IsOutputOpen => _child is { IsOutputOpen: true };
 
     /// <summary>Kills it and the processes that it started, and waits for its end.</summary>
     public ValueTask DisposeAsync()
     {
         lock (_lock)
         {
-            _finalStatus ??= ExitCode is { } code
+            _finalStatus ??= Process.ExitCode is { } code
                 ? $"ended with exit code {code}"
                 : "was stopped by the test";
-            _disposal ??= Task.Run(StopAsync);
-            return new ValueTask(_disposal);
+            Process.Kill();
+            return Process.DisposeAsync();
         }
     }
 
-    Task IFrameworkProcess.WaitAsync() => _process?.WaitAsync() ?? Task.CompletedTask;
-
     bool IFrameworkProcess.TrySuspend(bool isSuspended) =>
-        _process is not null && _process.TrySuspend(isSuspended);
+        Process.Change(isSuspended ? SchedulerChange.Pause : SchedulerChange.Resume) is null;
 
     ValueTask IFrameworkProcess.KillAsync() => DisposeAsync();
 
@@ -206,76 +152,16 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
         return File.GetUnixFileMode(path).HasFlag(UnixFileMode.UserExecute) ? path : null;
     }
 
-    private async Task StopAsync()
+    private SchedulerProcess Start(FrameworkStarter start)
     {
-        using (_stop)
+        var process = new SchedulerProcess(Name, StartOnce, TimeProvider.System);
+        process.StartNow();
+        return process;
+
+        IFrameworkProcess StartOnce(Action<string, bool> onOutput)
         {
-            await _stop.CancelAsync().ConfigureAwait(false);
-            var end = _run ?? Task.CompletedTask;
-            if (_process is not null)
-            {
-                end = _process.KillAsync().AsTask();
-            }
-
-            try
-            {
-                await end.WaitAsync(StopTimeMax).ConfigureAwait(false);
-            }
-            catch (TimeoutException) when (!end.IsCompleted)
-            {
-                throw new TimeoutException($"{Name} did not stop within 30 s; a scheduler must "
-                    + "end when its token is cancelled");
-            }
+            _output.Flush();
+            return start(onOutput + _output.Append);
         }
-    }
-
-    private void Append(string text, bool isError)
-    {
-        lock (_lock)
-        {
-            var unfinished = isError ? _errorLine : _outputLine;
-            var line = unfinished.Text;
-            foreach (var character in text)
-            {
-                // A carriage return ends a line, too, and the next piece may have its line feed.
-                var completesCrLf = character == '\n' && unfinished.PreviousCharacter == '\r';
-                unfinished.PreviousCharacter = character;
-                if (completesCrLf)
-                {
-                    continue;
-                }
-
-                var isLineEnd = character is '\r' or '\n';
-                if (!isLineEnd)
-                {
-                    line.Append(character);
-                }
-
-                if (isLineEnd || line.Length == LineLengthMax)
-                {
-                    AddLine(line.ToString());
-                    line.Clear();
-                }
-            }
-        }
-    }
-
-    private void AddLine(string line)
-    {
-        lock (_lock)
-        {
-            _lines.Enqueue(line);
-            if (_lines.Count > LinesMax)
-            {
-                _lines.Dequeue();
-            }
-        }
-    }
-
-    private sealed class UnfinishedLine
-    {
-        public StringBuilder Text { get; } = new();
-
-        public char PreviousCharacter { get; set; }
     }
 }

@@ -35,6 +35,9 @@ internal sealed record Settings
     /// <value>Default null: somebody else starts the framework.</value>
     public IReadOnlyList<string>? Framework { get; init; }
 
+    /// <summary>Flags such as <c>--probe</c>, for which a file has no keys.</summary>
+    public FrameworkFlags FrameworkFlags { get; init; } = FrameworkFlags.None;
+
     /// <summary>Whether the agents are those of a saved state.</summary>
     public bool IsCopy { get; init; }
 

@@ -47,6 +47,10 @@ internal static class ScenarioWriter
     public static string SeedLineOf(ClusterView view) =>
         $"seed = {view.Options.Seed & long.MaxValue}";
 
+    /// <summary>The step that gives work as the run did; none without <c>--work</c>.</summary>
+    public static string[] WorkStepOf(ClusterView view) =>
+        view.FrameworkFlags?.Work is null ? [] : [Table(("after", "1s"), ("do", Step.Work))];
+
     /// <summary>A TOML string on one line, in which nothing is invisible.</summary>
     public static string Quote(string text)
     {
@@ -117,6 +121,11 @@ internal static class ScenarioWriter
         if (source.View.Options.IgnoresImages)
         {
             flags += "--ignore-images ";
+        }
+
+        if (source.View.FrameworkFlags is { } given)
+        {
+            flags += $"{TerminalLines.Join(given.ToWords())} ";
         }
 
         var command = source.View.Scheduler?.Command ?? $"{ProgramOf(source.View)} '{{url}}'";
@@ -220,6 +229,11 @@ internal static class ScenarioWriter
             {
                 yield return Table(("never", $"lint({rule})"));
             }
+        }
+
+        foreach (var line in WorkStepOf(view))
+        {
+            yield return line;
         }
 
         if (run.IsIdle)

@@ -23,6 +23,10 @@ internal static class ActionLines
         return refusal is null ? parsed : null;
     }
 
+    /// <summary>Whether a line is an action such as <c>scheduler kill</c>.</summary>
+    public static bool ChangesProcess(string line) =>
+        Parse(line)?.Action.Info.Noun == SchedulerActions.Noun;
+
     /// <summary>Whether an action is <c>fault add</c> for the fault with this id.</summary>
     public static bool AddsFault(this ParsedAction action, string id) =>
         action.Action is AddFault && action.Arguments.Text("id") == id;

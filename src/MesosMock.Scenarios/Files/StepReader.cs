@@ -326,6 +326,13 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
             }
 
             var info = parsed!.Action.Info; // not refused, so parsed
+            if (info.Noun == SchedulerActions.Noun)
+            {
+                needsFramework = true;
+                NeedsProcess = true;
+                return info.Name == SchedulerActions.Replay ? SchedulerActions.NoReplay : null;
+            }
+
             var worksWithoutFramework = info.Targets is null or TargetKind.Agent;
             if (!worksWithoutFramework)
             {

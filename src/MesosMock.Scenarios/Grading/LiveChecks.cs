@@ -4,11 +4,10 @@ namespace MesosMock.Scenarios.Grading;
 
 /// <summary>The checks of <c>grade</c> on a mock that a person uses, one at a time.</summary>
 /// <param name="Server">The mock. Nothing else may play scenarios on it.</param>
-/// <param name="Setup">What its clients are told.</param>
 /// <param name="Options">Its options.</param>
 /// <param name="Time">Real time.</param>
 internal sealed record LiveChecks(
-    MasterServer Server, ClientSetup Setup, MasterServerOptions Options, TimeProvider Time)
+    MasterServer Server, MasterServerOptions Options, TimeProvider Time)
 {
     /// <summary>The common failures first, and those last that may end the framework.</summary>
     public static IReadOnlyList<Check> All { get; } =
@@ -20,7 +19,12 @@ internal sealed record LiveChecks(
     ];
 
     /// <summary>Null unless the mock runs the framework.</summary>
-    public SchedulerHost? Scheduler { get; init; }
+    public ReplayRequest? Replays { get; init; }
+
+    /// <summary>Null for a bare server.</summary>
+    public Supervisor? Supervisor { get; init; }
+
+    public bool IsSupervised => Supervisor is { Flags.IsSupervised: true };
 
     public static bool MayEndFramework(Check check) =>
         check.Ending == Ending.Open && check != CheckCatalogue.Baseline;
@@ -67,13 +71,9 @@ internal sealed record LiveChecks(
 
     public LiveRunner CreateRunner(LiveFramework framework, Action<long, string> onAction)
     {
-        var plan = new RunPlan(Command: null, Work: null) { OnAction = onAction };
-        if (Scheduler is not null && framework.Facts.HasProcess)
-        {
-            plan = plan with { StartFramework = new BorrowedProcess(Scheduler.Process).Start };
-        }
-
-        return new LiveRunner(new ScenarioRunner(Server, Setup, plan, Time), framework);
+        var plan = new RunPlan { OnAction = onAction };
+        var supervisor = framework.Facts.HasProcess ? Supervisor : null;
+        return new LiveRunner(new ScenarioRunner(Server, supervisor, plan, Time), framework);
     }
 
     private static int PlaceInProfile(Check check)

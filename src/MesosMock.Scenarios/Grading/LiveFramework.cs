@@ -58,6 +58,7 @@ internal sealed class LiveFramework(FrameworkId id)
                 HasPods = services.Any(TaskTraits.IsInPod),
                 HasVolumes = services.Any(TaskTraits.HasVolume),
             },
+            NeedsWork = simulator.Observers.Scheduler.Flags?.Work is not null,
 
             // It may have reasons of its own to kill a job.
             HasTimeLimit = HasJobs,

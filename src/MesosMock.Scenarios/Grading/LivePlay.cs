@@ -107,7 +107,7 @@ internal sealed class LivePlay(
             return new(check, Verdict.NotApplicable, "the framework has been removed");
         }
 
-        var plan = new GradePlan(live.Options, [check]);
+        var plan = new GradePlan(live.Options, [check]) { IsSupervised = live.IsSupervised };
 
         // The bed owns the runner, and ends it.
         var runner = live.CreateRunner(_framework, OnAction);
@@ -133,16 +133,16 @@ internal sealed class LivePlay(
         var before = await Server.TakeViewAsync();
         var facts = _framework.Facts with { BaselineRules = FindUsualRules(before, start) };
         var file = new CheckFile(check, facts, plan);
-        if (check.IsFromStart && live.Scheduler is { } scheduler)
+        if (check.IsFromStart && live.Replays is { } replays)
         {
-            var refusal = scheduler.Replay(ScenarioOf(file, rule: null, before));
+            var refusal = replays.Replay(ScenarioOf(file, rule: null, before));
             return new(check, Verdict.Skipped, refusal ?? "it goes on in a fresh cluster");
         }
 
         _firstEntry = Server.Journal.Last;
 
         // The user may see the bug, and ask for a replay, before the check has its verdict.
-        var process = facts.HasProcess ? live.Scheduler?.Process : null;
+        var process = facts.HasProcess ? live.Supervisor?.Process : null;
         var toKeep = process?.View.Played;
         process?.Keep(ScenarioOf(file, rule: null, before));
         try
@@ -180,6 +180,11 @@ internal sealed class LivePlay(
         if (rule is not null)
         {
             steps.Add(new CheckStep($"never = 'lint({rule})'"));
+        }
+
+        if (_framework.Facts.NeedsWork)
+        {
+            steps.Add(CheckFile.Work);
         }
 
         if (check == CheckCatalogue.Baseline || check.Delay > TimeSpan.Zero)

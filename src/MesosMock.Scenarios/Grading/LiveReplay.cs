@@ -21,17 +21,14 @@ internal static class LiveReplay
         Action<long> onAction,
         CancellationToken cancellationToken)
     {
-        var scenario = Read(played).Scenario!; // SchedulerHost has refused an invalid one
-        var assumptions = scenario.Assumptions with { EndsAtFailure = true };
+        var scenario = Read(played).Scenario!; // ReplayRequest has refused an invalid one
+        var assumptions =
+            scenario.Assumptions with { EndsAtFailure = true, IsSupervised = live.IsSupervised };
         ConcurrentQueue<long> ownActions = [];
-        var plan = new RunPlan(Command: null, Work: null)
-        {
-            StartFramework = new BorrowedProcess(process).Start,
-            OnAction = OnAction,
-        };
+        var plan = new RunPlan { OnAction = OnAction };
 
         process.Keep(played);
-        await using var runner = new ScenarioRunner(live.Server, live.Setup, plan, live.Time);
+        await using var runner = new ScenarioRunner(live.Server, live.Supervisor, plan, live.Time);
         var result = await runner.PlayAsync(
             scenario with { Name = played.Title, Assumptions = assumptions }, cancellationToken);
         process.Keep(played with { LastEntry = live.Server.Journal.Last });

@@ -29,12 +29,12 @@ internal sealed class MockLauncher(
     /// <inheritdoc cref="GradePlan.HasStatePerMock"/>
     public bool HasStatePerMock()
     {
-        if (run.Reset is not null || run.Mentions("{state_dir}"))
+        if (run.Framework.Flags.Reset is not null || run.Framework.MentionsStateFolder)
         {
             return true;
         }
 
-        var folder = _newestRunner?.FindStateFolder();
+        var folder = _newestRunner?.OwnMock?.Supervisor.FindStateFolder();
         return Directory.Exists(folder)
             && Directory.EnumerateFileSystemEntries(folder, "*", AllEntries).Any();
     }
@@ -47,7 +47,12 @@ internal sealed class MockLauncher(
         ScenarioRunner? runner = null;
         try
         {
-            var own = run with { OnOutput = logs.Open(name) };
+            var framework = run.Framework with
+            {
+                CommandTimeMax = FrameworkPlan.CommandTimeUsual,
+                OnOutput = logs.Open(name),
+            };
+            var own = run with { Framework = framework };
             runner = plan.Jobs == 1
                 ? await StartOnSamePortsAsync(options, own, cancellationToken)
                 : await ScenarioRunner.StartAsync(

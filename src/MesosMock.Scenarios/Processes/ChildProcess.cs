@@ -1,7 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Runtime.InteropServices;
-using System.Text;
 
 namespace MesosMock.Scenarios.Processes;
 
@@ -11,11 +10,11 @@ internal interface IFrameworkProcess : IAsyncDisposable
     /// <summary>Null while it runs.</summary>
     int? ExitCode { get; }
 
-    IReadOnlyList<string> LastLines { get; }
+    /// <summary>The id of its first process; null if that does not run.</summary>
+    int? Id { get; }
 
-    /// <summary>Completes when it has exited, and its output is read if nobody else has it open.
-    /// </summary>
-    Task WaitAsync();
+    /// <summary>Whether it has exited and left nobody in its group.</summary>
+    bool IsGone { get; }
 
     /// <summary>Suspends it and what it has started, or resumes them. It does not block.</summary>
     /// <returns>Whether that is possible.</returns>
@@ -38,15 +37,12 @@ internal sealed record ChildOptions
     public bool HandlesSignals { get; init; } = true;
 }
 
-/// <summary>A program of the user, with all processes that it starts, and its last output.
-/// </summary>
+/// <summary>A program of the user, with all processes that it starts.</summary>
 internal sealed partial class ChildProcess : IFrameworkProcess
 {
     private const int SignalNone = 0;
     private const int SignalKill = 9;
     private const int SignalTerminate = 15;
-    private const int OutputLengthMax = 8192;
-    private const int OutputLinesMax = 20;
 
     // The code of shells for a program that cannot be started.
     private const int NotFound = 127;
@@ -73,7 +69,6 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     private const string Tree = "tree() { for one in $(pgrep -P $1); do echo $one; tree $one; "
         + "done; }; tree $0";
 
-    private readonly StringBuilder _output = new();
     private readonly bool _hasGroup;
     private readonly Process? _process;
     private readonly Process? _guard;
@@ -116,6 +111,9 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         start.RedirectStandardInput = true;
         start.RedirectStandardOutput = true;
         start.RedirectStandardError = true;
+
+        // Python would keep its output back, since that goes to a pipe.
+        start.Environment.TryAdd("PYTHONUNBUFFERED", "1");
         foreach (var (name, value) in settings.Variables)
         {
             start.Environment[name] = value;
@@ -135,7 +133,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         catch (Win32Exception error)
         {
             // The report shows it as the program's output.
-            _output.Append(error.Message);
+            _onOutput?.Invoke($"{error.Message}\n", true);
             StartError = error;
         }
 
@@ -162,28 +160,12 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         _ => null,
     };
 
-    /// <summary>The id of its first process; null if that does not run.</summary>
     public int? Id => ExitCode is null ? _process?.Id : null;
 
-    /// <summary>Whether it has exited and left nobody in its group.</summary>
     public bool IsGone => _process is null || (_process.HasExited && !IsAnyAlive(_process));
 
-    public IReadOnlyList<string> LastLines
-    {
-        get
-        {
-            lock (_output)
-            {
-                return
-                [
-                    .. _output.ToString()
-                        .Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries)
-                        .TakeLast(OutputLinesMax),
-                ];
-            }
-        }
-    }
-
+    /// <summary>Completes when it has exited, and its output is read if nobody else has it open.
+    /// </summary>
     public async Task WaitAsync()
     {
         if (_process is not null)
@@ -374,16 +356,12 @@ internal sealed partial class ChildProcess : IFrameworkProcess
             var count = await reader.ReadAsync(buffer).ConfigureAwait(false);
             if (count == 0)
             {
+                // Process leaves a pipe open that was read, and a probe opens two in each run.
+                reader.Dispose();
                 return;
             }
 
-            lock (_output)
-            {
-                _output.Append(buffer, 0, count);
-                var excess = Math.Max(0, _output.Length - OutputLengthMax);
-                _output.Remove(0, excess);
-                _onOutput?.Invoke(new string(buffer, 0, count), isError);
-            }
+            _onOutput?.Invoke(new string(buffer, 0, count), isError);
         }
     }
 }

@@ -4,7 +4,9 @@ using System.Text.RegularExpressions;
 namespace MesosMock.Scenarios.Processes;
 
 /// <summary>The newest lines of a process, safe for a terminal. Any thread may call it.</summary>
-internal sealed partial class OutputLog
+/// <param name="isVerbatim">Keeps empty and long lines and control characters, for a test that
+/// parses them.</param>
+internal sealed partial class OutputLog(bool isVerbatim = false)
 {
     /// <summary>Lines that are kept; older ones are dropped.</summary>
     public const int LinesMax = 2_000;
@@ -12,12 +14,14 @@ internal sealed partial class OutputLog
     /// <summary>A longer line goes on in the next one.</summary>
     public const int LineLengthMax = 1_000;
 
+    private const int VerbatimLengthMax = 100_000;
+
     private readonly Lock _lock = new();
     private readonly Queue<OutputLine> _lines = new();
 
     // The lines whose ends have yet to come.
-    private readonly StringBuilder _stdout = new();
-    private readonly StringBuilder _stderr = new();
+    private readonly OpenLine _stdout = new(OutputSource.Stdout);
+    private readonly OpenLine _stderr = new(OutputSource.Stderr);
     private long _count;
     private OutputLine[]? _snapshot;
 
@@ -34,27 +38,43 @@ internal sealed partial class OutputLog
         }
     }
 
+    /// <summary>The lines of the process after a numbered line, also unfinished ones.</summary>
+    public List<OutputLine> WrittenAfter(long number)
+    {
+        lock (_lock)
+        {
+            var ended = _lines.Where(
+                line => line.Number > number && line.Source != OutputSource.Mock);
+            var open = from line in new[] { _stdout, _stderr }
+                       where line.Text.Length > 0
+                       select new OutputLine(_count + 1, line.Source, Clean($"{line.Text}"));
+            return [.. ended, .. open];
+        }
+    }
+
     /// <summary>Adds a piece of output, which may begin and end inside a line.</summary>
     public void Append(string piece, bool isError)
     {
-        var source = isError ? OutputSource.Stderr : OutputSource.Stdout;
         var line = isError ? _stderr : _stdout;
+        var lengthMax = isVerbatim ? VerbatimLengthMax : LineLengthMax;
         lock (_lock)
         {
             foreach (var character in piece)
             {
+                var completesCrLf = character == '\n' && line.Previous == '\r';
+                line.Previous = character;
                 if (character is '\n' or '\r')
                 {
-                    EndLine(line, source);
+                    EndLine(line, keepsEmpty: isVerbatim && !completesCrLf);
                     continue;
                 }
 
-                if (line.Length >= LineLengthMax && !char.IsLowSurrogate(character))
+                if (line.Text.Length >= lengthMax && !char.IsLowSurrogate(character))
                 {
-                    EndLine(line, source);
+                    EndLine(line);
                 }
 
-                line.Append(character);
+                line.Text.Append(character);
             }
         }
     }
@@ -64,27 +84,29 @@ internal sealed partial class OutputLog
     {
         lock (_lock)
         {
-            EndLine(_stdout, OutputSource.Stdout);
-            EndLine(_stderr, OutputSource.Stderr);
+            EndLine(_stdout);
+            EndLine(_stderr);
         }
     }
 
     /// <summary>Adds a line of the mock's own.</summary>
-    public void Note(string text)
+    /// <returns>Its number.</returns>
+    public long Note(string text)
     {
         lock (_lock)
         {
             Flush();
             Add(OutputSource.Mock, text);
+            return _count;
         }
     }
 
-    private void EndLine(StringBuilder line, OutputSource source)
+    private void EndLine(OpenLine line, bool keepsEmpty = false)
     {
-        if (line.Length > 0)
+        if (line.Text.Length > 0 || keepsEmpty)
         {
-            Add(source, line.ToString());
-            line.Clear();
+            Add(line.Source, line.Text.ToString());
+            line.Text.Clear();
         }
     }
 
@@ -95,14 +117,32 @@ internal sealed partial class OutputLog
             _lines.Dequeue();
         }
 
-        var plain = ControlSequence().Replace(text, "");
-        var spaced = plain.Replace("\t", "    ", StringComparison.Ordinal);
         _count++;
-        _lines.Enqueue(new OutputLine(_count, source, SafeText.Of(spaced)));
+        _lines.Enqueue(new OutputLine(_count, source, Clean(text)));
         _snapshot = null;
+    }
+
+    private string Clean(string text)
+    {
+        if (isVerbatim)
+        {
+            return text;
+        }
+
+        var plain = ControlSequence().Replace(text, "");
+        return SafeText.Of(plain.Replace("\t", "    ", StringComparison.Ordinal));
     }
 
     // The sequences with which loggers colour their lines.
     [GeneratedRegex(@"\e\[[0-9;?]*[A-Za-z]")]
     private static partial Regex ControlSequence();
+
+    private sealed class OpenLine(OutputSource source)
+    {
+        public OutputSource Source => source;
+
+        public StringBuilder Text { get; } = new();
+
+        public char Previous { get; set; }
+    }
 }

@@ -1,34 +1,93 @@
 namespace MesosMock.Scenarios.Processes;
 
+/// <summary>Starts the framework once.</summary>
+/// <param name="onOutput">Gets its output piece by piece, and whether that is of stderr.</param>
+internal delegate IFrameworkProcess FrameworkStarter(Action<string, bool> onOutput);
+
 /// <summary>
-/// The framework that <c>mesosmock -- COMMAND</c> runs on one cluster, through all its restarts.
-/// Any thread may ask for a change. <see cref="View"/> shows it at once, and one loop makes it.
+/// The process of a framework, through all its restarts. Any thread may ask for a change.
+/// <see cref="View"/> shows it at once, and one loop makes it.
 /// </summary>
-/// <param name="words">The program and its arguments, with their placeholders.</param>
-/// <param name="commandLine">The same as a line of a shell.</param>
+/// <param name="commandLine">Its command as a line of a shell, or its name.</param>
+/// <param name="start">Starts it.</param>
 /// <param name="time">Real time.</param>
 internal sealed class SchedulerProcess(
-    IReadOnlyList<string> words, string commandLine, TimeProvider time) : IAsyncDisposable
+    string commandLine, FrameworkStarter start, TimeProvider time) : IAsyncDisposable
 {
+    // A report gets so many of the last lines.
+    private const int ReportedLinesMax = 20;
+
     // A story gets so many of the lines before an exit.
-    private const int LastLinesMax = 12;
+    private const int StoryLinesMax = 12;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
     private readonly Lock _lock = new();
     private readonly OutputLog _output = new();
-    private readonly PeriodicTimer _ticks = new(Interval, time);
+    private readonly long _origin = time.GetTimestamp();
     private volatile SchedulerView _view = new(commandLine) { State = SchedulerState.Killed };
-    private ChildProcess? _child;
-    private Task _loop = Task.CompletedTask;
+    private volatile bool _isDisposed;
+    private TaskCompletionSource _wakeUp = CreateSignal();
+    private TaskCompletionSource _nextRound = CreateSignal();
+    private IFrameworkProcess? _child;
+    private int? _lastExitCode;
+    private TimeSpan _startAt;
+
+    // The number of the line that tells of the newest start.
+    private long _startLine;
 
     public SchedulerView View => _view;
 
+    public StarvationMeter Starvation { get; } = new();
+
+    /// <summary>Fails if a start or a stop has thrown, as the code of a test may.</summary>
+    public Task Loop { get; private set; } = Task.CompletedTask;
+
+    public bool IsDisposed => _isDisposed;
+
+    /// <summary>Null unless the command has exited by itself. The view shows that later: when the
+    /// output is read, and after a code of 0 when no child is left.</summary>
+    public int? ExitCode
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return MustEnd ? null : _child?.ExitCode ?? _lastExitCode;
+            }
+        }
+    }
+
+    /// <inheritdoc cref="IFrameworkProcess.Id"/>
+    public int? Id
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _child?.Id;
+            }
+        }
+    }
+
+    /// <summary>What it has written last since its newest start.</summary>
+    public IReadOnlyList<string> LastLines =>
+        [.. _output.WrittenAfter(_startLine).TakeLast(ReportedLinesMax).Select(line => line.Text)];
+
+    private bool MustEnd => _view.State is SchedulerState.Starting or SchedulerState.Killed;
+
+    private TimeSpan Now => time.GetElapsedTime(_origin);
+
+    /// <summary>Starts the process on this thread. Call it before <see cref="Begin"/>.</summary>
+    public void StartNow()
+    {
+        Change(SchedulerChange.Restart);
+        StartIfDue();
+    }
+
     /// <summary>Begins the loop. The process starts with the first restart.</summary>
-    /// <param name="settings">What the process is told.</param>
-    /// <param name="onOutput">Gets the newest lines whenever there are more.</param>
-    public void Begin(FrameworkSettings settings, Action<IReadOnlyList<OutputLine>> onOutput) =>
-        _loop = RunAsync(settings, onOutput);
+    /// <param name="onChange">Gets the view whenever it has changed.</param>
+    public void Begin(Action<SchedulerView> onChange) => Loop = Task.Run(() => RunAsync(onChange));
 
     /// <returns>Why that is not possible now; null if it has begun.</returns>
     public string? Change(SchedulerChange change)
@@ -41,7 +100,12 @@ internal sealed class SchedulerProcess(
             }
 
             // A process that is to be killed must do nothing until the loop gets to it.
-            _child?.TrySuspend(isSuspended: change != SchedulerChange.Resume);
+            var hasSignals = _child?.TrySuspend(isSuspended: change != SchedulerChange.Resume);
+            if (change == SchedulerChange.Pause && hasSignals == false)
+            {
+                return "pause needs a framework in a process of its own, and a system with signals";
+            }
+
             _view = _view with { State = StateAfter(change), ExitCode = null, LastLines = [] };
             if (_view.Played is { } played)
             {
@@ -49,7 +113,39 @@ internal sealed class SchedulerProcess(
                 _view = _view with { Played = played with { HasSeenExit = false } };
             }
 
+            _startAt = TimeSpan.Zero;
+            _wakeUp.TrySetResult();
             return null;
+        }
+    }
+
+    /// <summary>Kills the process if it runs, and starts it after a delay.</summary>
+    public void RestartAfter(TimeSpan delay)
+    {
+        lock (_lock)
+        {
+            Change(SchedulerChange.Restart);
+            _startAt = Now + delay;
+        }
+    }
+
+    /// <summary>Kills the process. One that has exited then counts as killed, too.</summary>
+    public void Kill()
+    {
+        lock (_lock)
+        {
+            Change(SchedulerChange.Restart);
+            Change(SchedulerChange.Kill);
+        }
+    }
+
+    /// <summary>Completes when the loop has made all changes so far, or has ended.</summary>
+    public Task SettleAsync()
+    {
+        lock (_lock)
+        {
+            _wakeUp.TrySetResult();
+            return Task.WhenAny(_nextRound.Task, Loop);
         }
     }
 
@@ -65,11 +161,18 @@ internal sealed class SchedulerProcess(
     }
 
     /// <summary>Ends the process and its children: by SIGTERM, unless it was stopped.</summary>
-    public async ValueTask DisposeAsync()
+    public ValueTask DisposeAsync()
     {
-        _ticks.Dispose();
-        await _loop;
+        lock (_lock)
+        {
+            _isDisposed = true;
+            _wakeUp.TrySetResult();
+            return new ValueTask(Loop);
+        }
     }
+
+    private static TaskCompletionSource CreateSignal() =>
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private static SchedulerState StateAfter(SchedulerChange change) => change switch
     {
@@ -86,27 +189,35 @@ internal sealed class SchedulerProcess(
         (SchedulerChange.Resume, not SchedulerState.Paused) => "the process is not paused",
         (SchedulerChange.Pause, SchedulerState.Paused) => "the process is paused already",
         (SchedulerChange.Pause, SchedulerState.Starting) => "the process has not started yet",
-        (SchedulerChange.Pause, _) when OperatingSystem.IsWindows() =>
-            "Windows cannot suspend a process",
         _ => null,
     };
 
-    private async Task RunAsync(
-        FrameworkSettings settings, Action<IReadOnlyList<OutputLine>> onOutput)
+    private async Task RunAsync(Action<SchedulerView> onChange)
     {
-        while (await _ticks.WaitForNextTickAsync())
+        SchedulerView? published = null;
+        while (BeginRound() is { } round)
         {
-            if (_view.State is SchedulerState.Starting or SchedulerState.Killed)
+            if (MustEnd)
             {
-                await KillAsync();
-                StartIfWanted(settings);
+                await EndChildAsync();
+                StartIfDue();
             }
             else
             {
                 await NoticeExitAsync();
             }
 
-            PublishOutput(onOutput);
+            Starvation.Sample(Id, Now);
+            var view = UpdateOutput();
+            if (!ReferenceEquals(view, published))
+            {
+                published = view;
+                onChange(view);
+            }
+
+            round.SetResult();
+            await _wakeUp.Task.WaitAsync(Interval, time)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
         if (_view.State == SchedulerState.Running && TakeChild() is { } running)
@@ -114,76 +225,91 @@ internal sealed class SchedulerProcess(
             await running.DisposeAsync();
         }
 
-        await KillAsync();
-        PublishOutput(onOutput);
+        await EndChildAsync();
+        onChange(UpdateOutput());
     }
 
-    private ChildProcess? TakeChild()
+    /// <returns>The signal for the end of this round; null if the loop is to end.</returns>
+    private TaskCompletionSource? BeginRound()
+    {
+        lock (_lock)
+        {
+            var round = _nextRound;
+            _nextRound = CreateSignal();
+            _wakeUp = CreateSignal();
+            return _isDisposed ? null : round;
+        }
+    }
+
+    private IFrameworkProcess? TakeChild()
     {
         lock (_lock)
         {
             var child = _child;
             _child = null;
+            _lastExitCode ??= child?.ExitCode;
             return child;
         }
     }
 
-    private async Task KillAsync()
+    /// <summary>Kills the process and its children, and reads the rest of the output.</summary>
+    private async Task EndChildAsync()
     {
         if (TakeChild() is { } child)
         {
+            var code = FindFinalExitCode(child);
             await child.KillAsync();
-            _output.Note("killed");
+            _output.Note(code is null ? "killed" : $"exited with code {code}");
         }
     }
 
-    private void StartIfWanted(FrameworkSettings settings)
+    /// <summary>A script that ends well may have left the framework running in the background.
+    /// </summary>
+    private static int? FindFinalExitCode(IFrameworkProcess child)
+    {
+        var code = child.ExitCode;
+        return code == 0 && !child.IsGone ? null : code;
+    }
+
+    private void StartIfDue()
     {
         lock (_lock)
         {
-            if (_view.State != SchedulerState.Starting)
+            if (_view.State != SchedulerState.Starting || Now < _startAt || _isDisposed)
             {
                 return;
             }
 
-            // Python would keep its output back, since that goes to a pipe.
-            var start = ProgramStart.Of([.. words.Select(settings.FillWithAddress)]);
-            start.Environment.TryAdd("PYTHONUNBUFFERED", "1");
-            _output.Note($"started: {commandLine}");
-            var options = new ChildOptions { OnOutput = _output.Append };
-            _child = new ChildProcess(start, settings, time, options);
             _view = _view with { State = SchedulerState.Running };
+            _lastExitCode = null;
+        }
+
+        // A turn may need the lock, and the start may be a test's code that waits for a turn.
+        _startLine = _output.Note($"started: {commandLine}");
+        var child = start(_output.Append);
+        lock (_lock)
+        {
+            _child = child;
+            if (_view.State != SchedulerState.Running)
+            {
+                child.TrySuspend(isSuspended: true);
+            }
         }
     }
 
     private async Task NoticeExitAsync()
     {
-        if (_child is not { ExitCode: { } code } child)
+        if (_child is null || FindFinalExitCode(_child) is not { } code)
         {
             return;
         }
 
-        // A script that ends well may have left the framework running in the background.
-        if (code == 0 && !child.IsGone)
-        {
-            return;
-        }
-
-        // This ends its children, and reads the rest of its output.
-        TakeChild();
-        await child.KillAsync();
-        if (child.StartError is { } error)
-        {
-            _output.Append(error.Message, isError: true);
-        }
-
-        _output.Flush();
-        var lastLines = FindLastLines();
-        _output.Note($"exited with code {code}");
+        await EndChildAsync();
+        var lastLines = FindLinesForStory();
         lock (_lock)
         {
             // Somebody may have asked for a restart meanwhile.
-            if (_view.State is SchedulerState.Running or SchedulerState.Paused)
+            if (!MustEnd)
             {
                 _view = _view with
                 {
@@ -197,30 +323,27 @@ internal sealed class SchedulerProcess(
 
     /// <summary>Leaves out lines such as Python's <c>^^^^</c>, since a story has little room.
     /// </summary>
-    private string[] FindLastLines()
+    private string[] FindLinesForStory()
     {
-        var newestFirst = _output.Lines.Reverse()
-            .TakeWhile(line => line.Source != OutputSource.Mock)
-            .Where(line => line.Text.Any(char.IsLetterOrDigit));
-        var last = newestFirst.Take(LastLinesMax).Reverse();
+        var last = _output.WrittenAfter(_startLine)
+            .Where(line => line.Text.Any(char.IsLetterOrDigit))
+            .TakeLast(StoryLinesMax);
 
         // Two pipes have no common order, so the stack trace on stderr is put last.
         return [.. last.OrderBy(line => line.Source).Select(line => line.Text)];
     }
 
-    private void PublishOutput(Action<IReadOnlyList<OutputLine>> onOutput)
+    private SchedulerView UpdateOutput()
     {
         var lines = _output.Lines;
-        if (ReferenceEquals(lines, _view.Output))
-        {
-            return;
-        }
-
         lock (_lock)
         {
-            _view = _view with { Output = lines };
-        }
+            if (!ReferenceEquals(lines, _view.Output))
+            {
+                _view = _view with { Output = lines };
+            }
 
-        onOutput(lines);
+            return _view;
+        }
     }
 }

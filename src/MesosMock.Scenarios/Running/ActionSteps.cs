@@ -136,7 +136,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             }
 
             _firstLineEntry ??= outcome.Result.Sequence ?? before;
-            run.Subject.Disturb(line);
+            Disturb(line);
         }
     }
 
@@ -166,7 +166,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
                     yield return true;
                 }
 
-                run.Subject.Disturb(line);
+                Disturb(line);
 
                 // A periodic step sometimes finds no target; that is no error.
                 if (outcome.Result.Refusal is { } refusal)
@@ -184,6 +184,13 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
 
             run.Results.NoteRounds(step, round, refused, reason);
         }
+    }
+
+    /// <summary>An action on the process is judged like the step <c>restart</c>.</summary>
+    private void Disturb(string line)
+    {
+        var changesProcess = ActionLines.ChangesProcess(run.Variables.Fill(line));
+        run.Subject.Disturb(changesProcess ? Step.Restart : line);
     }
 
     private Task<LineOutcome> StartLine(Step step, string line)

@@ -80,8 +80,6 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         _ => null,
     };
 
-    public bool IsRestartDue => host.ExitCode is { } code && IsRestartedAfter(code);
-
     /// <summary>Whether the process has exited with 0 and left the framework running.</summary>
     public bool IsDetached { get; private set; }
 
@@ -357,7 +355,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     }
 
     /// <summary>A batch job that has succeeded is not started again.</summary>
-    private bool IsRestartedAfter(int code)
+    public bool IsRestartedAfter(int code)
     {
         var isFinishedJob = code == 0 && Assumptions.Kind == FrameworkKind.Batch;
         return Assumptions.IsSupervised && Name is not null && !isFinishedJob;

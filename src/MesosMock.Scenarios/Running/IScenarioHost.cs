@@ -6,6 +6,9 @@ internal interface IScenarioHost
     /// <summary>Whether the framework's process was started.</summary>
     bool IsStarted { get; }
 
+    /// <summary>Whether that process is killed or paused, or waits for its restart.</summary>
+    bool IsStopped { get; }
+
     /// <summary>The exit code of that process; null while it runs, and without one.</summary>
     int? ExitCode { get; }
 

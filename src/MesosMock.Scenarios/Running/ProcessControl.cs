@@ -3,19 +3,18 @@ namespace MesosMock.Scenarios.Running;
 /// <summary>Kills or pauses the framework's process, and brings it back on time.</summary>
 internal sealed class ProcessControl(IScenarioHost host)
 {
-    /// <summary>How long a supervisor waits before it starts the process again.</summary>
-    public static readonly TimeSpan SupervisorDelay = TimeSpan.FromSeconds(1);
-
     private TimeSpan _now;
     private TimeSpan? _backAt;
     private bool _isPaused;
 
-    public bool IsDown => _backAt is not null;
+    /// <summary>Whether a step has stopped the process, and no action has brought it back.
+    /// </summary>
+    private bool IsDown => _backAt is not null && host.IsStopped;
 
     public void Advance(TimeSpan now)
     {
         _now = now;
-        if (IsDown && _backAt <= now)
+        if (!IsDown || _backAt <= now)
         {
             _ = ContinueAsync(); // the host awaits its changes when a scenario ends
         }

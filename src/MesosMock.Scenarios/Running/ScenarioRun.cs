@@ -89,13 +89,7 @@ internal sealed class ScenarioRun(
         Cluster = cluster;
         Now = now - _origin.Value;
         Process.Advance(Now);
-        if (Subject.IsRestartDue && !Process.IsDown)
-        {
-            // The framework has a process, so this cannot be refused.
-            _ = Process.StopAsync(isPause: false, ProcessControl.SupervisorDelay);
-        }
-
-        Subject.Observe(Process.IsDown);
+        Subject.Observe(Host.IsStopped);
     }
 
     /// <returns>Null if the value of a variable has made the expression invalid.</returns>

@@ -24,13 +24,11 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     private static readonly TimeSpan SubscribeTime = TimeSpan.FromSeconds(60);
 
     private readonly MasterServer _server;
-    private readonly ClientSetup _setup;
+    private readonly Supervisor? _supervisor;
     private readonly RunPlan _plan;
     private readonly TimeProvider _time;
     private readonly FrameworkUnderTest _subject;
     private readonly long _start;
-    private readonly PrivateFolder _stateFolder = new();
-    private readonly StarvationMeter _starvation = new();
 
     private readonly TaskCompletionSource _subscribed =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -38,40 +36,40 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     // What a turn of the loop leaves to be done outside it. A turn adds a few, and each tick takes
     // all.
     private readonly ConcurrentQueue<Action> _deferred = new();
-    private readonly ConcurrentDictionary<ChildProcess, bool> _workers = [];
-    private volatile IFrameworkProcess? _framework;
     private volatile ScenarioInterpreter? _interpreter;
     private volatile ScenarioResult? _result;
-    private Task _lastProcessChange = Task.CompletedTask;
-
-    // Kills after which the process has not been started again. They hide its exit code.
-    private int _killsAwaitingRestart;
-    private bool _isPaused;
     private volatile bool _isInterrupted;
     private TimeSpan _nextLookAt;
 
     /// <summary>Uses a mock that the caller has started, and that the caller ends.</summary>
-    public ScenarioRunner(MasterServer server, ClientSetup setup, RunPlan plan, TimeProvider time)
+    /// <param name="server">The mock.</param>
+    /// <param name="supervisor">Null if it has none, or that runs another framework.</param>
+    /// <param name="plan">Who hears of the progress.</param>
+    /// <param name="time">Real time.</param>
+    public ScenarioRunner(
+        MasterServer server, Supervisor? supervisor, RunPlan plan, TimeProvider time)
     {
-        _setup = setup;
+        _supervisor = supervisor;
         _server = server;
         _plan = plan;
         _time = time;
         _start = time.GetTimestamp();
         _subject = new FrameworkUnderTest(this, server.Journal);
+        supervisor?.RestartRule = _subject.IsRestartedAfter;
         server.Watch(AfterTurn);
     }
 
     public bool IsStarted { get; private set; }
 
-    public int? ExitCode =>
-        Volatile.Read(ref _killsAwaitingRestart) > 0 ? null : _framework?.ExitCode;
+    public bool IsStopped =>
+        Process?.View is { IsStopped: true } or { State: SchedulerState.Starting };
+
+    public int? ExitCode => Process?.ExitCode;
 
     /// <summary>Completes when the framework has subscribed, or this runner has ended.</summary>
     public Task Subscribed => _subscribed.Task;
 
-    public TimeSpan? SubscribeTimeout =>
-        _plan is { Command: null, StartFramework: null } ? _plan.ManualStartTimeout : SubscribeTime;
+    public TimeSpan? SubscribeTimeout => Process is null ? _plan.ManualStartTimeout : SubscribeTime;
 
     /// <summary>Completes when the newest action has its reply.</summary>
     public Task LastAction { get; private set; } = Task.CompletedTask;
@@ -80,16 +78,12 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 
     public IEnumerable<int> FollowerPorts => _server.EndPoints.Skip(1).Select(point => point.Port);
 
+    /// <summary>Null if the caller ends the mock.</summary>
+    public SupervisedMock? OwnMock { get; private init; }
+
     private RefusalLog? Refusals { get; init; }
 
-    private bool OwnsServer { get; init; }
-
-    private string? ZooKeeper { get; init; }
-
-    private FrameworkSettings Settings => _setup.ForFrameworks() with
-    {
-        More = [("state_dir", FindStateFolder()), ("zk", ZooKeeper)],
-    };
+    private SchedulerProcess? Process => _supervisor?.Process;
 
     /// <summary>Starts a mock. The first scenario starts the framework.</summary>
     /// <param name="options">The mock.</param>
@@ -112,28 +106,13 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
             },
         };
         var refusals = new RefusalLog();
-        var server = await MasterServer.StartAsync(options, refusals, time);
-        var setup = new ClientSetup(options, server);
-        var runner = new ScenarioRunner(server, setup, plan, time)
+        var mock = await SupervisedMock.StartAsync(
+            options, plan.Framework, refusals, time, cancellationToken);
+        return new ScenarioRunner(mock.Server, mock.Supervisor, plan, time)
         {
             Refusals = refusals,
-            OwnsServer = true,
-            ZooKeeper = server.ZooKeeperRelayUrl?.Reveal() ?? options.ZooKeeper,
+            OwnMock = mock,
         };
-        if (plan.Reset is null)
-        {
-            return runner;
-        }
-
-        var failure = await runner.RunShellAsync("--reset", plan.Reset, cancellationToken);
-        if (failure is not null)
-        {
-            await runner.DisposeAsync();
-            cancellationToken.ThrowIfCancellationRequested();
-            throw new IOException(failure);
-        }
-
-        return runner;
     }
 
     public async Task<ScenarioResult> PlayAsync(
@@ -145,70 +124,61 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         using var ticks = new PeriodicTimer(TickInterval, _time);
         while (_result is null && !_server.Fault.IsCompleted)
         {
-            _starvation.Sample((_framework as ChildProcess)?.Id, _time.GetElapsedTime(_start));
+            if (Process?.Loop is { IsFaulted: true } failed)
+            {
+                await failed;
+            }
+
             _server.Tick();
             RunDeferred();
             await WaitForTickAsync(ticks, cancellationToken);
         }
 
         RunDeferred();
-        await _lastProcessChange;
+        await SettleAsync();
         var result = _result ?? new ScenarioResult(scenario, Steps: [])
         {
             AbortReason = $"stopped by an internal error: {await _server.Fault}",
             IsInternalError = true,
         };
-        if (_framework is { ExitCode: not null } ended && !_subject.IsDetached)
-        {
-            await ended.WaitAsync();
-        }
-
         if (result.HasNoFramework && Refusals?.Last is { } refusal)
         {
             result = result with { AbortReason = $"{result.AbortReason}; {refusal}" };
         }
 
-        return result with { Output = _framework?.LastLines ?? [] };
+        return result with { Output = Process?.LastLines ?? [] };
     }
 
     public async ValueTask DisposeAsync()
     {
-        // The processes end before the mock does, so that the framework can unsubscribe.
-        var children = new List<IFrameworkProcess>();
-        foreach (var worker in _workers.Keys)
+        _supervisor?.RestartRule = null;
+        if (OwnMock is { } mock)
         {
-            if (TryRemoveWorker(worker))
-            {
-                children.Add(worker);
-            }
+            await mock.DisposeAsync();
         }
 
-        if (_framework is { } framework)
-        {
-            children.Add(framework);
-        }
-
-        await Task.WhenAll(children.Select(child => child.DisposeAsync().AsTask()));
-        _stateFolder.Dispose();
         _subscribed.TrySetResult();
-        if (OwnsServer)
-        {
-            await _server.DisposeAsync();
-            _setup.Dispose();
-        }
     }
 
-    public void StartFramework() => _deferred.Enqueue(() =>
+    public void StartFramework()
     {
-        _plan.OnListening(DescribeAddress());
-        StartProcess();
-    });
+        if (OwnMock is { } mock)
+        {
+            _deferred.Enqueue(() => _plan.OnListening(DescribeAddress(mock.Setup)));
+        }
+
+        IsStarted = Process is not null;
+        if (Process is { View.State: SchedulerState.Killed or SchedulerState.Exited } process)
+        {
+            process.Change(SchedulerChange.Restart);
+        }
+    }
 
     public Task<LineOutcome> DoAsync(string line)
     {
         if (line == Step.Work)
         {
-            return StartOutsideTurnAsync(WorkAsync).Unwrap();
+            return WorkAsync();
         }
 
         var done = new TaskCompletionSource<LineOutcome>();
@@ -227,64 +197,40 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 
             _server.Tick();
         });
-        return done.Task;
+        return ActionLines.ChangesProcess(line) ? SettleAfterAsync(done.Task) : done.Task;
     }
 
     public string? Stop(bool isPause)
     {
-        // The kill comes later, outside the turn. A suspended process does nothing until then.
-        var canSuspend = true;
-        if (_framework is { } framework)
-        {
-            canSuspend = framework.TrySuspend(isSuspended: true);
-        }
-
-        if (!IsStarted)
+        if (Process is not { } process)
         {
             return "restart, pause and crash need the framework's command after --";
         }
 
-        if (isPause && !canSuspend)
+        // A process that is about to start stays down for the time of the pause.
+        if (!isPause || process.View.State == SchedulerState.Starting)
         {
-            return "pause needs a framework in a process of its own, and a system with signals";
-        }
-
-        _isPaused = isPause;
-
-        // The linter pauses for a kill, too: on a busy computer the stream stays open for seconds.
-        _server.PauseLinter(isPaused: true);
-
-        // PlayAsync awaits these changes at its end.
-        if (isPause)
-        {
-            _ = ChangeAsync(SuspendAsync);
-        }
-        else
-        {
-            Interlocked.Increment(ref _killsAwaitingRestart);
-            _ = ChangeAsync(KillAsync);
-        }
-
-        return null;
-    }
-
-    public Task ContinueAsync() => ChangeAsync(_isPaused ? ResumeAsync : RestartAsync);
-
-    public void Report(StepResult result) => _deferred.Enqueue(() => _plan.OnStep(result));
-
-    /// <returns>Null if it cannot be made, and no command has its placeholder.</returns>
-    public string? FindStateFolder()
-    {
-        try
-        {
-            return _stateFolder.PathOf("");
-        }
-        catch (IOException) when (!_plan.Mentions("{state_dir}"))
-        {
-            // A read-only system can still run a framework that stores nothing.
+            process.Kill();
             return null;
         }
+
+        // The next expectation finds an exit, which a refusal would hide.
+        var refusal = process.Change(SchedulerChange.Pause);
+        return IsStopped || ExitCode is not null ? null : refusal;
     }
+
+    public Task ContinueAsync()
+    {
+        if (Process is { View: { IsStopped: true, State: var state } } process)
+        {
+            var isPaused = state == SchedulerState.Paused;
+            process.Change(isPaused ? SchedulerChange.Resume : SchedulerChange.Restart);
+        }
+
+        return SettleAsync();
+    }
+
+    public void Report(StepResult result) => _deferred.Enqueue(() => _plan.OnStep(result));
 
     private async Task WaitForTickAsync(PeriodicTimer ticks, CancellationToken cancellationToken)
     {
@@ -316,7 +262,6 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
             return;
         }
 
-        cluster.Simulator.Observers.RealTime.Starved += _starvation.Take();
         var now = _time.GetElapsedTime(_start);
         if (now >= _nextLookAt || interpreter.IsUrgent || _isInterrupted)
         {
@@ -340,141 +285,36 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         }
     }
 
-    private void StartProcess()
-    {
-        if (_plan.Command is { } words)
-        {
-            var start = ProgramStart.Of([.. words.Select(Settings.FillWithAddress)]);
-            var options = new ChildOptions { OnOutput = (text, _) => _plan.OnOutput?.Invoke(text) };
-            _framework = new ChildProcess(start, Settings, _time, options);
-        }
-        else
-        {
-            _framework = _plan.StartFramework?.Invoke();
-        }
+    private Task SettleAsync() => Process?.SettleAsync() ?? Task.CompletedTask;
 
-        IsStarted |= _framework is not null;
+    private async Task<LineOutcome> SettleAfterAsync(Task<LineOutcome> action)
+    {
+        var outcome = await action.ConfigureAwait(false);
+        await SettleAsync().ConfigureAwait(false);
+        return outcome;
     }
 
-    /// <summary>Changes the process outside the turn, after the changes before.</summary>
-    private Task ChangeAsync(Func<Task> change)
+    private Task<LineOutcome> WorkAsync()
     {
-        return StartOutsideTurnAsync(AppendChangeAsync).Unwrap();
-
-        Task AppendChangeAsync()
+        var supervisor = _supervisor!; // only a live check has none, and that gives no work
+        var done = new TaskCompletionSource<LineOutcome>();
+        supervisor.RunInBackground(async token =>
         {
-            _lastProcessChange = RunAfterAsync(_lastProcessChange);
-            return _lastProcessChange;
-        }
-
-        async Task RunAfterAsync(Task earlier)
-        {
-            await earlier;
-            await change();
-        }
+            var failure = await supervisor.WorkAsync(token);
+            done.SetResult(new LineOutcome(Sequence: null, failure));
+        });
+        return done.Task;
     }
 
-    /// <summary>Has the next tick start a task, and completes with that task.</summary>
-    private Task<TTask> StartOutsideTurnAsync<TTask>(Func<TTask> start)
-        where TTask : Task
+    private static string DescribeAddress(ClientSetup setup)
     {
-        var started = new TaskCompletionSource<TTask>();
-        _deferred.Enqueue(() => started.SetResult(start()));
-        return started.Task;
-    }
-
-    private Task SuspendAsync()
-    {
-        _framework?.TrySuspend(isSuspended: true);
-        return Task.CompletedTask;
-    }
-
-    private Task ResumeAsync()
-    {
-        _server.PauseLinter(isPaused: false);
-        _framework?.TrySuspend(isSuspended: false);
-        return Task.CompletedTask;
-    }
-
-    private Task RestartAsync()
-    {
-        StartProcess();
-        Interlocked.Decrement(ref _killsAwaitingRestart);
-        return Task.CompletedTask;
-    }
-
-    private async Task KillAsync()
-    {
-        var killed = _framework;
-        _framework = null;
-        if (killed is not null)
-        {
-            await killed.KillAsync();
-        }
-
-        _server.PauseLinter(_isPaused);
-    }
-
-    private async Task<LineOutcome> WorkAsync()
-    {
-        if (_plan.GiveWork is { } giveWork)
-        {
-            return new LineOutcome(Sequence: null, Refusal: await giveWork());
-        }
-
-        if (_plan.Work is null)
-        {
-            return LineOutcome.Refused("work needs --work CMD");
-        }
-
-        var failure = await RunShellAsync("--work", _plan.Work, CancellationToken.None);
-        return new LineOutcome(Sequence: null, failure);
-    }
-
-    /// <returns>Why the command of an option has failed; null if it has not.</returns>
-    private async Task<string?> RunShellAsync(
-        string option, string line, CancellationToken cancellationToken)
-    {
-        var start = ProgramStart.OfShell(line, Settings.FillWithAddress);
-        var worker = new ChildProcess(start, Settings, _time, new ChildOptions());
-        _workers[worker] = true;
-        var exit = worker.WaitAsync();
-        var exitOrTimeout = exit.WaitAsync(_plan.WorkTimeMax, _time, cancellationToken);
-        await exitOrTimeout.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (worker.ExitCode is null)
-        {
-            return $"the command of {option} has not exited in "
-                + $"{DurationText.Format(_plan.WorkTimeMax)}; it must do its job and exit";
-        }
-
-        var code = worker.ExitCode;
-        string? failure = null;
-        if (code != 0)
-        {
-            var output = worker.LastLines is [.., var last] ? $": {last}" : "";
-            failure = $"the command of {option} exited with code {code}{output}";
-        }
-
-        if (worker.IsGone && TryRemoveWorker(worker))
-        {
-            await worker.DisposeAsync();
-        }
-
-        return failure;
-    }
-
-    /// <summary>Removes a worker from the list. The caller that gets true must end it.</summary>
-    private bool TryRemoveWorker(ChildProcess worker) => _workers.TryRemove(worker, out _);
-
-    private string DescribeAddress()
-    {
-        var text = string.Join(", ", _setup.Masters);
-        if (_setup.CaFile is { } authority)
+        var text = string.Join(", ", setup.Masters);
+        if (setup.CaFile is { } authority)
         {
             text += $" with the authority in {authority}";
         }
 
-        if (_setup.CertFile is { } client)
+        if (setup.CertFile is { } client)
         {
             text += $" and a client's certificate in {client}";
         }
@@ -484,26 +324,13 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 }
 
 /// <summary>The programs of a run, and who hears of its progress.</summary>
-/// <param name="Command">The framework's program and arguments; null if it is started by hand.
-/// </param>
-/// <param name="Work">The shell command for <c>do = "work"</c>; null for none.</param>
-internal sealed record RunPlan(IReadOnlyList<string>? Command, string? Work)
+internal sealed record RunPlan
 {
-    /// <summary>Starts the framework where there is no command; null if a person does.</summary>
-    public Func<IFrameworkProcess>? StartFramework { get; init; }
-
-    /// <summary>A shell command that deletes the framework's state before each new mock is used;
-    /// null for none.</summary>
-    public string? Reset { get; init; }
-
-    /// <summary>Replaces <see cref="Work"/>. It returns why it failed, or null.</summary>
-    public Func<Task<string?>>? GiveWork { get; init; }
+    /// <summary>What each new mock runs.</summary>
+    public FrameworkPlan Framework { get; init; } = new();
 
     /// <summary>How long somebody may take to start the framework; null for no limit.</summary>
     public TimeSpan? ManualStartTimeout { get; init; }
-
-    /// <summary>How long the commands of <c>--work</c> and <c>--reset</c> may run.</summary>
-    public TimeSpan WorkTimeMax { get; init; } = Timeout.InfiniteTimeSpan;
 
     /// <summary>
     /// Keeps one authority for all mocks of the run, since a framework that is started by hand is
@@ -517,19 +344,10 @@ internal sealed record RunPlan(IReadOnlyList<string>? Command, string? Work)
     /// <summary>Gets the mock's URLs when it is ready for the framework.</summary>
     public Action<string> OnListening { get; init; } = _ => { };
 
-    /// <summary>Gets what the framework writes, piece by piece; null for nobody.</summary>
-    public Action<string>? OnOutput { get; init; }
-
     /// <summary>Gets each verdict of a step as it comes.</summary>
     public Action<StepResult> OnStep { get; init; } = _ => { };
 
     /// <summary>Gets the sequence number and the line of each action that was done, on any thread;
     /// null for nobody.</summary>
     public Action<long, string>? OnAction { get; init; }
-
-    public bool Mentions(string placeholder)
-    {
-        var allCommands = string.Concat(Command ?? []) + Work + Reset;
-        return allCommands.Contains(placeholder, StringComparison.Ordinal);
-    }
 }

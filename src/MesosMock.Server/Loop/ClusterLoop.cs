@@ -88,7 +88,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     /// <summary>Runs the linter; null if there is none.</summary>
     public LintDriver? Lint { get; init; }
 
-    /// <summary>Null unless the mock runs the framework.</summary>
+    /// <summary>Null if the mock has no supervisor.</summary>
     public SchedulerDriver? Scheduler { get; init; }
 
     /// <summary>The run so far; only read it after the last command.</summary>

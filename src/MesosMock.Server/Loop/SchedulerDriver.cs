@@ -1,25 +1,30 @@
 namespace MesosMock.Server.Loop;
 
-/// <summary>Tells the observers about the framework's process, and passes actions on to its host.
-/// Only the loop's current runner may call it.</summary>
+/// <summary>Tells the observers about the framework's process and probe, and passes actions on to
+/// their host. Only the loop's current runner may call it.</summary>
 internal sealed class SchedulerDriver(
     ISchedulerHost host, Simulator simulator, IClusterJournal journal, LintDriver? lint)
 {
+    private readonly FrameworkFlags? _flags = host.Flags == FrameworkFlags.None ? null : host.Flags;
+
     /// <summary>Null unless the process has exited by itself. Any thread may ask.</summary>
-    public int? ExitCode => host.View.ExitCode;
+    public int? ExitCode => Watch.View?.ExitCode;
 
     private SchedulerWatch Watch => simulator.Observers.Scheduler;
 
     public void Update()
     {
-        var view = host.View;
-        if (view.State != Watch.View?.State)
+        var view = host.BeginTurn(Watch);
+        if (view?.State != Watch.View?.State)
         {
             // The stream of a killed process may stay open for a while, so that counts as a pause.
-            lint?.IsPaused = view.IsStopped || view.State == SchedulerState.Starting;
+            lint?.IsPaused = view is { IsStopped: true } or { State: SchedulerState.Starting };
         }
 
         Watch.Update(view);
+        Watch.Flags = _flags;
+        simulator.Observers.Probe = host.NewestProbe;
+        simulator.Observers.RealTime.Starved += host.TakeStarvedTime();
     }
 
     /// <returns>Why it is refused; null if it has begun.</returns>

@@ -108,7 +108,7 @@ public sealed record MasterServerOptions
     /// <summary>Completes when the host can play checks; null if it plays none.</summary>
     internal Task<ICheckHost>? Checks { get; init; }
 
-    /// <summary>Runs the framework's process; null if somebody else does.</summary>
+    /// <summary>Runs the framework's process and its probe; null for a bare server.</summary>
     internal ISchedulerHost? Scheduler { get; init; }
 
     /// <summary>Reads the flags of a stand-in for an agent; null if none may register.</summary>

@@ -11,9 +11,17 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
     /// without a process.</summary>
     public string? Name { get; private set; }
 
-    public void Update(SchedulerView view)
+    /// <summary>Null if none of them is given.</summary>
+    public FrameworkFlags? Flags { get; set; }
+
+    public void Update(SchedulerView? view)
     {
         View = view;
+        if (view is null)
+        {
+            return;
+        }
+
         Name ??= simulator.FrameworkTable.Known.FirstOrDefault(known => known.CanAnswer)?.Info.Name;
     }
 

@@ -13,6 +13,12 @@ internal static class SchedulerCopies
             Played = codec.PartOrNull(source?.Played, CopyPlayed),
         };
 
+    public static FrameworkFlags CopyFlags(ViewCodec codec, FrameworkFlags? source) => new(
+        codec.TextOrNull(source?.Work),
+        codec.TextOrNull(source?.Reset),
+        codec.TextOrNull(source?.Probe),
+        codec.Flag(source?.IsSupervised));
+
     private static OutputLine CopyLine(ViewCodec codec, OutputLine? source) => new(
         codec.Number(source?.Number),
         codec.Number(source?.Source),

@@ -49,6 +49,7 @@ public sealed partial class ClusterView
         Stories = simulator.Observers.Stories.Views;
         StartedAt = simulator.Started;
         Scheduler = simulator.Observers.Scheduler.View;
+        FrameworkFlags = simulator.Observers.Scheduler.Flags;
         ServiceRatios = [.. overrides.ServiceRatios];
         UnknownFrameworks = [.. simulator.FrameworkTable.Unrecovered.Select(one => one.Info.Name)];
         Breaks = simulator.Breakpoints.View;
@@ -72,6 +73,9 @@ public sealed partial class ClusterView
 
     /// <summary>The framework's process; null unless the mock runs it.</summary>
     internal SchedulerView? Scheduler { get; }
+
+    /// <summary>The flags that an export repeats; null if none is given.</summary>
+    internal FrameworkFlags? FrameworkFlags { get; }
 
     /// <summary>What followed the last actions, the oldest first.</summary>
     internal IReadOnlyList<ActionStory> Stories { get; }

@@ -4,7 +4,17 @@ namespace MesosMock.Simulation.Views;
 /// </summary>
 internal interface ISchedulerHost
 {
-    SchedulerView View { get; }
+    FrameworkFlags Flags { get; }
+
+    /// <summary>The newest result of the probe; null without one.</summary>
+    ProbeResult? NewestProbe { get; }
+
+    /// <summary>Restarts a supervised process that has exited.</summary>
+    /// <returns>The process as the observers are to see it; null for none.</returns>
+    SchedulerView? BeginTurn(SchedulerWatch watch);
+
+    /// <summary>How long the process has waited for a processor since the last call.</summary>
+    TimeSpan TakeStarvedTime();
 
     /// <returns>Why that is not possible now; null if it has begun.</returns>
     string? Change(SchedulerChange change);

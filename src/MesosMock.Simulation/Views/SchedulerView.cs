@@ -1,7 +1,6 @@
 namespace MesosMock.Simulation.Views;
 
-/// <summary>The process of the framework that <c>mesosmock -- COMMAND</c> runs. Immutable.
-/// </summary>
+/// <summary>The process of the framework that the mock runs. Immutable.</summary>
 /// <param name="Command">The command as a line of a shell, with its placeholders.</param>
 internal sealed record SchedulerView(string Command)
 {
@@ -22,6 +21,33 @@ internal sealed record SchedulerView(string Command)
 
     /// <summary>Whether it stays away until somebody brings it back.</summary>
     public bool IsStopped => State is SchedulerState.Paused or SchedulerState.Killed;
+}
+
+/// <summary>The flags that say how the framework is run. A shell command is null if its flag is
+/// not given, and may have secrets.</summary>
+internal sealed record FrameworkFlags(
+    string? Work = null, string? Reset = null, string? Probe = null, bool IsSupervised = false)
+{
+    public static FrameworkFlags None { get; } = new();
+
+    /// <summary>The flags as arguments of a command line.</summary>
+    public IEnumerable<string> ToWords()
+    {
+        (string, string?)[] commands = [("--work", Work), ("--reset", Reset), ("--probe", Probe)];
+        foreach (var (flag, command) in commands)
+        {
+            if (command is not null)
+            {
+                yield return flag;
+                yield return command;
+            }
+        }
+
+        if (IsSupervised)
+        {
+            yield return "--supervise";
+        }
+    }
 }
 
 /// <summary>Snapshots have these numbers, so a new value goes to the end.</summary>

@@ -38,6 +38,7 @@ public sealed partial class ClusterView
         UnknownFrameworks = codec.List(
             source?.UnknownFrameworks, (part, name) => part.Text(name, "name"));
         Breaks = codec.SharedOrNull(Shapes.Breaks, source?.Breaks);
+        FrameworkFlags = codec.PartOrNull(source?.FrameworkFlags, SchedulerCopies.CopyFlags);
     }
 
     private static ServiceRatio CopyServiceRatio(ViewCodec codec, ServiceRatio? source) => new(

@@ -111,12 +111,14 @@ internal static class CommandLineProgram
         }
 
         var run = new Command("run", "Run the mock master. This is the default command.");
+        var supervisor = new SupervisorOptions();
         Command[] runCommands = [root, run];
         foreach (var command in runCommands)
         {
             options.AddTo(command);
+            supervisor.AddTo(command);
             command.SetAction((result, token) =>
-                RunWithFrameworkAsync(options, result, framework, context, token));
+                RunWithFrameworkAsync(options, supervisor, result, framework, context, token));
         }
 
         root.Add(run);
@@ -160,32 +162,39 @@ internal static class CommandLineProgram
 
     private static Task<int> RunWithFrameworkAsync(
         RunOptions options,
+        SupervisorOptions supervisor,
         ParseResult result,
         string[]? framework,
         CommandContext context,
         CancellationToken cancellationToken)
     {
         // A wrapper script may end its options with a -- that nothing follows.
-        if (framework is null or [])
+        var command = framework is [] ? null : framework;
+        List<string> problems = [.. supervisor.FindProblems(result, command)];
+        if (command is not null && FrameworkCommand.FindStartProblem(command) is { } problem)
         {
-            return RunAsync(options, result, prepare: null, context, cancellationToken);
+            problems.Add(problem);
         }
 
-        if (FrameworkCommand.FindStartProblem(framework) is { } problem)
+        if (problems.Count > 0)
         {
-            context.Error.WriteLine(problem);
+            problems.ForEach(context.Error.WriteLine);
             return Task.FromResult(ExitCodes.Usage);
         }
 
         return RunAsync(options, result, Prepare, context, cancellationToken);
 
-        Settings Prepare(Settings settings) => FrameworkCommand.Prepare(settings, framework);
+        Settings Prepare(Settings settings)
+        {
+            var withFlags = settings with { FrameworkFlags = supervisor.Read(result) };
+            return command is null ? withFlags : FrameworkCommand.Prepare(withFlags, command);
+        }
     }
 
     private static Task<int> RunAsync(
         RunOptions options,
         ParseResult result,
-        Func<Settings, Settings>? prepare,
+        Func<Settings, Settings> prepare,
         CommandContext context,
         CancellationToken cancellationToken)
     {
@@ -203,7 +212,7 @@ internal static class CommandLineProgram
         LoadedConfiguration Load()
         {
             var current = options.Load(result);
-            if (prepare is not null && current.Settings is not null)
+            if (current.Settings is not null)
             {
                 var withRows = current.Settings with { Rows = current.Rows };
                 return current with { Settings = prepare(withRows) };

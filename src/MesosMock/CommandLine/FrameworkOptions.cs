@@ -11,25 +11,13 @@ internal sealed class FrameworkOptions
     private static readonly string[] PerMockPlaceholders =
         ["{port}", "{url}", "{address}", "{state_dir}", "{zk}"];
 
-    private readonly Option<string?> _work = TextOptions.Create(
-        "--work", "CMD", "Shell command that gives work to a framework that works on demand.");
-
-    private readonly Option<string?> _reset = TextOptions.Create(
-        "--reset", "CMD", "Shell command that deletes the framework's state, before each new mock. "
-            + "State in {state_dir} needs none.");
-
-    private readonly Option<bool> _supervise = new("--supervise")
-    {
-        Description = "Start the framework again 1 s after it has exited, as a supervisor does.",
-    };
+    private readonly SupervisorOptions _supervisor = new();
 
     private readonly Option<string?> _zk = TextOptions.Create(
         "--zk", "URL", "A ZooKeeper, as in zk://localhost:2181/mesos, for a framework that is "
             + "given {zk}.");
 
     private readonly RealTaskFlags _realTasks = new();
-
-    private Option<string?>[] Commands => [_work, _reset];
 
     /// <summary>The names and values of those options that were given.</summary>
     public static IEnumerable<string> WordsOf(ParseResult line, Option<string?>[] options)
@@ -46,7 +34,8 @@ internal sealed class FrameworkOptions
 
     public void AddTo(Command command)
     {
-        command.AddOptions(_work, _reset, _supervise, _zk);
+        _supervisor.AddTo(command);
+        command.Add(_zk);
         _realTasks.AddTo(command);
     }
 
@@ -58,33 +47,27 @@ internal sealed class FrameworkOptions
     public IEnumerable<string> Warnings(ParseResult line) =>
         _realTasks.RunsTasks(line) ? [RealTaskSetup.WarningOf(_realTasks.IgnoresImages(line))] : [];
 
-    public bool HasWork(ParseResult line) => line.GetValue(_work) is not null;
+    public bool HasWork(ParseResult line) => _supervisor.Read(line).Work is not null;
 
-    public bool IsSupervised(ParseResult line) => line.GetValue(_supervise);
+    public bool IsSupervised(ParseResult line) => _supervisor.Read(line).IsSupervised;
 
     public string? ZooKeeperOf(ParseResult line) => line.GetValue(_zk);
 
     /// <summary>Whether the command of <c>--reset</c> is the same for all mocks.</summary>
     public bool HasSharedReset(ParseResult line) =>
-        line.GetValue(_reset) is { } command && !PerMockPlaceholders.Any(command.Contains);
+        _supervisor.Read(line).Reset is { } command && !PerMockPlaceholders.Any(command.Contains);
 
-    public RunPlan Read(ParseResult line, string[]? framework, PrivateFolder folder) =>
-        new(framework, line.GetValue(_work))
-        {
-            Reset = line.GetValue(_reset),
-            Folder = folder,
-            Token = MockAddress.Token,
-        };
+    public RunPlan Read(ParseResult line, string[]? framework, PrivateFolder folder) => new()
+    {
+        Framework = HostedCluster.PlanOf(framework, _supervisor.Read(line)),
+        Folder = folder,
+        Token = MockAddress.Token,
+    };
 
     /// <summary>The last words of a command that runs the framework in the same way.</summary>
     public IEnumerable<string> RerunArguments(ParseResult line, string[]? framework)
     {
-        List<string> words = [.. WordsOf(line, Commands)];
-        if (IsSupervised(line))
-        {
-            words.Add(_supervise.Name);
-        }
-
+        List<string> words = [.. _supervisor.Read(line).ToWords()];
         words.AddRange(_realTasks.RerunArguments(line));
         if (ZooKeeperOf(line) is { } text && ZooKeeperUrl.TryParse(text, out var url, out _))
         {
@@ -108,9 +91,9 @@ internal sealed class FrameworkOptions
             yield return taskProblem;
         }
 
-        foreach (var option in Commands.Where(option => line.GetValue(option) is ""))
+        foreach (var flagProblem in _supervisor.FindProblems(line, framework))
         {
-            yield return $"{option.Name}: is empty";
+            yield return flagProblem;
         }
 
         if (ZooKeeperOf(line) is { } url && !ZooKeeperUrl.TryParse(url, out _, out var mistake))
@@ -118,16 +101,11 @@ internal sealed class FrameworkOptions
             yield return $"{_zk.Name}: {mistake}";
         }
 
-        var allWords = WordsOf(line, Commands).Concat(framework ?? []);
+        var allWords = _supervisor.Read(line).ToWords().Concat(framework ?? []);
         var needsZooKeeper = allWords.Any(word => word.Contains("{zk}", StringComparison.Ordinal));
         if (needsZooKeeper && ZooKeeperOf(line) is null)
         {
             yield return $"{{zk}} needs {_zk.Name} URL";
-        }
-
-        if (IsSupervised(line) && framework is null)
-        {
-            yield return $"{_supervise.Name}: needs the framework's command after --";
         }
 
         foreach (var ofCommand in FrameworkCommand.FindProblems(framework))

@@ -9,7 +9,6 @@ internal sealed class GradeOptions(string name)
 {
     private const int JobsMax = 256;
 
-    private static readonly TimeSpan WorkTimeMax = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan TimeoutMin = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan TimeoutMax = TimeSpan.FromHours(1);
 
@@ -92,11 +91,7 @@ internal sealed class GradeOptions(string name)
     /// <summary>Creates what starts the mocks and the framework.</summary>
     public MockLauncher CreateLauncher(
         ParseResult line, GradePlan plan, RunPlan run, TextWriter errors) =>
-        new(
-            plan,
-            run with { WorkTimeMax = WorkTimeMax },
-            new FrameworkLogs(OutputOf(line), errors),
-            TimeProvider.System);
+        new(plan, run, new FrameworkLogs(OutputOf(line), errors), TimeProvider.System);
 
     /// <summary>What keeps a run with this plan and this command from starting.</summary>
     public IEnumerable<string> FindRunProblems(

@@ -18,7 +18,7 @@ internal sealed class HelpWriter(HelpAction usual) : SynchronousCommandLineActio
         ("What to test", ["--profile", "--only", "--skip", "--list", "--show", "--for", "--set",
             "--jobs"]),
         ("The framework", ["--kind", "--replicas", "--timeout", "--framework", "--wait", "--work",
-            "--reset", "--supervise"]),
+            "--reset", "--probe", "--supervise"]),
         ("The cluster", ["--like-mesos", "--agents", "--config", "--seed", "--speed",
             "--from-state", "--with-tasks", "--flags-from"]),
         ("Addresses", ["--url", "--port", "--ip", "--hostname", "--agent-port", "--zk"]),

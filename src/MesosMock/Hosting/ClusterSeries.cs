@@ -23,8 +23,9 @@ internal sealed class ClusterSeries(
 
     /// <summary>Starts the frameworks and shows the cluster, until the run ends.</summary>
     /// <param name="end">Completes when the user ends the run.</param>
+    /// <param name="cancellationToken">Ends the command of <c>--reset</c>.</param>
     /// <returns>The internal error that has ended it; null for none.</returns>
-    public async Task<Exception?> ServeAsync(Task end)
+    public async Task<Exception?> ServeAsync(Task end, CancellationToken cancellationToken)
     {
         Begin(replay: null);
         while (true)
@@ -41,7 +42,7 @@ internal sealed class ClusterSeries(
                 return null;
             }
 
-            await ReplaceClusterAsync();
+            await ReplaceClusterAsync(cancellationToken);
             Begin(await replayAsked);
         }
     }
@@ -65,12 +66,12 @@ internal sealed class ClusterSeries(
         console?.Attach(server.Console, server.Traffic, server.Journal, Current.Setup.Masters[0]);
     }
 
-    private async Task ReplaceClusterAsync()
+    private async Task ReplaceClusterAsync(CancellationToken cancellationToken)
     {
         var options = Current.OptionsOfSuccessor;
         console?.Detach();
         await EndClusterAsync();
-        Current = await HostedCluster.StartAsync(options, settings.Framework, loggers);
+        Current = await HostedCluster.StartAsync(options, settings, loggers, cancellationToken);
         await Configuration.MoveToAsync(Current.Server);
     }
 

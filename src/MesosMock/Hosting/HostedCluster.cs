@@ -1,36 +1,44 @@
+using MesosMock.Scenarios.Processes;
 using MesosMock.Server.Control;
+using MesosMock.Simulation;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Hosting;
 
 /// <summary>One cluster of a run, with its checks and the framework's process. A replay replaces
 /// all of it.</summary>
-internal sealed class HostedCluster : IAsyncDisposable
+internal sealed partial class HostedCluster : IAsyncDisposable
 {
-    private readonly PrivateFolder _stateFolder = new();
-    private readonly SchedulerHost? _scheduler;
+    // As in grade, the framework's own API gets this time to come up.
+    private static readonly TimeSpan WorkDelay = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(100);
 
-    private HostedCluster(
-        MasterServerOptions options, MasterServer server, SchedulerHost? scheduler)
+    private readonly SupervisedMock _mock;
+    private readonly ReplayRequest? _replays;
+    private readonly ILogger _logger;
+
+    private HostedCluster(SupervisedMock mock, ReplayRequest? replays, ILogger logger)
     {
-        _scheduler = scheduler;
-        Options = options;
-        Server = server;
-        Setup = new ClientSetup(options, server);
-        Checks = new ConsoleChecks(
-            new LiveChecks(server, Setup, options, TimeProvider.System) { Scheduler = scheduler });
+        _mock = mock;
+        _replays = replays;
+        _logger = logger;
+        Checks = new ConsoleChecks(new LiveChecks(Server, Options, TimeProvider.System)
+        {
+            Supervisor = mock.Supervisor,
+            Replays = replays,
+        });
     }
 
-    public MasterServerOptions Options { get; }
+    public MasterServerOptions Options => _mock.Options;
 
-    public MasterServer Server { get; }
+    public MasterServer Server => _mock.Server;
 
-    public ClientSetup Setup { get; }
+    public ClientSetup Setup => _mock.Setup;
 
     public ConsoleChecks Checks { get; }
 
     /// <summary>Completes when a replay needs a fresh cluster; null without a process.</summary>
-    public Task<PlayedScenario>? ReplayAsked => _scheduler?.ReplayAsked;
+    public Task<PlayedScenario>? ReplayAsked => _replays?.Asked;
 
     /// <summary>The options of a fresh cluster at the same addresses. It writes no record and no
     /// journal file, which would replace those of the failure.</summary>
@@ -46,67 +54,88 @@ internal sealed class HostedCluster : IAsyncDisposable
         JournalFile = null,
     };
 
+    /// <param name="command">The words after <c>--</c>; null for none.</param>
+    /// <param name="flags">How the framework is run.</param>
+    public static FrameworkPlan PlanOf(IReadOnlyList<string>? command, FrameworkFlags flags) =>
+        new() { Command = command, CommandLine = TerminalLines.Join(command ?? []), Flags = flags };
+
     /// <param name="options">The server.</param>
-    /// <param name="command">The framework's command; null for none.</param>
+    /// <param name="settings">Has the framework's command and flags.</param>
     /// <param name="loggers">Creates the server's loggers.</param>
+    /// <param name="cancellationToken">Ends the command of <c>--reset</c>.</param>
+    /// <exception cref="IOException">That command has failed.</exception>
     public static async Task<HostedCluster> StartAsync(
-        MasterServerOptions options, IReadOnlyList<string>? command, ILoggerFactory loggers)
+        MasterServerOptions options,
+        Settings settings,
+        ILoggerFactory loggers,
+        CancellationToken cancellationToken)
     {
-        var time = TimeProvider.System;
         var checkHost = new TaskCompletionSource<ICheckHost>(
             TaskCreationOptions.RunContinuationsAsynchronously);
-        var scheduler = command is null ? null : new SchedulerHost(command, time);
-        options = options with { Checks = checkHost.Task, Scheduler = scheduler };
-        var server = await MasterServer.StartAsync(options, loggers, time);
-        var cluster = new HostedCluster(options, server, scheduler);
+        var replays = settings.Framework is null ? null : new ReplayRequest();
+        var plan = PlanOf(settings.Framework, settings.FrameworkFlags) with
+        {
+            CommandTimeMax = FrameworkPlan.CommandTimeUsual,
+            Replay = replays is null ? null : replays.Replay,
+        };
+        options = options with { Checks = checkHost.Task };
+        var mock = await SupervisedMock.StartAsync(
+            options, plan, loggers, TimeProvider.System, cancellationToken);
+        var cluster = new HostedCluster(mock, replays, loggers.CreateLogger("MesosMock"));
         checkHost.SetResult(cluster.Checks);
         return cluster;
     }
 
-    /// <summary>Starts the framework, if the run has its command.</summary>
-    /// <param name="replay">The scenario to play against it; null for none.</param>
+    /// <summary>Starts the framework and gives it work, if the run has these commands.</summary>
+    /// <param name="replay">The scenario that does both; null for none.</param>
     /// <param name="log">Gets its output; null if a console shows that.</param>
-    /// <exception cref="IOException">The state folder cannot be made.</exception>
     public void StartFramework(PlayedScenario? replay, FrameworkLog? log)
     {
-        if (_scheduler is null)
+        var supervisor = _mock.Supervisor;
+        supervisor.OnLines = lines => log?.Write(lines);
+        if (replay is not null && supervisor.Process is { } process)
         {
+            Checks.BeginReplay(replay, process, run => log?.Write(run));
             return;
         }
 
-        var zooKeeper = Server.ZooKeeperRelayUrl?.Reveal() ?? Options.ZooKeeper;
-        var settings = Setup.ForFrameworks() with
+        supervisor.Process?.Change(SchedulerChange.Restart);
+        if (supervisor.Flags.Work is not null)
         {
-            More = [("state_dir", _stateFolder.PathOf("")), ("zk", zooKeeper)],
-        };
-        _scheduler.Process.Begin(settings, lines => log?.Write(lines));
-        if (replay is null)
-        {
-            _scheduler.Change(SchedulerChange.Restart);
-        }
-        else
-        {
-            Checks.BeginReplay(replay, _scheduler.Process, run => log?.Write(run));
+            supervisor.RunInBackground(GiveWorkAsync);
         }
     }
 
     public async ValueTask DisposeAsync()
     {
         await Checks.DisposeAsync();
-        if (_scheduler is not null)
-        {
-            // A replay must not wait for a framework that ignores SIGTERM.
-            if (_scheduler.ReplayAsked.IsCompleted)
-            {
-                _scheduler.Change(SchedulerChange.Kill);
-            }
 
-            // The process ends before the mock does, so that the framework can unsubscribe.
-            await _scheduler.Process.DisposeAsync();
+        // A replay must not wait for a framework that ignores SIGTERM.
+        if (ReplayAsked is { IsCompleted: true })
+        {
+            _mock.Supervisor.Change(SchedulerChange.Kill);
         }
 
-        await Server.DisposeAsync();
-        Setup.Dispose();
-        _stateFolder.Dispose();
+        await _mock.DisposeAsync();
     }
+
+    private async Task GiveWorkAsync(CancellationToken cancellationToken)
+    {
+        while (!await Server.ReadAsync(HasSubscriber))
+        {
+            await Task.Delay(LookInterval, TimeProvider.System, cancellationToken);
+        }
+
+        await Task.Delay(WorkDelay, TimeProvider.System, cancellationToken);
+        if (await _mock.Supervisor.WorkAsync(cancellationToken) is { } failure)
+        {
+            WorkFailed(failure);
+        }
+    }
+
+    private static bool HasSubscriber(Cluster cluster) =>
+        cluster.Simulator.FrameworkTable.Known.Any(framework => framework.CanAnswer);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Reason:l}")]
+    private partial void WorkFailed(string reason);
 }

@@ -58,9 +58,14 @@ internal static class RunCommand
         }
         catch (IOException error)
         {
-            // The log file, the record file or the theme file.
+            // The log file, the record file, the theme file, or the command of --reset.
             output.WriteLine(error.Message);
             return ExitCodes.Usage;
+        }
+        catch (OperationCanceledException)
+        {
+            // A signal has ended the command of --reset.
+            return ExitCodes.Interrupted;
         }
         catch (CryptographicException error)
         {
@@ -106,7 +111,7 @@ internal static class RunCommand
         var start = time.GetTimestamp();
         using var folder = new PrivateFolder();
         var options = OptionsOf(settings, ratios, production, folder, loggers);
-        var first = await HostedCluster.StartAsync(options, settings.Framework, loggers);
+        var first = await HostedCluster.StartAsync(options, settings, loggers, stop.Token);
         await using var clusters = new ClusterSeries(first, settings, console, loggers);
         var server = first.Server;
         using var announcement =
@@ -126,7 +131,7 @@ internal static class RunCommand
         var quit = console is null ? null : ConsoleSession.WaitForQuitAsync(console, GoOnHeadless);
         var stopped = Task.Delay(Timeout.InfiniteTimeSpan, stop.Token);
         Task?[] ends = [stopped, quit, owner?.WaitForExitAsync(stop.Token)];
-        if (await clusters.ServeAsync(Task.WhenAny(ends.OfType<Task>())) is { } fault)
+        if (await clusters.ServeAsync(Task.WhenAny(ends.OfType<Task>()), stop.Token) is { } fault)
         {
             return (ExitCodes.Internal, DescribeInternalError(fault));
         }

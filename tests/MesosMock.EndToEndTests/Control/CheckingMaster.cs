@@ -28,7 +28,7 @@ internal sealed class CheckingMaster(
         var time = new TestClock();
         var server = await MasterServer.StartAsync(options, NullLoggerFactory.Instance, time);
         var setup = new ClientSetup(options, server);
-        var checks = new ConsoleChecks(new(server, setup, options, time));
+        var checks = new ConsoleChecks(new(server, options, time));
         host.SetResult(checks);
         var subscriber = await Subscriber.SubscribeAsync(server.EndPoint.Port, Subscriber.IdleInfo);
         var view = await server.TakeViewAsync();

@@ -37,7 +37,7 @@ public sealed class LiveCheckTests
         await using var server =
             await MasterServer.StartAsync(options, NullLoggerFactory.Instance, time);
         using var setup = new ClientSetup(options, server);
-        await using var checks = new ConsoleChecks(new(server, setup, options, time));
+        await using var checks = new ConsoleChecks(new(server, options, time));
         using var stop = new CancellationTokenSource(Patience.Max);
         var demo = new DemoFramework(new() { Master = new(setup.Masters[0]), Pace = Speed })
             .RunAsync(stop.Token);

@@ -166,6 +166,57 @@ public sealed class HostedFrameworkTests
         Assert.Contains("mesosmock -- ", body.GetProperty("error").GetString());
     }
 
+    [LinuxFact(Linux.Processes)]
+    public async Task Each_cluster_gets_a_reset_a_start_and_work_in_this_order()
+    {
+        using var notes = new TemporaryFile("");
+        await using var mock = await MockProcess.StartAsync(
+            "--reset", $"echo reset >> '{notes.Path}'",
+            "--work", $"echo work >> '{notes.Path}'; echo no queue at {{port}}; exit 3",
+            "--", "sh", "-c", """echo start >> "$0"; exec "$1" demo-framework {url}""",
+            notes.Path, MockProgram.Path);
+        var failure = $"--work exited with code 3: no queue at {mock.Port}";
+
+        await UntilLoggedAsync(mock, failure);
+        await mock.Control.DoAsync("scheduler replay");
+        await UntilLoggedAsync(mock, $"replay, .*{failure}");
+        await mock.StopAsync("TERM");
+
+        Assert.Equal(
+            ["reset", "start", "work", "reset", "start", "work"],
+            await File.ReadAllLinesAsync(notes.Path));
+    }
+
+    [LinuxTheory(Linux.Processes)]
+    [InlineData("--reset=echo locked; exit 3", "the command of --reset exited with code 3: locked")]
+    [InlineData("--supervise", "--supervise: needs the framework's command after --")]
+    public async Task A_flag_that_cannot_work_ends_the_start(string flag, string expected)
+    {
+        var (code, _, errors) = await MockProcess.RunAsync("--headless", "--port", "0", flag);
+
+        Assert.Equal(2, code);
+        Assert.EndsWith($"{expected}\n", errors);
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_scenario_waits_for_the_process_that_its_actions_have_stopped()
+    {
+        using var file = new TemporaryFile("""
+            step = [
+              { wait = "steady", within = "3m" },
+              { do = ["scheduler pause", "scheduler resume", "scheduler kill"] },
+              { expect = "count(framework(state=connected)) == 0 and not process(EXITED)" },
+              { do = "scheduler restart" },
+              { expect = "steady and call(SUBSCRIBE)", within = "3m" },
+            ]
+            """);
+
+        var (code, output, errors) = await MockProcess.RunAsync(
+            "scenario", "run", file.Path, "--", "mesosmock", "demo-framework", "{url}");
+
+        Assert.True(code == 0, output + errors);
+    }
+
     private static async Task AssertRefusedAsync(string program, string reason)
     {
         var (code, _, errors) = await MockProcess.RunAsync("--port", "0", "--", program);

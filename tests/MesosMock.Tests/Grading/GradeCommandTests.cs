@@ -48,6 +48,7 @@ public sealed class GradeCommandTests
     [InlineData("--framework")]
     [InlineData("--work")]
     [InlineData("--reset")]
+    [InlineData("--probe")]
     public async Task An_empty_value_is_a_mistake(string option)
     {
         var answer = await CommandLineHarness.InvokeAsync(["grade", option, "", "--", "x"]);

@@ -31,6 +31,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     private bool _asksAtTheDoor;
     private ScenarioInterpreter? _interpreter;
     private TimeSpan? _firstActionAt;
+    private TimeSpan? _restartAt;
     private bool _isKilled;
     private bool _isPaused;
 
@@ -62,6 +63,8 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     public bool RefusesConnections => _cluster.HttpFaults.PortOutages > 0;
 
     public bool IsStarted => _framework is not null && !_traits.IsByHand;
+
+    public bool IsStopped => _isKilled || _isPaused;
 
     public int? ExitCode => IsStarted && !_isKilled ? _framework!.ExitCode : null;
 
@@ -111,8 +114,9 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
 
     public string? Stop(bool isPause)
     {
-        _isPaused = isPause;
-        _isKilled = !isPause;
+        _restartAt = null;
+        _isKilled |= !isPause;
+        _isPaused = !_isKilled;
         if (!isPause)
         {
             _stops++;
@@ -129,6 +133,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
             StartFramework();
         }
 
+        _restartAt = null;
         _isPaused = false;
         _isKilled = false;
         return Task.CompletedTask;
@@ -250,6 +255,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
             RunFramework();
         }
 
+        Supervise();
         if (Now.Ticks % Linter.TickInterval.Ticks == 0)
         {
             _linter.Tick(_ => false);
@@ -259,6 +265,19 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         {
             _cluster.Apply(new Command.Report(
                 finding.Rule, finding.Severity, finding.Framework, finding.Message, 0));
+        }
+    }
+
+    private void Supervise()
+    {
+        if (_restartAt <= Now)
+        {
+            _ = ContinueAsync(); // it completes at once
+        }
+        else if (ExitCode is { } code && _subject.IsRestartedAfter(code))
+        {
+            Stop(isPause: false);
+            _restartAt = Now + Supervisor.RestartDelay;
         }
     }
 

@@ -28,6 +28,8 @@ internal sealed class TestHost : IScenarioHost
 
     public bool IsStarted { get; private set; }
 
+    public bool IsStopped { get; private set; }
+
     public int? ExitCode { get; set; }
 
     public TimeSpan? SubscribeTimeout => TimeSpan.FromSeconds(60);
@@ -49,6 +51,7 @@ internal sealed class TestHost : IScenarioHost
 
     public string? Stop(bool isPause)
     {
+        IsStopped = true;
         var verb = isPause ? "pause" : "kill";
         Done.Add($"{Now.TotalSeconds:0} {verb}");
         return null;
@@ -56,6 +59,7 @@ internal sealed class TestHost : IScenarioHost
 
     public Task ContinueAsync()
     {
+        IsStopped = false;
         Done.Add($"{Now.TotalSeconds:0} continue");
         return Task.CompletedTask;
     }

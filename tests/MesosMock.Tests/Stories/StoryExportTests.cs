@@ -54,6 +54,21 @@ public sealed class StoryExportTests
     }
 
     [Fact]
+    public void An_export_gives_work_before_its_first_wait_and_repeats_the_flags()
+    {
+        var run = Play($"{Fail}@20");
+        var simulator = run.Cluster.Simulator;
+        simulator.Observers.Scheduler.Flags = new("submit job", "wipe", "ask", IsSupervised: true);
+
+        var (export, _) = ScenarioWriter.Write(
+            new("a.toml", new ClusterView(simulator), run.Journal, new HashSet<long>()));
+
+        Assert.Contains("do = \"work\" },\n  { wait = ", export?.Body);
+        Assert.Contains(
+            "a.toml --work 'submit job' --reset wipe --probe ask --supervise -- ", export?.Text);
+    }
+
+    [Fact]
     public void No_story_is_chosen_if_none_has_failed()
     {
         var run = Play($"{Fail}@20");
@@ -67,7 +82,7 @@ public sealed class StoryExportTests
     {
         var run = Play($"break event(UPDATE)@0;{Fail}@0");
         run.Act($"messages drop {run.Cluster.View.HeldMessages[0].Number}", 0);
-        var host = new SchedulerHost(["true"], TimeProvider.System);
+        var host = new ReplayRequest();
 
         var refusal = host.Replay(run.Cluster.View, run.Journal, run.Stories[0].Sequence);
 

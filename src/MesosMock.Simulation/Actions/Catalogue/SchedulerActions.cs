@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Actions;
 
-/// <summary>Actions on the process that <c>mesosmock -- COMMAND</c> runs. The host carries them
-/// out, or refuses them.</summary>
+/// <summary>Actions on the process of the framework. The host carries them out, or refuses them.
+/// </summary>
 internal static class SchedulerActions
 {
     public const string Noun = "scheduler";
@@ -13,6 +13,9 @@ internal static class SchedulerActions
 
     public const string NoProcess =
         "the mock does not run the framework; start it as in: mesosmock -- ./my-framework {url}";
+
+    public const string NoReplay =
+        "scheduler replay needs a fresh cluster, which only mesosmock -- COMMAND can start";
 
     private const string Story = "seq";
 

@@ -1,31 +1,13 @@
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>Carries out the actions on the framework's process, and prepares a replay.</summary>
-internal sealed class SchedulerHost(IReadOnlyList<string> command, TimeProvider time)
-    : ISchedulerHost
+/// <summary>Prepares the replay that ends a cluster of <c>mesosmock -- COMMAND</c>.</summary>
+internal sealed class ReplayRequest
 {
-    // A framework may die before anybody has broken anything.
-    private static readonly PlayedScenario StartOnly = new(
-        "the framework's start",
-        """
-        step = [
-          { never = "lint(error)" },
-          { expect = "steady", within = "60s" },
-        ]
-
-        """);
-
     private readonly TaskCompletionSource<PlayedScenario> _replay =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    public SchedulerProcess Process { get; } = new(command, TerminalLines.Join(command), time);
-
-    public SchedulerView View => Process.View;
-
     /// <summary>Completes when a scenario is to be played on a fresh cluster.</summary>
-    public Task<PlayedScenario> ReplayAsked => _replay.Task;
-
-    public string? Change(SchedulerChange change) => Process.Change(change);
+    public Task<PlayedScenario> Asked => _replay.Task;
 
     public string? Replay(ClusterView view, IClusterJournal journal, long? story)
     {
@@ -46,7 +28,7 @@ internal sealed class SchedulerHost(IReadOnlyList<string> command, TimeProvider 
         }
 
         var isUntouched = source.Story is null && view.Stories.Count == 0;
-        return isUntouched ? Replay(StartOnly) : problem;
+        return isUntouched ? Replay(WriteStartOnly(view)) : problem;
     }
 
     /// <returns>Why the scenario cannot be played; null if a fresh cluster is about to start.
@@ -59,5 +41,17 @@ internal sealed class SchedulerHost(IReadOnlyList<string> command, TimeProvider 
         }
 
         return _replay.TrySetResult(played) ? null : "a fresh cluster is starting already";
+    }
+
+    /// <summary>A framework may die before anybody has broken anything.</summary>
+    private static PlayedScenario WriteStartOnly(ClusterView view)
+    {
+        string[] steps =
+        [
+            """{ never = "lint(error)" },""",
+            .. ScenarioWriter.WorkStepOf(view),
+            """{ expect = "steady", within = "60s" },""",
+        ];
+        return new("the framework's start", $"step = [\n  {string.Join("\n  ", steps)}\n]\n");
     }
 }

@@ -1,0 +1,39 @@
+namespace MesosMock.Scenarios.Processes;
+
+/// <summary>What a <see cref="Supervisor"/> runs. Only a command line or the code of a test makes
+/// one, never a file or a request.</summary>
+internal sealed record FrameworkPlan
+{
+    /// <summary>The limit for a command where no scenario's timeout sets one.</summary>
+    public static readonly TimeSpan CommandTimeUsual = TimeSpan.FromSeconds(60);
+
+    /// <summary>The program and its arguments, with their placeholders; null for none.</summary>
+    public IReadOnlyList<string>? Command { get; init; }
+
+    /// <summary>The command as a line of a shell, or the framework's name.</summary>
+    public string CommandLine { get; init; } = "scheduler";
+
+    public FrameworkFlags Flags { get; init; } = FrameworkFlags.None;
+
+    /// <summary>How long the commands of <c>--work</c> and <c>--reset</c> may run.</summary>
+    public TimeSpan CommandTimeMax { get; init; } = Timeout.InfiniteTimeSpan;
+
+    /// <summary>A test's code in place of <see cref="Command"/>; null for none.</summary>
+    public FrameworkStarter? Start { get; init; }
+
+    /// <summary>A test's code in place of <c>--work</c>. It returns why it failed, or null.
+    /// </summary>
+    public Func<Task<string?>>? Work { get; init; }
+
+    /// <summary>A test's code in place of <c>--probe</c>; null for none.</summary>
+    public ProbeRun? RunProbe { get; init; }
+
+    /// <summary>Does <see cref="ISchedulerHost.Replay"/>; null if the host cannot.</summary>
+    public Func<ClusterView, IClusterJournal, long?, string?>? Replay { get; init; }
+
+    /// <summary>Gets what the command writes, piece by piece; null for nobody.</summary>
+    public Action<string>? OnOutput { get; init; }
+
+    public bool MentionsStateFolder => Flags.ToWords().Concat(Command ?? [])
+        .Any(word => word.Contains("{state_dir}", StringComparison.Ordinal));
+}

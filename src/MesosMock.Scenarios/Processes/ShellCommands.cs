@@ -1,0 +1,75 @@
+using System.Collections.Concurrent;
+
+namespace MesosMock.Scenarios.Processes;
+
+/// <summary>Runs the commands of <c>--work</c>, <c>--reset</c> and <c>--probe</c>.</summary>
+/// <param name="settings">Gives their placeholders and variables.</param>
+/// <param name="time">Real time.</param>
+internal sealed class ShellCommands(Func<FrameworkSettings> settings, TimeProvider time)
+    : IAsyncDisposable
+{
+    // The codes of sh for a file that is not executable or not found, and that of cmd.exe.
+    private static readonly int[] NotStartedCodes = [126, 127, 9009];
+
+    // Commands that still run, or have left something running, such as a database.
+    private readonly ConcurrentDictionary<ChildProcess, bool> _running = [];
+
+    /// <summary>Runs a command. Its children may run on until this object is disposed.</summary>
+    /// <returns>Why it has failed; null if it has exited with 0.</returns>
+    public async Task<string?> RunAsync(
+        string option, string line, TimeSpan timeMax, CancellationToken cancellationToken)
+    {
+        var log = new OutputLog();
+        var child = Start(line, log);
+        await child.WaitAsync().WaitAsync(timeMax, time, cancellationToken)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var code = child.ExitCode;
+        if (child.IsGone)
+        {
+            await child.DisposeAsync();
+        }
+        else
+        {
+            _running[child] = true;
+        }
+
+        cancellationToken.ThrowIfCancellationRequested();
+        if (code is null)
+        {
+            return $"the command of {option} has not exited in "
+                + $"{DurationText.Format(timeMax)}; it must do its job and exit";
+        }
+
+        var output = log.WrittenAfter(0) is [.., var last] ? $": {last.Text}" : "";
+        return code == 0 ? null : $"the command of {option} exited with code {code}{output}";
+    }
+
+    /// <summary>A <see cref="ProbeRun"/>. No child of the command outlives it.</summary>
+    public async Task<(ProbeState State, int ExitCode)> ProbeAsync(
+        string line, OutputLog output, CancellationToken cancellationToken)
+    {
+        var child = Start(line, output);
+        await child.WaitAsync().WaitAsync(cancellationToken)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var exitCode = child.ExitCode;
+        await child.KillAsync();
+        return exitCode switch
+        {
+            null => (ProbeState.TimedOut, 0),
+            0 => (ProbeState.Healthy, 0),
+            { } code when NotStartedCodes.Contains(code) => (ProbeState.NotStarted, code),
+            { } code => (ProbeState.Unhealthy, code),
+        };
+    }
+
+    /// <summary>Ends what the commands have left. No call may be under way.</summary>
+    public async ValueTask DisposeAsync() =>
+        await Task.WhenAll(_running.Keys.Select(child => child.DisposeAsync().AsTask()));
+
+    private ChildProcess Start(string line, OutputLog output)
+    {
+        var values = settings();
+        var start = ProgramStart.OfShell(line, values.FillWithAddress);
+        return new ChildProcess(start, values, time, new ChildOptions { OnOutput = output.Append });
+    }
+}

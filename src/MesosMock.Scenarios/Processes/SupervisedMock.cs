@@ -1,0 +1,69 @@
+using Microsoft.Extensions.Logging;
+
+namespace MesosMock.Scenarios.Processes;
+
+/// <summary>A server with its supervisor. Every host starts and ends its mocks through this.
+/// </summary>
+internal sealed class SupervisedMock : IAsyncDisposable
+{
+    private SupervisedMock(MasterServerOptions options, MasterServer server, Supervisor supervisor)
+    {
+        Options = options;
+        Server = server;
+        Supervisor = supervisor;
+        Setup = new ClientSetup(options, server);
+    }
+
+    public MasterServerOptions Options { get; }
+
+    public MasterServer Server { get; }
+
+    public Supervisor Supervisor { get; }
+
+    public ClientSetup Setup { get; }
+
+    /// <summary>Starts a mock that is ready for its framework.</summary>
+    /// <exception cref="IOException">The command of <c>--reset</c> has failed.</exception>
+    public static async Task<SupervisedMock> StartAsync(
+        MasterServerOptions options,
+        FrameworkPlan plan,
+        ILoggerFactory loggers,
+        TimeProvider time,
+        CancellationToken cancellationToken)
+    {
+        var supervisor = new Supervisor(plan, time);
+        options = options with { Scheduler = supervisor };
+        var server = await MasterServer.StartAsync(options, loggers, time).ConfigureAwait(false);
+        var mock = new SupervisedMock(options, server, supervisor);
+        try
+        {
+            supervisor.Attach(mock.CreateSettings, server.Tick);
+            await supervisor.BeginAsync(cancellationToken).ConfigureAwait(false);
+            return mock;
+        }
+        catch
+        {
+            await mock.DisposeAsync().ConfigureAwait(false);
+            throw;
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        try
+        {
+            // The processes end before the mock does, so that the framework can unsubscribe.
+            await Supervisor.DisposeAsync().ConfigureAwait(false);
+        }
+        finally
+        {
+            await Server.DisposeAsync().ConfigureAwait(false);
+            Setup.Dispose();
+        }
+    }
+
+    private FrameworkSettings CreateSettings() => Setup.ForFrameworks() with
+    {
+        More = [("zk", Server.ZooKeeperRelayUrl?.Reveal() ?? Options.ZooKeeper)],
+    };
+}

@@ -1,0 +1,243 @@
+namespace MesosMock.Scenarios.Processes;
+
+/// <summary>Owns all that one mock runs for the framework under test: its process, its state
+/// folder, its probe, and the commands of <c>--work</c> and <c>--reset</c>.</summary>
+internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
+{
+    /// <summary>How long <c>--supervise</c> waits before it starts the process again.</summary>
+    public static readonly TimeSpan RestartDelay = TimeSpan.FromSeconds(1);
+
+    private readonly Lock _lock = new();
+    private readonly PrivateFolder _stateFolder = new();
+    private readonly CancellationTokenSource _stop = new();
+    private readonly List<Task> _jobs = [];
+    private readonly FrameworkPlan _plan;
+    private readonly TimeProvider _time;
+    private readonly ShellCommands _shell;
+    private readonly ProbeLoop? _probe;
+
+    // The process of the plan; null if a person or a test starts the framework.
+    private readonly SchedulerProcess? _own;
+    private volatile SchedulerProcess[] _processes = [];
+    private Func<FrameworkSettings> _settings = null!; // set by Attach
+    private Action _tick = () => { };
+    private Task? _disposal;
+
+    public Supervisor(FrameworkPlan plan, TimeProvider time)
+    {
+        _plan = plan;
+        _time = time;
+        _shell = new ShellCommands(CreateSettings, time);
+
+        var probe = plan.RunProbe;
+        if (plan.Flags.Probe is { } line)
+        {
+            probe = (output, token) => _shell.ProbeAsync(line, output, token);
+        }
+
+        _probe = probe is null ? null : new ProbeLoop(probe, time);
+
+        var start = plan.Start;
+        if (plan.Command is { } words)
+        {
+            start = onOutput => StartCommand(words, onOutput);
+        }
+
+        if (start is not null)
+        {
+            _own = new SchedulerProcess(plan.CommandLine, start, time);
+            _processes = [_own];
+        }
+    }
+
+    public FrameworkFlags Flags => _plan.Flags;
+
+    public ProbeResult? NewestProbe => _probe?.Newest;
+
+    /// <summary>The process that actions aim at; null for none. Of those that a test has started,
+    /// it is the oldest that has not ended.</summary>
+    public SchedulerProcess? Process => _own
+        ?? Array.Find(_processes, static one => one is { IsDisposed: false, View.ExitCode: null })
+        ?? Array.FindLast(_processes, static one => !one.IsDisposed);
+
+    /// <summary>Whether an exit code leads to a restart. A scenario sets it, since that knows the
+    /// kind of framework, and may expect an exit. Null leaves it to the flags.</summary>
+    public Func<int, bool>? RestartRule { get; set; }
+
+    /// <summary>Gets the newest lines of the process, also old ones; null for nobody.</summary>
+    public Action<IReadOnlyList<OutputLine>>? OnLines { get; set; }
+
+    /// <param name="settings">What the mock tells its clients.</param>
+    /// <param name="tick">Makes the mock take a turn.</param>
+    public void Attach(Func<FrameworkSettings> settings, Action tick)
+    {
+        _settings = settings;
+        _tick = tick;
+    }
+
+    /// <summary>Runs the command of <c>--reset</c>, and begins to probe. The framework starts with
+    /// its first restart.</summary>
+    /// <exception cref="IOException">That command has failed, or a file cannot be made.</exception>
+    public async Task BeginAsync(CancellationToken cancellationToken)
+    {
+        if (_plan.Command is not null || Flags != FrameworkFlags.None)
+        {
+            // This makes the temporary files while a failure can still end the start.
+            CreateSettings();
+        }
+
+        if (Flags.Reset is { } line
+            && await _shell.RunAsync("--reset", line, _plan.CommandTimeMax, cancellationToken)
+                is { } failure)
+        {
+            throw new IOException(failure);
+        }
+
+        _own?.Begin(OnChange);
+        if (_probe is not null)
+        {
+            RunInBackground(token => _probe.RunAsync(_tick, token));
+        }
+    }
+
+    /// <summary>Takes on a process that a test has started, and that the test ends.</summary>
+    public void Adopt(SchedulerProcess process)
+    {
+        lock (_lock)
+        {
+            // In a scenario it is one start of the plan's process.
+            if (_own is null)
+            {
+                _processes = [.. _processes.Where(other => !other.IsDisposed), process];
+            }
+        }
+
+        process.Begin(OnChange);
+    }
+
+    public SchedulerView? BeginTurn(SchedulerWatch watch)
+    {
+        // The view is read first, so that no observer sees an exit that a restart follows.
+        var current = Process;
+        var view = current?.View;
+        foreach (var process in _processes)
+        {
+            if (Flags.IsSupervised && process.ExitCode is { } code && IsRestarted(code, watch))
+            {
+                process.RestartAfter(RestartDelay);
+                view = current?.View;
+            }
+        }
+
+        // A test may also start helpers and standby schedulers, so their exits decide nothing.
+        return _own is null && view?.ExitCode is not null ? null : view;
+    }
+
+    public TimeSpan TakeStarvedTime() => Process?.Starvation.Take() ?? TimeSpan.Zero;
+
+    public string? Change(SchedulerChange change) =>
+        Process is { } process ? process.Change(change) : SchedulerActions.NoProcess;
+
+    public string? Replay(ClusterView view, IClusterJournal journal, long? story)
+    {
+        if (_plan.Replay is { } replay)
+        {
+            return replay(view, journal, story);
+        }
+
+        return Process is null ? SchedulerActions.NoProcess : SchedulerActions.NoReplay;
+    }
+
+    /// <summary>Gives the framework its work.</summary>
+    /// <returns>Why that has failed; null if it has not.</returns>
+    public async Task<string?> WorkAsync(CancellationToken cancellationToken)
+    {
+        if (_plan.Work is { } work)
+        {
+            return await Task.Run(work, cancellationToken).WaitAsync(cancellationToken);
+        }
+
+        return Flags.Work is { } line
+            ? await _shell.RunAsync("--work", line, _plan.CommandTimeMax, cancellationToken)
+            : "work needs --work CMD";
+    }
+
+    /// <summary>Runs a job on the pool. Disposing cancels and awaits it.</summary>
+    public void RunInBackground(Func<CancellationToken, Task> job)
+    {
+        lock (_lock)
+        {
+            if (_disposal is null)
+            {
+                _jobs.RemoveAll(earlier => earlier.IsCompleted);
+                _jobs.Add(Task.Run(() => job(_stop.Token)));
+            }
+        }
+    }
+
+    /// <returns>Null if it cannot be made, and no command has its placeholder.</returns>
+    public string? FindStateFolder()
+    {
+        try
+        {
+            return _stateFolder.PathOf("");
+        }
+        catch (IOException) when (!_plan.MentionsStateFolder)
+        {
+            // A read-only system can still run a framework that stores nothing.
+            return null;
+        }
+    }
+
+    public ValueTask DisposeAsync()
+    {
+        lock (_lock)
+        {
+            _disposal ??= Task.Run(EndAsync);
+            return new ValueTask(_disposal);
+        }
+    }
+
+    private FrameworkSettings CreateSettings()
+    {
+        var settings = _settings();
+        return settings with { More = [("state_dir", FindStateFolder()), .. settings.More] };
+    }
+
+    private ChildProcess StartCommand(IReadOnlyList<string> words, Action<string, bool> onOutput)
+    {
+        var settings = CreateSettings();
+        var start = ProgramStart.Of([.. words.Select(settings.FillWithAddress)]);
+        onOutput += (text, _) => _plan.OnOutput?.Invoke(text);
+        return new ChildProcess(start, settings, _time, new ChildOptions { OnOutput = onOutput });
+    }
+
+    private void OnChange(SchedulerView view)
+    {
+        _tick();
+        OnLines?.Invoke(view.Output);
+    }
+
+    /// <summary>A command that never subscribed is broken, and a batch job may be done.</summary>
+    private bool IsRestarted(int code, SchedulerWatch watch)
+    {
+        if (RestartRule is { } rule)
+        {
+            return rule(code);
+        }
+
+        return watch.Name is not null && (code != 0 || watch.RunsServices());
+    }
+
+    private async Task EndAsync()
+    {
+        using (_stateFolder)
+        using (_stop)
+        {
+            await _stop.CancelAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.WhenAll(_jobs).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var framework = _own?.DisposeAsync().AsTask() ?? Task.CompletedTask;
+            await Task.WhenAll(framework, _shell.DisposeAsync().AsTask());
+        }
+    }
+}

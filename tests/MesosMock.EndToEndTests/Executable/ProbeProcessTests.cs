@@ -1,0 +1,82 @@
+using MesosMock.Scenarios.Processes;
+using MesosMock.Simulation.Judging;
+using MesosMock.Testing;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace MesosMock.EndToEndTests.Executable;
+
+/// <summary>How a probe is run, and what the observers learn of it.</summary>
+public sealed class ProbeProcessTests
+{
+    [LinuxTheory(Linux.Processes)]
+    [InlineData("test $MESOSMOCK_URL = {url}", "^Healthy 0 $")]
+    [InlineData(@"seq 9000; printf '\033[31mdown'; exit 3", "^Unhealthy 3 8997,.*,9000,down$")]
+    [InlineData("./no-such-probe", "^NotStarted 127 .*no-such-probe")]
+    [InlineData("/dev/null", "^NotStarted 126 ")]
+    public async Task A_result_has_the_exit_code_and_the_last_lines(string line, string expected)
+    {
+        await using var mock = await StartAsync(line);
+
+        await Patience.UntilAsync(async () =>
+            await ReadAsync(mock) is { Number: > 0 } ? null : "the probe has no result");
+
+        var result = Assert.IsType<ProbeResult>(await ReadAsync(mock));
+        var output = string.Join(',', result.Output);
+        Assert.Matches(expected, $"{result.State} {result.ExitCode} {output}");
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_probe_that_hangs_is_pending_and_its_children_end_with_the_mock()
+    {
+        using var file = new TemporaryFile("");
+        await using var mock = await StartAsync($"sleep 600 & echo $! > '{file.Path}'; wait");
+        var first = await ReadAsync(mock);
+        await Patience.UntilAsync(async () =>
+            await File.ReadAllTextAsync(file.Path) is "" ? "the probe has not started" : null);
+
+        await mock.DisposeAsync();
+
+        var child = (await File.ReadAllTextAsync(file.Path)).Trim();
+        var left = await Programs.RunAsync(new("ps", ["-o", "args=", "-p", child]));
+        Assert.DoesNotContain("sleep 600", left.Output);
+        Assert.True(first is { State: ProbeState.Pending or ProbeState.TimedOut });
+    }
+
+    [Fact]
+    public async Task A_function_that_ignores_its_token_times_out_and_is_not_called_again()
+    {
+        var calls = 0;
+        var time = new FakeTimeProvider();
+        using var stop = new CancellationTokenSource();
+        await using var cluster = await MockCluster.StartAsync();
+        var function = new ProbeFunction(HangAsync, Task.FromResult(cluster));
+        var loop = new ProbeLoop(function.RunAsync, time);
+
+        var running = loop.RunAsync(() => { }, stop.Token);
+        await Patience.UntilAsync(() =>
+        {
+            time.Advance(ProbeResult.TimeMax * calls);
+            return Task.FromResult(loop.Newest.Number > 2 ? null : "the probe does not time out");
+        });
+        await stop.CancelAsync();
+        await running;
+
+        Assert.Equal((ProbeState.TimedOut, 1), (loop.Newest.State, calls));
+
+        Task<bool> HangAsync(MockCluster probed, CancellationToken token)
+        {
+            Interlocked.Increment(ref calls);
+            return new TaskCompletionSource<bool>().Task;
+        }
+    }
+
+    private static Task<SupervisedMock> StartAsync(string line) => SupervisedMock.StartAsync(
+        new() { Port = 0 },
+        new() { Flags = new(Probe: line) },
+        NullLoggerFactory.Instance,
+        TimeProvider.System,
+        CancellationToken.None);
+
+    private static ValueTask<ProbeResult?> ReadAsync(SupervisedMock mock) =>
+        mock.Server.ReadAsync(cluster => cluster.Simulator.Observers.Probe);
+}
