@@ -47,8 +47,9 @@ public sealed class GradeRunTests : IDisposable
             step = [
               { crash = "call(ACCEPT)", down = "1s" },
               { expect = "count(task(state=RUNNING, framework={framework})) == 3" },
-              { do = ["pause", "tasks force task({task}) FAILED"], down = "2s" },
+              { do = ["pause", "tasks force task({task}) FAILED"], down = "5m" },
               { after = "1s", expect = "call(ACKNOWLEDGE, task={task}) == 0", within = "0s" },
+              { do = "scheduler resume" },
               { expect = "call(ACCEPT) and count(framework(*)) == 1" },
             ]
             """);
