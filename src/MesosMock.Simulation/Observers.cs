@@ -25,8 +25,11 @@ internal sealed class Observers
         Scheduler = new SchedulerWatch(simulator, judges);
         Stories = new StoryRecorder(simulator, judges);
         _related = new RelatedActions(simulator, Stories.Drafts);
-        WaitJudge = new WaitJudge(simulator, judges);
-        judges.Listener = WaitJudge;
+        Awaited = new AwaitedFramework(simulator, judges);
+        if (simulator.Options.Design.Healthy is { } condition)
+        {
+            Health = new HealthCondition(condition, simulator);
+        }
     }
 
     /// <summary>Null if the run has no linter.</summary>
@@ -34,7 +37,10 @@ internal sealed class Observers
 
     public StoryRecorder Stories { get; }
 
-    public WaitJudge WaitJudge { get; }
+    public AwaitedFramework Awaited { get; }
+
+    /// <summary>Null unless <c>[framework]</c> has the key <c>healthy</c>.</summary>
+    public HealthCondition? Health { get; }
 
     public RealTime RealTime { get; }
 
@@ -61,10 +67,15 @@ internal sealed class Observers
     public void OnTimerFired() => Linter?.Turn.End();
 
     /// <summary>A command or a timer has had all its effects, or time has passed.</summary>
-    public void OnTurnEnded() => Stories.EndTurn();
+    public void OnTurnEnded()
+    {
+        Stories.EndTurn();
+        Awaited.OnTurnEnded();
+    }
 
     public void OnJournalEntry(in JournalEntry entry)
     {
+        Health?.Observe(entry);
         if (Stories.IsOn)
         {
             Stories.Observe(entry);
@@ -76,6 +87,10 @@ internal sealed class Observers
     {
         _related.BeforeAction();
         Stories.BeforeAction(action);
+        if (StoryStart.HasStory(action))
+        {
+            Awaited.BeforeAction();
+        }
     }
 
     /// <param name="action">The action that has run.</param>
@@ -83,7 +98,18 @@ internal sealed class Observers
     public void OnActionEnded(ParsedAction action, ActionResult? result)
     {
         var repaired = result is null ? [] : _related.FindRepaired(action, result);
+        var isDisturbance = result is not null && StoryStart.HasStory(action.Action.Info);
+        if (isDisturbance)
+        {
+            Health?.RestartCounts();
+        }
+
         Stories.AfterAction(action, result, repaired);
+        if (isDisturbance)
+        {
+            Awaited.AfterAction();
+        }
+
         if (result is not null)
         {
             _related.AfterAction(result);
@@ -99,7 +125,11 @@ internal sealed class Observers
     public void OnTaskInvalid(TaskInfo task, MasterRefusal refusal) =>
         Linter?.Turn.OnInvalid(task, refusal);
 
-    public void OnTaskLaunched(ClusterTask task) => Stories.OnLaunch(task);
+    public void OnTaskLaunched(ClusterTask task)
+    {
+        Health?.OnLaunch(task);
+        Stories.OnLaunch(task);
+    }
 
     public void OnOperationDropped(OfferOperation operation, string reason) =>
         Linter?.Turn.OnDropped(operation, reason);

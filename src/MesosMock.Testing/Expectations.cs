@@ -82,7 +82,7 @@ internal sealed class Expectations(ControlClient control, Uri url)
     /// <exception cref="ExpectationException">It did not hold in time.</exception>
     public async Task IsSteadyAsync(TimeSpan? within, CancellationToken cancellationToken)
     {
-        var calm = _hasBeenSteady ? Steadiness.CalmTime : Steadiness.LearningTime;
+        var calm = _hasBeenSteady ? FrameworkDesign.CalmTimeDefault : Steadiness.LearningTime;
         var timeout = (within ?? DefaultTimeout) + calm + PollInterval;
         await HoldsAsync("steady", timeout, after: null, cancellationToken).ConfigureAwait(false);
         _hasBeenSteady = true;

@@ -138,6 +138,7 @@ internal static class SettingsReader
             ExecutorRules =
                 [.. root.Sections("executor_rule").Select(ExecutorRuleReader.Read)],
             RealTasks = RealTaskReader.Read(root.Section("run_tasks")),
+            Design = DesignReader.Read(root.Section(FrameworkDesign.Table), cluster.Design),
         };
         cluster = isLikeMesos ? KeepTasksRunning(root, cluster) : cluster;
         CheckCounts(root, cluster);

@@ -98,6 +98,11 @@ internal sealed class ConfigurationReport(
             return "is unknown; only the flag --run-tasks turns real tasks on";
         }
 
+        if (unknown is { Section: FrameworkDesign.Table, Key: "probe" })
+        {
+            return "is unknown; a file cannot name a command, so give --probe CMD";
+        }
+
         var rowsOutsideArrays = _rows.FindAll(row => !row.Section.Contains('['));
         var sameKey = rowsOutsideArrays.Find(row => row.Key == unknown.Key);
         if (sameKey is null)

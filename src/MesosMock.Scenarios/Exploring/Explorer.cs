@@ -39,7 +39,7 @@ internal sealed class Explorer(
         {
             await using (var bed = new TestBed(plan, start, "baseline", cancellationToken))
             {
-                _facts = await new Probe(plan, bed, listener).RunAsync();
+                _facts = await new BaselineRun(plan, bed, listener).RunAsync();
             }
 
             listener.OnProbed(_facts);

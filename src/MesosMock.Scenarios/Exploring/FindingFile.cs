@@ -7,14 +7,16 @@ internal static class FindingFile
     public static string Write(CheckResult result, FrameworkFacts facts, GradePlan plan)
     {
         var file = new CheckFile(result.Check, facts, plan) { IsSteady = true };
-        var steps = SelectSteps(result, facts, file);
-        var server = plan.For(result.Check).Server;
+        var steps = SelectSteps(result, facts, file, plan);
+
+        // The file learns the replicas, so that its tasks are as old as those of the burst.
+        var design = facts.AddTo(plan.Design) with { Replicas = plan.Replicas };
+        var server = GradeCluster.For(facts.Kind, plan.For(result.Check).Stating(design).Server);
         var tables = new List<string>();
         if (facts.Kind == FrameworkKind.Batch)
         {
             var isByNumber = result.Played is { Framework.IsByNumber: true };
             tables.AddRange(LinesOf(facts.Seen.Job, isByNumber));
-            server = GradeCluster.ForJobs(server);
         }
 
         tables.AddRange(GradeCluster.LinesOf(server));
@@ -30,10 +32,17 @@ internal static class FindingFile
     }
 
     private static List<CheckStep> SelectSteps(
-        CheckResult result, FrameworkFacts facts, CheckFile file)
+        CheckResult result, FrameworkFacts facts, CheckFile file, GradePlan plan)
     {
         var opening = facts.Kind == FrameworkKind.Batch ? file.Opening : OpeningOfService(facts);
         List<CheckStep> steps = [.. opening];
+        var learnsNothing = facts.Seen.HasStatedHealth || plan.Replicas is not null;
+        if (facts.Kind == FrameworkKind.Queue
+            || (facts.Kind == FrameworkKind.Service && learnsNothing))
+        {
+            steps.AddRange(file.Opening);
+        }
+
         if (result.Rule is not null)
         {
             steps.Add(new CheckStep($"never = 'lint({result.Rule})'"));

@@ -52,7 +52,8 @@ internal static class ClusterTables
         foreach (var table in root.Concat(nested))
         {
             var prefix = table.Key;
-            var name = $"{Root}.{prefix}".TrimEnd('.');
+            var isDesign = prefix == $"{FrameworkDesign.Table}.";
+            var name = (isDesign ? prefix : $"{Root}.{prefix}").TrimEnd('.');
             var entries = table.Select(key => (key.Key[prefix.Length..], (string?)key.Value));
             lines.AddRange(Table($"[{name}]", entries));
         }

@@ -22,6 +22,7 @@ internal sealed partial class LastingNames
     private readonly ILookup<string, TaskView> _byId;
     private readonly ILookup<string, TaskView> _byName;
     private readonly ILookup<string, TaskView> _byStem;
+    private readonly ILookup<string, TaskView> _finishedJobs;
     private readonly ILookup<string?, Instant> _losses;
     private readonly HashSet<string?> _ranLater;
     private readonly long? _subscriptionSequence;
@@ -51,6 +52,10 @@ internal sealed partial class LastingNames
         _byId = tasks.ToLookup(task => task.Id.Value);
         _byName = tasks.ToLookup(task => task.Info.Name);
         _byStem = tasks.ToLookup(task => StemOf(task.Id.Value));
+        var endsByItself = view.DrawnEnds.Any(end => end.Value > 0) || view.Options.RunsTasks;
+        _finishedJobs = tasks
+            .Where(task => endsByItself && task.State == TaskState.Finished)
+            .ToLookup(task => JobPatternOf(task.Info.Name));
         _losses = run.Changes.Where(change => change.Kind == ChangeKind.Lost)
             .ToLookup(change => change.Entry.Task, change => change.Entry.Time);
         var laterStarts = run.Changes
@@ -147,7 +152,25 @@ internal sealed partial class LastingNames
 
         var names = RenameGlobs(selector.Names, name => RenameTarget(kind, name, found));
         var fields = selector.Fields.Select(field => RenameField(field, kind, found));
-        return new Selector(kind, [.. names], [.. fields]);
+        var renamed = new Selector(kind, [.. names], [.. fields]);
+        var selectsAnyJob = _finishedJobs.Count > 0 && selector.Names.All(name => name.IsOpen)
+            && selector.Fields.Any(field => field.Field == TargetField.State);
+        if (kind != TargetKind.Task || !(found.HasJob || selectsAnyJob))
+        {
+            return renamed;
+        }
+
+        // Jobs come and go, so the step waits for one.
+        var running = new FieldCondition(TargetField.State, Key: null, [new Glob("RUNNING")]);
+        var hasState = renamed.Fields.Any(field => field.Field == TargetField.State);
+        if (!hasState)
+        {
+            renamed = new Selector(kind, [.. renamed.Names], [.. renamed.Fields, running]);
+        }
+
+        found.Awaited = TextOf(renamed);
+        found.Step.AwaitsJob = true;
+        return renamed;
     }
 
     private FieldCondition RenameField(FieldCondition field, TargetKind kind, Targets found)
@@ -226,6 +249,11 @@ internal sealed partial class LastingNames
     private string RenameTask(string id, Targets found, bool isIdField)
     {
         found.Count++;
+        if (!isIdField && RenameJob(id, found) is { } job)
+        {
+            return job;
+        }
+
         var stem = StemOf(id);
         var looksLikeName = _byName.Contains(id) || stem == id;
         if (looksLikeName && !_byId.Contains(id))
@@ -263,6 +291,27 @@ internal sealed partial class LastingNames
 
         return lastingName;
     }
+
+    /// <summary>A periodic job keeps its name. Any other job of a stream is over next time, or has
+    /// yet to come.</summary>
+    /// <returns>Null if no task like it has finished by itself.</returns>
+    private string? RenameJob(string id, Targets found)
+    {
+        var name = _byId[id].LastOrDefault()?.Info.Name ?? id;
+        var pattern = JobPatternOf(name);
+        if (!_finishedJobs.Contains(pattern))
+        {
+            return null;
+        }
+
+        found.HasJob = true;
+        found.MarkVague($"job {id} may be over next time, so any like it is taken");
+        var isPeriodic = _finishedJobs[pattern].Any(job => job.Info.Name == name
+            && EndOf(job) < found.Step.Action.Entry.Time);
+        return isPeriodic ? name : pattern;
+    }
+
+    private static string JobPatternOf(string name) => NumberedEnd().Replace(name, "*");
 
     /// <summary>What selects a task next time: its id, its name, or the stem of its id.</summary>
     private string ChooseTaskName(string id, string name, bool isIdField)
@@ -358,6 +407,10 @@ internal sealed partial class LastingNames
             .Replace(_agentMarker, "{" + Template.Agent + "}");
     }
 
+    // A name from its first number or hash on: "12" of "job-12".
+    [GeneratedRegex("([0-9a-fA-F]{8}|[0-9]).*")]
+    private static partial Regex NumberedEnd();
+
     // A part of a UUID, a hash or a timestamp.
     [GeneratedRegex("[0-9a-fA-F]{8}")]
     private static partial Regex RandomPart();
@@ -372,6 +425,9 @@ internal sealed partial class LastingNames
 
         /// <summary>Whether the new names may select more than that.</summary>
         public bool AreVague { get; private set; }
+
+        /// <summary>Whether one of them is a task that ends by itself.</summary>
+        public bool HasJob { get; set; }
 
         /// <summary>A selector that must find something first; null for none.</summary>
         public string? Awaited { get; set; }

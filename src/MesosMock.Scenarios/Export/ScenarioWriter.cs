@@ -219,7 +219,15 @@ internal static class ScenarioWriter
     }
 
     /// <summary>The expression for a framework that is well.</summary>
-    private static string HealthyExpressionOf(PastRun run) => run.IsIdle ? Connected : "steady";
+    private static string HealthyExpressionOf(PastRun run, ClusterView view) =>
+        run.IsIdle && !IsStated(FrameworkDesign.HealthyKey, view) ? Connected : "steady";
+
+    /// <returns>Null if the file's table <c>[framework]</c> has the limit.</returns>
+    private static string? LimitOf(ClusterView view) =>
+        IsStated(FrameworkDesign.TimeoutKey, view) ? null : Within;
+
+    private static bool IsStated(string key, ClusterView view) => ChangedKeys.OfRunningCluster(view)
+        .Exists(changed => changed.Key == $"{FrameworkDesign.Table}.{key}");
 
     private static IEnumerable<string> OpeningOf(SeenBugs bugs, PastRun run, ClusterView view)
     {
@@ -236,7 +244,7 @@ internal static class ScenarioWriter
             yield return line;
         }
 
-        if (run.IsIdle)
+        if (HealthyExpressionOf(run, view) == Connected)
         {
             yield return Comment("The framework ran no task, so it cannot be steady.");
         }
@@ -245,14 +253,14 @@ internal static class ScenarioWriter
         var verb = bugs.IsFoundAtStart ? "expect" : "wait";
         yield return Table(
             ("after", PauseOf(bugs.FirstPause)),
-            (verb, HealthyExpressionOf(run)),
+            (verb, HealthyExpressionOf(run, view)),
             ("within", Within));
     }
 
     private static IEnumerable<string> StepsOf(
         StepList steps, SeenBugs bugs, PastRun run, ClusterView view)
     {
-        var healthy = HealthyExpressionOf(run);
+        var healthy = HealthyExpressionOf(run, view);
         var waited = TimeSpan.Zero;
         Dictionary<WrittenStep, string> ids = [];
         foreach (var step in steps.Steps)
@@ -315,7 +323,7 @@ internal static class ScenarioWriter
         var pause = PauseOf(bugs.LastPause - waited);
         if (bugs.Obstacle is not { } obstacle)
         {
-            return [Table(("after", pause), ("expect", healthy), ("within", Within))];
+            return [Table(("after", pause), ("expect", healthy), ("within", LimitOf(view)))];
         }
 
         var cures = string.Join(", ", CuresOf(obstacle, view).Select(Quote));
@@ -323,7 +331,7 @@ internal static class ScenarioWriter
         [
             Comment($"unclear without the next step: {obstacle.Text}"),
             $"{{ after = {Quote(pause ?? "0s")}, do = [{cures}] }},",
-            Table(("expect", healthy), ("within", Within)),
+            Table(("expect", healthy), ("within", LimitOf(view))),
         ];
     }
 
@@ -381,6 +389,7 @@ internal static class ScenarioWriter
         yield return Table(
             ("after", PauseOf(step.After - waited)),
             ("when", step.When),
+            ("within", step is { AwaitsJob: true, When: not null } ? "2m" : null),
             ("do", line),
             ("down", PauseOf(step.Down)),
             ("id", id));

@@ -352,6 +352,9 @@ internal sealed class WrittenStep(DoneAction action)
     /// <summary>What must hold first; null for nothing.</summary>
     public string? When { get; set; }
 
+    /// <summary>Whether it waits for a job, which may only come with the next period.</summary>
+    public bool AwaitsJob { get; set; }
+
     /// <summary>Its name; null unless a later step undoes it.</summary>
     public string? Id { get; set; }
 

@@ -14,7 +14,7 @@ internal sealed record Assumptions : Expectation
     /// <summary>Whether <c>steady</c> forgets what an earlier scenario has learned.</summary>
     public bool LearnsAnew { get; init; }
 
-    /// <summary>How many tasks it restarts when one fails, with that one.</summary>
+    /// <summary>Tasks restarted for each failure, including the failed task.</summary>
     public int GangSize { get; init; } = 1;
 
     /// <summary>How long it may take to subscribe, if that is more than the host allows.</summary>
@@ -26,4 +26,7 @@ internal sealed record Assumptions : Expectation
     /// <summary>Whether a failed <c>expect</c> ends the scenario, and an exit ends any wait.
     /// </summary>
     public bool EndsAtFailure { get; init; }
+
+    /// <summary>Whether its own steps wait for the end of its failures, as in a check.</summary>
+    public bool KnowsEndOfFailure { get; init; }
 }

@@ -117,6 +117,8 @@ internal sealed record Step(string Number, int Line, Verb Verb)
     /// <summary>Whether it makes no sense before a framework has subscribed.</summary>
     public bool NeedsFramework { get; init; }
 
+    public bool IsOnlySteady => Expression?.Trim() == SteadyCondition.Word;
+
     /// <summary>The verb and what follows it.</summary>
     public string Text => $"{Verb.ToString().ToLowerInvariant()} {Operand}";
 

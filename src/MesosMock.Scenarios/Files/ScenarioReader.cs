@@ -13,7 +13,7 @@ internal static class ScenarioReader
     private static readonly string[] Keys =
     [
         "name", SeedKey, "timeout", "subscribe_timeout", "config", "cluster", "variables", "job",
-        "step",
+        FrameworkDesign.Table, "step",
     ];
 
     private static readonly OptionType<IReadOnlyList<string>> TaskNames =
@@ -79,20 +79,26 @@ internal static class ScenarioReader
             ? given
             : Path.GetFileNameWithoutExtension(path);
         var timeout = root.ReadDuration("timeout") ?? TimeoutDefault;
+        var cluster = ReadCluster(path, document, root, overrides);
+
+        // The scenario's own keys replace those of its configuration.
+        var designReport = new ConfigurationReport(path, document, flags: []);
+        var design = ReadDesign(designReport, root, cluster.Settings?.Cluster.Design ?? new());
         var assumptions = new Assumptions
         {
             SubscribeTimeout = root.ReadDuration("subscribe_timeout") ?? TimeSpan.Zero,
+            GangSize = design.GangSize ?? 1,
         };
-        var cluster = ReadCluster(path, document, root, overrides);
         var jobTable = root.Table("job");
         var job = jobTable is null ? null : ReadJob(new ScenarioTable(file, jobTable, "job: "));
         var stepReader = new StepReader(
             file,
             hasLinter: cluster.Settings?.Server.Lint.IsEnabled ?? true,
-            isLearned: overrides.IsLearned || job is not null);
+            isLearned: overrides.IsLearned || job is not null,
+            design);
         var steps = stepReader.ReadAll(root);
 
-        string[] problems = [.. file.Problems, .. cluster.Problems];
+        string[] problems = [.. file.Problems, .. cluster.Problems, .. designReport.Problems];
         Scenario? scenario = null;
         if (problems.Length == 0 && cluster.Settings is not null)
         {
@@ -101,7 +107,7 @@ internal static class ScenarioReader
                 File = path,
                 Name = name,
                 Timeout = timeout,
-                Server = Prepare(cluster.Settings.Server),
+                Server = Prepare(WithDesign(cluster.Settings.Server, design)),
                 Variables = file.Variables,
                 Steps = steps,
                 NeedsProcess = stepReader.NeedsProcess || job?.ExitCode is not null,
@@ -121,6 +127,10 @@ internal static class ScenarioReader
     /// <summary>The mock of a scenario: it is confined, and its tasks keep running.</summary>
     public static MasterServerOptions Prepare(MasterServerOptions server) =>
         Confine(server with { Cluster = server.Cluster.KeepingTasksRunning() });
+
+    public static MasterServerOptions WithDesign(
+        MasterServerOptions server, FrameworkDesign design) =>
+        server with { Cluster = server.Cluster with { Design = design } };
 
     /// <summary>Drops the settings that reach outside the mock: addresses and files.</summary>
     public static MasterServerOptions Confine(MasterServerOptions server) => server with
@@ -181,6 +191,16 @@ internal static class ScenarioReader
                 file.Variables[variable] = overrides.Variables.GetValueOrDefault(variable, value);
             }
         }
+    }
+
+    private static FrameworkDesign ReadDesign(
+        ConfigurationReport report, ScenarioTable root, FrameworkDesign defaults)
+    {
+        const string Name = FrameworkDesign.Table;
+        var section = new SectionReader(report, Name, root.Table(Name));
+        var design = DesignReader.Read(section, defaults);
+        section.Finish();
+        return design;
     }
 
     private static JobOutcome ReadJob(ScenarioTable table)

@@ -6,7 +6,9 @@ namespace MesosMock.Scenarios.Files;
 /// <param name="file">Collects names and mistakes.</param>
 /// <param name="hasLinter">Whether the cluster has a linter.</param>
 /// <param name="isLearned">Whether it is known from before what is healthy.</param>
-internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool isLearned)
+/// <param name="design">Has the time limit for <c>steady</c>.</param>
+internal sealed partial class StepReader(
+    ScenarioFile file, bool hasLinter, bool isLearned, FrameworkDesign design)
 {
     private const string StepKey = "step";
     private const string CountStart = "count(";
@@ -127,6 +129,15 @@ internal sealed partial class StepReader(ScenarioFile file, bool hasLinter, bool
 
         CheckKeys(table, step);
         step = ReadVerb(table, step, verbs[0]);
+        var hasOwnLimit = table.Find("within") is not null || step.Late is not null;
+        if (step.IsOnlySteady && !hasOwnLimit && design.Timeout is { } timeout)
+        {
+            var rest = step.Verb == Verb.Expect
+                ? FrameworkDesign.CalmTimeDefault
+                : Steadiness.LearningTime;
+            step = step with { Within = timeout + rest };
+        }
+
         var id = RegisterId(table, step);
         return step with { Id = id, AwaitedEvent = ReadLeadingEvent(step.Expression ?? "") };
     }

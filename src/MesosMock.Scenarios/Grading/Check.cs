@@ -147,9 +147,6 @@ internal sealed record CheckStep(string Text, Damage Damage = Damage.Wrong)
     /// Only steps from a file have them.</summary>
     public IEnumerable<ParsedAction> Actions { get; init; } = [];
 
-    /// <summary>Whether it forbids to kill or to replace a healthy task.</summary>
-    public bool IsGuard { get; init; }
-
     /// <summary>Whether it waits for the first running task after a start.</summary>
     public bool AwaitsFirstTask { get; init; }
 

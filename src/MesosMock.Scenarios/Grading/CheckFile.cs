@@ -12,9 +12,6 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     /// <summary>The variable for the time in which an unreachable task may be replaced.</summary>
     public const string ReplacementLimit = "replaced";
 
-    // docs/scheduler-http-api.md, Network partitions: five heartbeats may be missed.
-    private const int HeartbeatsMissed = 5;
-
     // How often a framework may try an agent on which all launches fail.
     private const int AttemptsMax = 10;
 
@@ -26,23 +23,6 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     /// </summary>
     public static CheckStep Work { get; } = new($"after = '1s', do = '{Step.Work}'");
 
-    /// <summary>Forbids a KILL that ends a task. A KILL for a task that has ended does no harm.
-    /// </summary>
-    private static CheckStep NoKill { get; } = new(
-        "never = 'call(KILL) and event(UPDATE, framework={framework}, state=KILLED)', "
-            + "because = 'it killed a healthy task'")
-    {
-        IsGuard = true,
-    };
-
-    private static CheckStep NoCopy { get; } = new(
-        "never = 'copies(task(framework={framework})) > 1', "
-            + "because = 'it launched work again that still ran'",
-        Damage.Twice)
-    {
-        IsGuard = true,
-    };
-
     /// <summary>Whether the scenario before it has just found the framework steady.</summary>
     public bool IsSteady { get; init; }
 
@@ -50,6 +30,8 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     public IReadOnlyList<CheckStep> Opening => facts.Kind switch
     {
         FrameworkKind.Batch => OpeningOfJob(facts.NeedsWork, FirstTaskTimeout),
+        FrameworkKind.Queue when check != CheckCatalogue.Baseline =>
+            OpeningOfJob(needsWork: facts.NeedsWork, plan.Timeout + FirstTaskTimeout),
         _ when check.Delay > TimeSpan.Zero => [Pause(check.Delay)],
         _ when check == CheckCatalogue.Baseline || check.IsFromStart || IsSteady => [],
         _ => [new("wait = 'steady', within = '60s', hold = '1s'")],
@@ -59,7 +41,6 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     public IReadOnlyList<CheckStep> OwnSteps =>
     [
         .. Opening,
-        .. Guards,
         .. check.Steps.Where(step => step.Fits(facts)).Concat(Closing).Select(AllowWaiting),
     ];
 
@@ -114,13 +95,14 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     {
         get
         {
-            var noticed = (HeartbeatsMissed * plan.Server.Cluster.HeartbeatInterval) + Margin;
+            var noticed =
+                (Excuses.HeartbeatsMissed * plan.Server.Cluster.HeartbeatInterval) + Margin;
             var deaf = Durations.Max(noticed + Margin, FixedHeartbeatTimeout);
             return
             [
-                ("prompt", DurationText.Format(Prompt + Steadiness.CalmTime)),
-                ("timeout", DurationText.Format(Timeout + Steadiness.CalmTime)),
-                (ReplacementLimit, DurationText.Format(plan.Timeout)),
+                ("prompt", DurationText.Format(Prompt + FrameworkDesign.CalmTimeDefault)),
+                ("timeout", DurationText.Format(Timeout + FrameworkDesign.CalmTimeDefault)),
+                (ReplacementLimit, DurationText.Format(plan.Timeout + UnreachableWait)),
                 ("noticed", DurationText.Format(noticed)),
                 ("deaf", DurationText.Format(deaf)),
                 ("silence", DurationText.Format(deaf + (2 * Margin))),
@@ -135,14 +117,29 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     public bool IsTimeoutTooShort => ProfileTimeout < check.TimeoutOfFull;
 
     /// <summary>Whether it is only weak to be still waiting at the end.</summary>
-    public bool MayWait => check.Ending == Ending.SteadyOrWaiting || IsTimeoutTooShort || LosesData;
+    public bool MayWait => IsTimeoutTooShort || LosesData
+        || (check.Ending == Ending.SteadyOrWaiting && plan.Design.UnreachableWait is null);
+
+    /// <summary>Whether the framework may have jobs, and the mock lets none of them end.</summary>
+    public bool HoldsJobs => facts.Kind == FrameworkKind.Service
+        && plan.Kind is null
+        && (facts.MayBeQueue || plan.IgnoresRunTimes);
+
+    public TimeSpan CalmTime => plan.Design.CalmTime;
 
     /// <summary>Whether it fails one task of a gang, which may then restart all tasks once.
     /// </summary>
     public bool RestartsGang => facts is { IsGang: true, Kind: FrameworkKind.Service }
         && check.KeepsTasks && check.Needs.HasFlag(Needs.Retry);
 
+    /// <summary>Whether nothing in the check gives the framework a reason to kill or to copy a
+    /// healthy task. The end of a task gives one to a gang.</summary>
+    public bool MustKeepTasks => check.KeepsTasks
+        && facts is { Kind: FrameworkKind.Service, HasTimeLimit: false, IsGang: false };
+
     private TimeSpan FirstTaskTimeout => TimeSpan.FromMinutes(1) + (2 * facts.FirstTaskTime);
+
+    private TimeSpan UnreachableWait => plan.Design.UnreachableWait ?? TimeSpan.Zero;
 
     private bool LosesData => check.LosesVolumes && facts.Seen.HasVolumes;
 
@@ -169,36 +166,6 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
 
             // An agent doubles its pauses, so it may repeat a missed update as much later again.
             return mayRestart ? waits + (2 * facts.SubscribeTime) : waits;
-        }
-    }
-
-    /// <summary>The steps that forbid to kill or to copy a healthy task. Only a service gets them,
-    /// since other frameworks may have reasons of their own to launch or kill.</summary>
-    private CheckStep[] Guards
-    {
-        get
-        {
-            var mustKeepTasks =
-                check.KeepsTasks && facts.Kind == FrameworkKind.Service && !facts.HasTimeLimit;
-
-            // Only the judge knows whether the end of a task has given a gang a reason to kill.
-            if (!mustKeepTasks || facts.IsGang)
-            {
-                return [];
-            }
-
-            // The other containers of a pod must be killed when one of them fails.
-            if (facts.Seen.HasPods && check.Needs.HasFlag(Needs.Retry))
-            {
-                return [NoCopy];
-            }
-
-            if (facts.Seen.HasPods && Liveness.Count > 0)
-            {
-                return [NoKill with { Text = $"{NoKill.Text}, until = 'failure'" }, NoCopy];
-            }
-
-            return [NoKill, NoCopy];
         }
     }
 

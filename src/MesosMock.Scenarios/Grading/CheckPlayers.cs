@@ -103,7 +103,7 @@ internal sealed class FreshPlayer(
             return result;
         }
 
-        var started = await Probe.StartAsync(bed, facts);
+        var started = await BaselineRun.StartAsync(bed, facts);
         await StopIfStateIsSharedAsync(started);
         return started.Verdict == Verdict.Pass
             ? await bed.PlayAsync(check, facts, isSteady: true)
@@ -284,7 +284,7 @@ internal sealed class KeepingPlayer(TestBed bed, IGradeListener listener)
             return CheckVerdict.JudgeFailedStart(check, failedStart);
         }
 
-        _lastStart = await Probe.StartAsync(bed, facts);
+        _lastStart = await BaselineRun.StartAsync(bed, facts);
         return _lastStart.Verdict == Verdict.Pass
             ? await bed.PlayAsync(check, facts, isSteady: true)
             : CheckVerdict.JudgeFailedStart(check, _lastStart);

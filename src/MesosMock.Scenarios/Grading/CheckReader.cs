@@ -39,8 +39,8 @@ internal static class CheckReader
     private static readonly OptionType<Predicate<FrameworkFacts>> OnlyFor =
         OptionTypes.Choice<Predicate<FrameworkFacts>>(
 
-            // Only a service surely still runs, and has no reason of its own to launch or kill.
-            ("service", facts => facts.Kind == FrameworkKind.Service),
+            // Unlike a batch job, these surely still run after the steps before.
+            ("service", facts => facts.Kind is FrameworkKind.Service or FrameworkKind.Queue),
             ("batch", facts => facts.Kind == FrameworkKind.Batch),
             ("volumes", facts => facts.Seen.HasVolumes),
             ("no-volumes", facts => !facts.Seen.HasVolumes),
@@ -117,7 +117,7 @@ internal static class CheckReader
         var text = (step.Find("after") as TomlString)?.Value ?? "";
         var pause = DurationText.TryParse(text, out TimeSpan after, out _) ? after : TimeSpan.Zero;
         var awaitsSteady = step.Find("expect") is TomlString { Value: "steady" };
-        return awaitsSteady ? pause + Steadiness.CalmTime : pause;
+        return awaitsSteady ? pause + FrameworkDesign.CalmTimeDefault : pause;
     }
 
     /// <summary>Parses the lines on demand, since few are ever asked for.</summary>
@@ -183,7 +183,7 @@ internal static class CheckReader
                 + "expect = 'steady', within = '{prompt}', late = '{timeout}'")
         {
             AwaitsRecovery = true,
-            Estimate = check.RecoveryEstimate + Steadiness.CalmTime,
+            Estimate = check.RecoveryEstimate + FrameworkDesign.CalmTimeDefault,
         };
         var secondTime = check.Steps.Prepend(recovery).Select(step => step with
         {

@@ -11,10 +11,11 @@ internal sealed class CheckVerdict(
     /// <summary>The linter's rule for a framework that comes back without its id.</summary>
     public const string NewIdRule = "SUB-NEW-ID";
 
-    // A shorter time to recover is reported as none.
-    private static readonly TimeSpan RecoveryTimeMin = TimeSpan.FromSeconds(0.5);
+    private CheckSentences Sentences => new(check, file, facts, result);
 
     private bool IsJob => facts.Kind == FrameworkKind.Batch;
+
+    private bool IsQueue => facts.Kind == FrameworkKind.Queue;
 
     private SeenFramework Framework => result.Framework;
 
@@ -46,7 +47,7 @@ internal sealed class CheckVerdict(
         }
 
         var judged = step.Doubt?.Text ?? step.Problem?.Text;
-        var exit = ExitOf(result.Framework);
+        var exit = CheckSentences.ExitOf(result.Framework);
         var details = $"{step.Text}: {string.Join("; ", step.Details)}";
         return judged ?? exit ?? step.Because ?? details;
     }
@@ -76,7 +77,7 @@ internal sealed class CheckVerdict(
     public static CheckResult JudgeFailedStart(Check check, ScenarioResult start)
     {
         var advice = StaleState.IsShownBy(start.Framework) ? $"; {StaleState.Advice}" : "";
-        var doubt = new Doubt(DoubtKind.NotSteadyBefore, WhyStopped(start) + advice);
+        var doubt = Doubt.OfFailedStart(WhyStopped(start) + advice);
         var plain = CreateResult(check, start, findings: []);
         return Unclear(plain, doubt) with { HasFailedToStart = true };
     }
@@ -137,7 +138,18 @@ internal sealed class CheckVerdict(
         candidates.Add(MentionRecovery(JudgeFindings(plain, findings, Severity.Warning)));
 
         var worst = candidates.OfType<CheckResult>().MaxBy(RankOf);
-        return worst ?? plain with { Sentence = DescribeRecovery() + DescribeMethod() };
+        var judged = worst ?? plain with { Sentence = Sentences.DescribeRecovery() };
+        if (judged.Verdict is not (Verdict.Pass or Verdict.Weak))
+        {
+            return judged;
+        }
+
+        var unverified = file.HoldsJobs ? [JudgementText.AllJobs] : result.Unverified;
+        return judged with
+        {
+            Unverified = unverified,
+            Sentence = judged.Sentence + JudgementText.NotVerified(unverified),
+        };
     }
 
     /// <returns>Null for a single flap, which may be an update of its FrameworkInfo.</returns>
@@ -151,9 +163,8 @@ internal sealed class CheckVerdict(
     private static bool HasEndedScenario(StepResult step) =>
         step.Verdict is Verdict.Unclear or Verdict.NotApplicable;
 
-    /// <summary>A failure outranks even a verdict that has ended the scenario.</summary>
-    private static (bool IsFailure, Verdict Verdict, Damage? Damage) RankOf(CheckResult judged) =>
-        (judged.Verdict == Verdict.Fail, judged.Verdict, judged.Damage);
+    private static (int Verdict, Damage? Damage) RankOf(CheckResult judged) =>
+        (Verdicts.RankOf(judged.Verdict), judged.Damage);
 
     private bool IsWorseThanBaseline(ProvenFinding proven)
     {
@@ -167,7 +178,7 @@ internal sealed class CheckVerdict(
 
     /// <summary>A finding must not hide that the framework has recovered.</summary>
     private CheckResult? MentionRecovery(CheckResult? judged) => judged is { HasRecovered: true }
-        ? judged with { Sentence = $"{DescribeRecovery()}, but {judged.Sentence}" }
+        ? judged with { Sentence = $"{Sentences.DescribeRecovery()}, but {judged.Sentence}" }
         : judged;
 
     /// <returns>Null if the framework has passed the last steps, or had none.</returns>
@@ -192,7 +203,8 @@ internal sealed class CheckVerdict(
 
         // The first probe fails a task, and the second one restarts the process.
         var fault = step == steps[0] ? "a task failed" : "its process was restarted";
-        var sentence = $"it seemed to have recovered, but then {fault}: {Describe(problem)}";
+        var sentence =
+            $"it seemed to have recovered, but then {fault}: {Sentences.Describe(problem)}";
         plain = plain with
         {
             Problem = problem,
@@ -293,9 +305,6 @@ internal sealed class CheckVerdict(
         _ => Damage.Wrong,
     };
 
-    private static string? ExitOf(SeenFramework framework) =>
-        framework.HasExited ? $"the process has exited with code {framework.ExitCode}" : null;
-
     private static CheckResult Failed(CheckResult plain, Damage damage, string sentence) =>
         plain with { Verdict = Verdict.Fail, Damage = damage, Sentence = sentence };
 
@@ -317,7 +326,7 @@ internal sealed class CheckVerdict(
             return plain with { Sentence = gaveUp + lastLine };
         }
 
-        var sentence = ExitOf(Framework)!; // it has exited
+        var sentence = CheckSentences.ExitOf(Framework)!; // it has exited
         return Failed(plain, Damage.Dead, sentence) with
         {
             Problem = Framework.Problem,
@@ -362,39 +371,25 @@ internal sealed class CheckVerdict(
         return step.Verdict switch
         {
             Verdict.NotApplicable =>
-                plain with { Verdict = step.Verdict, Sentence = ExplainUnmetNeed(step) },
+                plain with { Verdict = step.Verdict, Sentence = Sentences.ExplainUnmetNeed(step) },
             Verdict.Unclear => JudgeNotInjected(plain),
             Verdict.Fail => JudgeFailedStep(plain, step, source),
             _ => JudgeWeakStep(plain, step, source),
         };
     }
 
-    private string ExplainUnmetNeed(StepResult step)
-    {
-        foreach (var (wait, source) in result.Steps.Zip(file.OwnSteps))
-        {
-            if (source.AwaitsReplacement && wait.Duration >= wait.Step.Within)
-            {
-                var limit = DurationText.Format(wait.Step.Within);
-                return $"it did not replace the unreachable task in {limit}; --timeout allows more";
-            }
-        }
-
-        return step.Because ?? step.Details[0];
-    }
-
     private CheckResult JudgeNotInjected(CheckResult plain)
     {
         var sentence = $"the failure could not be injected: {WhyStopped(result)}";
-        return Unclear(plain, sentence) with { Doubt = new Doubt(DoubtKind.NotInjected) };
+        return Unclear(plain, sentence) with { Doubt = Doubt.NotInjected };
     }
 
     private CheckResult JudgeFailedStep(CheckResult plain, StepResult step, CheckStep source)
     {
-        var sentence = Explain(step, source) + DescribeLaunches(source.Damage);
+        var sentence =
+            CheckSentences.Explain(step, source) + Sentences.DescribeLaunches(source.Damage);
         return Failed(plain, source.Damage, sentence) with
         {
-            HasReplacedHealthyTask = source.IsGuard,
             Problem = Framework.Problem is { EndsByItself: false } lasting ? lasting : null,
         };
     }
@@ -403,12 +398,12 @@ internal sealed class CheckVerdict(
     {
         if (step.Step.Late is null)
         {
-            return Weak(plain, WeakReason.Other, Explain(step, source));
+            return Weak(plain, WeakReason.Other, CheckSentences.Explain(step, source));
         }
 
         if (step.Because is not null)
         {
-            return Weak(plain, WeakReason.Slow, Explain(step, source));
+            return Weak(plain, WeakReason.Slow, CheckSentences.Explain(step, source));
         }
 
         var waits = result.Timeline.Lanes.Where(StayedUnreachable).Select(FindWaitForReplacement);
@@ -419,7 +414,7 @@ internal sealed class CheckVerdict(
         }
 
         var limit = DurationText.Format(file.Prompt);
-        var sentence = $"{DescribeRecoveryTime(step)}; the limit for a pass is {limit}";
+        var sentence = $"{Sentences.DescribeRecoveryTime(step)}; the limit for a pass is {limit}";
         return Weak(plain, WeakReason.Slow, sentence);
     }
 
@@ -448,28 +443,9 @@ internal sealed class CheckVerdict(
     private bool WaitsForVolume(StepResult step) =>
         step.Doubt is { Kind: DoubtKind.NoRoom } && facts.Seen.HasVolumes && file.MayWait;
 
-    private static string Explain(StepResult step, CheckStep source)
-    {
-        var reason = step.Because ?? "";
-        if (source.BecauseWithCount is { } template)
-        {
-            reason = template.Replace(
-                CheckStep.CountPlaceholder, $"{step.EntryCount}", StringComparison.Ordinal);
-        }
-
-        if (step.Step.Verb == Verb.Never || step.Step.Within == TimeSpan.Zero)
-        {
-            return reason;
-        }
-
-        var time = Watch.Text(step.Duration);
-        var wasLate = step.Verdict == Verdict.Weak && step.Step.Late is not null;
-        return wasLate ? $"{reason}; it took {time}" : $"{reason}; waited for {time}";
-    }
-
     private CheckResult JudgeProblem(CheckResult plain, Problem problem, CheckStep source)
     {
-        var sentence = Describe(problem);
+        var sentence = Sentences.Describe(problem);
         var isWorkDamaged = problem.Damage is Damage.Lost or Damage.Twice;
         var isFinalForService = problem.IsFinal && !IsJob;
         plain = plain with
@@ -486,7 +462,9 @@ internal sealed class CheckVerdict(
         }
 
         var isAtEndOfRound = source.AwaitsRecovery || Closing.Problem is not null;
-        var mayGiveUp = IsJob && check.MayGiveUp;
+
+        // A queue may limit its retries.
+        var mayGiveUp = check.MayGiveUp && (IsJob || (IsQueue && check.CausesBackoff));
         var isExcused = file.MayWait || mayGiveUp;
         if (isAtEndOfRound && isExcused)
         {
@@ -496,12 +474,8 @@ internal sealed class CheckVerdict(
             return Weak(plain, WeakReason.Other, $"{sentence}; {excuse}");
         }
 
-        return Failed(plain, Damage.Lost, $"{sentence}; {DescribeOffers()}");
+        return Failed(plain, Damage.Lost, $"{sentence}; {Sentences.DescribeOffers()}");
     }
-
-    private string Describe(Problem problem) => problem.IsFinal
-        ? problem.Text
-        : $"{problem.Text}; waited for {DurationText.Format(file.Timeout)}";
 
     private CheckResult JudgeEarlyEnd(CheckResult plain)
     {
@@ -516,79 +490,5 @@ internal sealed class CheckVerdict(
             Verdict = Verdict.NotApplicable,
             Sentence = "its work was over before the fault could show",
         };
-    }
-
-    private string DescribeLaunches(Damage damage)
-    {
-        if (damage != Damage.Twice)
-        {
-            return "";
-        }
-
-        var tasks = result.Timeline.Launches.Select(lane => lane.Name).ToList();
-        return tasks.Count > 0 ? $"; new: {JudgementText.List(tasks)}" : "";
-    }
-
-    /// <summary>Tells a framework that has forgotten its work from one that got no offer.</summary>
-    private string DescribeOffers()
-    {
-        var timeline = result.Timeline;
-        return $"meanwhile {timeline.Count(Timeline.Offers)} OFFERS, "
-            + $"{timeline.Count("ACCEPT")} ACCEPT, {timeline.Count("REVIVE")} REVIVE, "
-            + $"{timeline.Count("RECONCILE")} RECONCILE";
-    }
-
-    private string DescribeMethod() => Framework.IsByNumber && check.Ending != Ending.Open
-        ? $", {JudgementText.ByNumber}"
-        : "";
-
-    private string DescribeRecovery()
-    {
-        if (check.Ending == Ending.Open)
-        {
-            var exit = ExitOf(Framework) is { } text ? $"; {text}" : "";
-            return check.PassSentence + exit;
-        }
-
-        if (IsJob)
-        {
-            return DescribeRecoveryTime(Closing);
-        }
-
-        // The liveness probe fails one task, and so causes one launch.
-        var launchesOfProbe = file.Liveness.Count > 0 ? 1 : 0;
-        var hasLaunchedNothing = result.Timeline.Launches.Count() <= launchesOfProbe;
-        if (hasLaunchedNothing && check.PassSentence is { } note)
-        {
-            return note;
-        }
-
-        var subscription =
-            result.Steps.FirstOrDefault(step => step.Step.AwaitedEvent == "SUBSCRIBED");
-        if (subscription is null)
-        {
-            return DescribeRecoveryTime(Closing);
-        }
-
-        var time = subscription.Duration + (subscription.Step.After ?? TimeSpan.Zero);
-        return $"subscribed again {Watch.Text(time)} after the failure began";
-    }
-
-    private string DescribeRecoveryTime(StepResult step)
-    {
-        // The step has also waited for the calm time, unless the process has exited.
-        var calm = Framework.HasExited ? TimeSpan.Zero : Steadiness.CalmTime;
-        if (IsJob)
-        {
-            var began = FirstFailure?.At ?? 0;
-            var secondsOfWork = result.Timeline.Seconds - began - calm.TotalSeconds;
-            var workTime = TimeSpan.FromSeconds(Math.Max(0, secondsOfWork));
-            return $"its work was done {Watch.Text(workTime)} after the failure began";
-        }
-
-        var time = step.Duration - calm;
-        return time < RecoveryTimeMin
-            ? "recovered as soon as the failure was over"
-            : $"recovered {Watch.Text(time)} after the failure";
     }
 }

@@ -66,8 +66,14 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     /// <summary>How long a rolling update may keep it from being steady.</summary>
     public TimeSpan RolloutTime { get; init; }
 
-    /// <summary>How many tasks it is known to restart when one fails, with that one.</summary>
-    public int GangSize { get; init; } = 1;
+    /// <summary>Tasks restarted for each failure, including the failed task; null until that is
+    /// stated or learned.</summary>
+    public int? KnownGangSize { get; init; }
+
+    public int GangSize => KnownGangSize ?? 1;
+
+    /// <summary>Whether it passes for a service only because the mock lets no job end.</summary>
+    public bool MayBeQueue { get; init; }
 
     public bool IsGang => GangSize > 1;
 
@@ -95,6 +101,8 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     {
         _ when ReferenceEquals(this, Unknown) => "not yet known",
         _ when AbortReason is not null => "never steady",
+        FrameworkKind.Queue => "a queue: its tasks come and go",
+        FrameworkKind.Service when Seen.HasStatedHealth => "a service: healthy as stated",
         FrameworkKind.Service =>
             $"a service: keeps {Counts.Of(Seen.Replicas ?? 0, "task")} running",
         FrameworkKind.Batch => DescribeJob(),
@@ -110,6 +118,33 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     public static TimeSpan KeepIfLong(TimeSpan wait) =>
         wait < LongWaitMin ? TimeSpan.Zero : Durations.RoundUpToSeconds(wait);
 
+    /// <summary>Adds the facts that the user has stated.</summary>
+    public FrameworkFacts With(FrameworkDesign stated)
+    {
+        var facts = this with { KnownGangSize = stated.GangSize };
+        return stated.ReplacesHealthyTasks is true ? facts.ReplacingHealthyTasks(stated) : facts;
+    }
+
+    public FrameworkFacts ReplacingHealthyTasks(FrameworkDesign stated) => this with
+    {
+        HasTimeLimit = true,
+        RolloutTime = (stated.Timeout ?? Steadiness.RecoveryTimeout) / 2,
+    };
+
+    /// <summary>A design that also states what was learned.</summary>
+    public FrameworkDesign AddTo(FrameworkDesign stated)
+    {
+        var hasReplicas = Kind == FrameworkKind.Service
+            && Seen is { HasStatedHealth: false, Replicas: > 0 };
+        return stated with
+        {
+            Kind = Kind,
+            Replicas = hasReplicas ? Seen.Replicas : stated.Replicas,
+            GangSize = KnownGangSize,
+            ReplacesHealthyTasks = HasTimeLimit ? true : stated.ReplacesHealthyTasks,
+        };
+    }
+
     /// <summary>Adds what a plain check has shown of the framework's design.</summary>
     public FrameworkFacts LearnDesign(CheckResult result)
     {
@@ -118,7 +153,7 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
             return this;
         }
 
-        if (result.Check == CheckCatalogue.TaskFailed)
+        if (result.Check == CheckCatalogue.TaskFailed && KnownGangSize is null)
         {
             var failedAt = played.Timeline.FirstFailure?.At;
             var killed = played.Timeline.Lanes
@@ -126,7 +161,7 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
 
             // The rest of a pod is killed in any case.
             var killedMin = Seen.HasPods ? Math.Max(1, (Seen.Replicas ?? 0) - 1) : 1;
-            return this with { GangSize = killed >= killedMin ? killed + 1 : 1 };
+            return this with { KnownGangSize = killed >= killedMin ? killed + 1 : 1 };
         }
 
         if (result.Check == CheckCatalogue.Restart)

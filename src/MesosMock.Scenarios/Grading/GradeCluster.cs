@@ -30,6 +30,9 @@ internal static class GradeCluster
         new("emulation.task_state.ratio_*"),
     ];
 
+    private static readonly Glob[] RunTimes =
+        [new("task_rule[*].match"), new("task_rule[*].run_for")];
+
     /// <summary>Reads the configuration.</summary>
     /// <param name="path">The file of <c>--config</c>; null for none.</param>
     /// <param name="seed">The value of <c>--seed</c>; null without it.</param>
@@ -46,8 +49,19 @@ internal static class GradeCluster
         return ConfigurationLoader.Load(path, [seedFlag, .. flags, .. defaults]);
     }
 
+    /// <summary>Whether the configuration's task rules say how long tasks run. Otherwise no task
+    /// ends, since only a statement can tell which ends the framework expects.</summary>
+    public static bool KeepsRunTimes(FrameworkDesign design, bool hasProbe) => hasProbe
+        || design is { Healthy: not null } or { RetriesJobs: not null }
+            or { Kind: FrameworkKind.Queue };
+
+    /// <summary>Whether a task rule makes jobs: tasks that end within an hour.</summary>
+    public static bool HasJobs(ClusterOptions? cluster) =>
+        cluster is not null && cluster.TaskRules.Any(rule => rule.RunFor?.Sample(0).TotalHours < 1);
+
     /// <summary>One line for each kind of key in the file that is left out.</summary>
-    public static IEnumerable<string> WarnOfIgnored(LoadedConfiguration loaded)
+    public static IEnumerable<string> WarnOfIgnored(
+        LoadedConfiguration loaded, bool keepsRunTimes = false)
     {
         var usualRows = Load(path: null, seed: null).Rows;
         var usual = usualRows.Select(row => (row.Path, row.Value)).ToHashSet();
@@ -58,7 +72,8 @@ internal static class GradeCluster
         var warnedKinds = new HashSet<string>();
         foreach (var row in changed)
         {
-            var pattern = FindDropped(row);
+            var isKept = keepsRunTimes && RunTimes.Any(key => key.Matches(row.Path));
+            var pattern = isKept ? null : FindDropped(row);
             var starvesFramework = isStarving && row.Path == Competitors;
             var isIgnored = pattern is not null
                 || starvesFramework
@@ -78,10 +93,12 @@ internal static class GradeCluster
     }
 
     /// <summary>The mock of a configuration, with the keys that a written scenario needs.</summary>
-    public static MasterServerOptions ServerOf(LoadedConfiguration loaded)
+    public static MasterServerOptions ServerOf(
+        LoadedConfiguration loaded, bool keepsRunTimes = false)
     {
-        var server = Calm(loaded.Settings?.Server ?? new());
-        var kept = ChangedKeys.Of(loaded.Rows.Where(row => FindDropped(row) is null));
+        var server = Calm(loaded.Settings?.Server ?? new(), keepsRunTimes);
+        var kept = ChangedKeys.Of(loaded.Rows.Where(
+            row => FindDropped(row) is null && row.Section != FrameworkDesign.Table));
         return server with { Cluster = server.Cluster with { ChangedKeys = kept } };
     }
 
@@ -100,20 +117,23 @@ internal static class GradeCluster
 
     /// <summary>Keeps what describes the cluster and the executors, and leaves out all that breaks
     /// or ends tasks.</summary>
-    public static MasterServerOptions Calm(MasterServerOptions server)
+    public static MasterServerOptions Calm(MasterServerOptions server, bool keepsRunTimes = false)
     {
         var cluster = server.Cluster;
         var tasks = cluster.TaskState;
         var resources = cluster.Resources;
         var executors =
             cluster.ExecutorRules.Select(rule => rule with { RunFor = null, CrashAfter = null });
+        var runTimes = cluster.TaskRules
+            .Where(rule => keepsRunTimes && rule.RunFor is not null)
+            .Select(rule => new TaskRuleOptions { Match = rule.Match, RunFor = rule.RunFor });
         return ScenarioReader.Prepare(server with
         {
             Speed = 1,
             Cluster = cluster with
             {
                 Faults = [],
-                TaskRules = [],
+                TaskRules = [.. runTimes],
                 ExecutorRules = [.. executors],
                 AllowTaskDirectives = false,
                 Agent = new()
@@ -136,15 +156,20 @@ internal static class GradeCluster
         });
     }
 
-    /// <summary>The same mock, in which tasks finish soon.</summary>
-    public static MasterServerOptions ForJobs(MasterServerOptions server) => server with
+    /// <summary>The same mock, in which tasks without a run time of their own finish soon if the
+    /// framework has only jobs.</summary>
+    public static MasterServerOptions For(FrameworkKind kind, MasterServerOptions server)
     {
-        Cluster = server.Cluster with
+        if (kind is not (FrameworkKind.Batch or FrameworkKind.Queue))
         {
-            TaskRules =
-                [new() { Match = "task(*)", RunFor = DurationDistribution.Constant(JobTaskTime) }],
-        },
-    };
+            return server;
+        }
+
+        var keepRunning = new ClusterOptions().KeepingTasksRunning().TaskRules[0];
+        var own = server.Cluster.TaskRules.Where(rule => !Equals(rule.RunFor, keepRunning.RunFor));
+        var finish = keepRunning with { RunFor = DurationDistribution.Constant(JobTaskTime) };
+        return server with { Cluster = server.Cluster with { TaskRules = [.. own, finish] } };
+    }
 
     public static bool LacksFollowers(MasterServerOptions server, Check check) =>
         check.NeedsFollowers && server.Cluster.FollowerPorts.Count == 0;

@@ -6,23 +6,27 @@ namespace MesosMock.Scenarios.Grading;
 /// <param name="Checks">The checks that are wanted, in their order.</param>
 internal sealed record GradePlan(MasterServerOptions Server, IReadOnlyList<Check> Checks)
 {
-    public static readonly TimeSpan TimeoutDefault = Steadiness.RecoveryTimeout;
-
     public Profile Profile { get; init; } = Profile.Standard;
 
     /// <summary>Whether <c>--only</c> has chosen the checks.</summary>
     public bool IsSelection { get; init; }
 
-    public TimeSpan Timeout { get; init; } = TimeoutDefault;
+    /// <summary>What the configuration and the options state about the framework.</summary>
+    public FrameworkDesign Design => Server.Cluster.Design;
+
+    public TimeSpan Timeout => Design.Timeout ?? Steadiness.RecoveryTimeout;
 
     /// <summary>Null to find it out.</summary>
-    public FrameworkKind? Kind { get; init; }
+    public FrameworkKind? Kind => Design.Replicas is null ? Design.Kind : FrameworkKind.Service;
 
     /// <summary>Null to find it out.</summary>
-    public int? Replicas { get; init; }
+    public int? Replicas => Design.Replicas;
 
     /// <summary>Null for the first that subscribes.</summary>
     public string? Framework { get; init; }
+
+    /// <summary>Whether the configuration lets tasks end, and the checks do not.</summary>
+    public bool IgnoresRunTimes { get; init; }
 
     public bool HasWork { get; init; }
 
@@ -41,6 +45,9 @@ internal sealed record GradePlan(MasterServerOptions Server, IReadOnlyList<Check
 
     /// <summary>Whether somebody else starts the framework.</summary>
     public bool IsByHand { get; init; }
+
+    public GradePlan Stating(FrameworkDesign design) =>
+        this with { Server = ScenarioReader.WithDesign(Server, design) };
 
     /// <summary>The same plan with the cluster that a check needs.</summary>
     public GradePlan For(Check check) => GradeCluster.LacksFollowers(Server, check)

@@ -227,7 +227,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
         var estimate = Estimate(_jobs);
 
         // An overdue check may wait out its whole timeout, so a shorter estimate would mislead.
-        if (isOverdue && estimate < Limits.Usual.Timeout)
+        if (isOverdue && estimate < Limits.Of(new FrameworkDesign()).Timeout)
         {
             return "taking longer than usual";
         }

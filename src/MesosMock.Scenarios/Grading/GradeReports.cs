@@ -108,6 +108,8 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         json.WriteString("damage", result.Damage is null ? null : result.Word);
         json.WriteString("price", result.Verdict == Verdict.Weak ? result.Word : null);
         json.WriteString("sentence", result.Sentence);
+        json.Write("unverified", result.Unverified);
+        json.Write("notes", [.. result.Notes]);
         json.WriteSeconds("seconds", result.Duration.TotalSeconds);
         json.WriteString("known", grade.Baseline.Excuse(result)?.Because);
         json.WriteString("repetition", result.Repetition);
@@ -176,6 +178,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         string?[] notes =
         [
             known?.Text,
+            .. result.Notes,
             result.Repetition,
         ];
         return new(result.Check.Id, result.Verdict, word, result.Sentence)

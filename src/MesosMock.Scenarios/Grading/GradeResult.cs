@@ -50,6 +50,22 @@ internal sealed record GradeResult(
     public IEnumerable<IReadOnlyList<CheckResult>> Causes =>
         Noteworthy.GroupBy(GroupOf).Select(checks => checks.ToList());
 
+    /// <summary>The stated design, with what the run has learned.</summary>
+    public FrameworkDesign LearnedDesign
+    {
+        get
+        {
+            var facts = Checks.Aggregate(Facts, (known, check) => known.LearnDesign(check)) with
+            {
+                HasTimeLimit = Checks.Any(check => check.Facts is { HasTimeLimit: true }),
+            };
+            var design = facts.AddTo(Plan.Design);
+            return Facts.MayBeQueue
+                ? design with { Kind = FrameworkKind.Queue, Replicas = null }
+                : design;
+        }
+    }
+
     /// <summary>The checks of the baseline that pass now.</summary>
     public IEnumerable<CheckResult> NowPassing =>
         Checks.Where(check => check.Verdict == Verdict.Pass && Baseline.Has(check.Check));
@@ -108,6 +124,18 @@ internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence
 
     /// <summary>Why nobody is to blame; null for no such reason.</summary>
     public Doubt? Doubt { get; init; }
+
+    /// <inheritdoc cref="Judgement.Unverified"/>
+    public IReadOnlyList<string> Unverified { get; init; } = [];
+
+    /// <summary>The probe's output, and the guess on which a bad verdict rests.</summary>
+    public IEnumerable<string> Notes => Verdict switch
+    {
+        Verdict.Fail or Verdict.Weak => JudgementText.NotesOf(Problem),
+        Verdict.Unclear when Played?.Framework.Problem is { IsOfStatedHealth: true } unhealthy =>
+            JudgementText.NotesOf(unhealthy),
+        _ => [],
+    };
 
     /// <summary>Why it is weak, if it is.</summary>
     public WeakReason WeakReason { get; init; }

@@ -35,7 +35,7 @@ internal static class GradeText
         }
 
         var text = $"{facts.Seen.Name} is {facts.Text} ({facts.How})";
-        if (facts.Seen.Naming is { } naming)
+        if (facts.Seen is { Naming: { } naming, HasStatedHealth: false })
         {
             text += $"; work is compared by {naming}";
         }
@@ -63,10 +63,15 @@ internal static class GradeText
         var passed = grade.Count(Verdict.Pass);
         var weak = grade.Count(Verdict.Weak);
         var failed = grade.Count(Verdict.Fail);
+        var unverified = grade.Checks.Count(
+            check => check is { Verdict: Verdict.Pass, Unverified.Count: > 0 });
         yield return (
             "survived",
             $"{passed + weak} of {passed + weak + failed}",
-            Parts((passed, "passed"), (weak, "weak")));
+            Parts(
+                (passed - unverified, "passed"),
+                (unverified, "not fully verified"),
+                (weak, "weak")));
         if (failed > 0)
         {
             yield return ("failed", $"{failed}", Parts(
@@ -116,6 +121,30 @@ internal static class GradeText
             lines.AddRange(Wrap("", paragraph));
         }
 
+        return [.. lines, .. LearnedTable(grade)];
+    }
+
+    /// <summary>The table <c>[framework]</c> to paste; nothing if all of it was stated.</summary>
+    public static IEnumerable<string> LearnedTable(GradeResult grade)
+    {
+        var learned = grade.LearnedDesign;
+        if (grade.Facts.AbortReason is not null || learned == grade.Plan.Design)
+        {
+            return [];
+        }
+
+        List<string> lines =
+        [
+            "",
+            "# Learned in this run. If it is right, paste it into the file of --config.",
+            $"[{FrameworkDesign.Table}]",
+            .. DesignReader.LinesOf(learned).Select(SafeText.Of),
+        ];
+        if (learned is { Kind: FrameworkKind.Queue, RetriesJobs: null })
+        {
+            lines.Add($"#{FrameworkDesign.RetriesJobsKey} = true  # if failed jobs must run again");
+        }
+
         return lines;
     }
 
@@ -136,6 +165,7 @@ internal static class GradeText
         }
 
         lines.AddRange(Evidence(result));
+        lines.AddRange(result.Notes.SelectMany(note => Wrap(Indent, note)));
         if (result is { Damage: Damage.Dead, ExitCode: not null } && !grade.Plan.IsSupervised)
         {
             lines.AddRange(Wrap(Indent, SupervisorAdvice));
@@ -192,6 +222,13 @@ internal static class GradeText
                 .GroupBy(check => check.Sentence, check => check.Check.Id);
             var groups = idsByReason.Select(ids => ListWithReason([.. ids], reason: ids.Key));
             yield return $"{title}: {string.Join("; ", groups)}";
+        }
+
+        string[] unverified = [.. grade.Checks.SelectMany(check => check.Unverified).Distinct()];
+        if (unverified is not [])
+        {
+            yield return $"not verified: {JudgementText.List(unverified, countMax: 3)}. State "
+                + "what healthy means in [framework], or give --probe; see mesosmock help verdicts";
         }
 
         if (grade.Unplanned.Count > 0)

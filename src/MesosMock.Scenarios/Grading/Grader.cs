@@ -34,9 +34,9 @@ internal sealed class Grader(
         var findings = bed.Findings;
         try
         {
-            var probe = new Probe(plan, bed, listener);
-            _facts = await probe.RunAsync();
-            _baseline = CheckVerdict.JudgeBaseline(_facts, probe.Result);
+            var baselineRun = new BaselineRun(plan, bed, listener);
+            _facts = await baselineRun.RunAsync();
+            _baseline = CheckVerdict.JudgeBaseline(_facts, baselineRun.Result);
             listener.OnProbed(_facts);
             ProvenFinding[] baselineFindings = [.. bed.Findings];
             if (plan.IsByHand && _facts.Kind != FrameworkKind.Batch)
@@ -90,7 +90,7 @@ internal sealed class Grader(
     {
         _results.Clear();
         _reported.Clear();
-        var baseline = Report(_baseline!); // set by the probe
+        var baseline = Report(_baseline!); // set by the baseline run
         _results[CheckCatalogue.Baseline] = Task.FromResult(baseline);
         foreach (var check in plan.Checks)
         {
@@ -208,7 +208,7 @@ internal sealed class Grader(
             && check != CheckCatalogue.TaskFailed;
         if (!mayProbeLiveness)
         {
-            return DependsOnGang(check)
+            return _facts.KnownGangSize is null && DependsOnGang(check)
                 ? _facts.LearnDesign(await RunOnceAsync(CheckCatalogue.TaskFailed, player))
                 : _facts;
         }
@@ -259,9 +259,10 @@ internal sealed class Grader(
         var facts = await learnedFacts;
         facts = required.Aggregate(facts, (known, earlier) => known.LearnDesign(earlier));
         var result = await player.PlayAsync(check, facts);
-        if (MayShowOwnKills(result) && await KillsWithoutFaultAsync(result, player))
+        var isGuessed = plan.Design.ReplacesHealthyTasks is null && MayShowOwnKills(result);
+        if (isGuessed && await KillsWithoutFaultAsync(result, player))
         {
-            facts = facts with { HasTimeLimit = true, RolloutTime = plan.Timeout / 2 };
+            facts = facts.ReplacingHealthyTasks(plan.Design);
             result = await player.PlayAsync(check, facts);
         }
 

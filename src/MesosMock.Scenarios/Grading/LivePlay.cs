@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Globalization;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Scenarios.Grading;
@@ -131,7 +130,8 @@ internal sealed class LivePlay(
         }
 
         var before = await Server.TakeViewAsync();
-        var facts = _framework.Facts with { BaselineRules = FindUsualRules(before, start) };
+        var usualRules = FindUsualRules(before, start);
+        var facts = _framework.Facts.With(plan.Design) with { BaselineRules = usualRules };
         var file = new CheckFile(check, facts, plan);
         if (check.IsFromStart && live.Replays is { } replays)
         {
@@ -251,11 +251,10 @@ internal sealed class LivePlay(
                 : result;
         }
 
-        // A crash or a lint error counts, whatever else has happened.
         var hasCrashed = result.Problem is { Damage: Damage.Dead };
         var hasLintError = result.Verdict == Verdict.Fail && result.Rule is not null;
         var isExcused = result.Doubt is { Kind: not DoubtKind.NotInjected };
-        if (hasCrashed || hasLintError || isExcused)
+        if (isExcused || !Verdicts.IsExcusable(result.Verdict, hasCrashed, hasLintError))
         {
             return result;
         }
@@ -276,20 +275,19 @@ internal sealed class LivePlay(
     {
         if (_changedSpeed is { } factor)
         {
-            var speed = string.Create(CultureInfo.InvariantCulture, $"at {factor:0.###}x");
-            return new(DoubtKind.ClockChanged, speed);
+            return Doubt.OfSpeed(factor);
         }
 
         if (after.Stories.FirstOrDefault(IsUserAction) is { } story)
         {
-            return new(DoubtKind.OtherAction, $"action #{FindUserAction(story)}");
+            return Doubt.OfOtherAction($"action #{FindUserAction(story)}");
         }
 
         var name = _framework.Facts.Seen.Name;
         var others = before.Frameworks.Where(other => other.IsConnected && other.Id != id);
         if (others.Any(other => other.Info.Name == name))
         {
-            return new(DoubtKind.SameName, name ?? "");
+            return Doubt.OfNamesake(name ?? "");
         }
 
         var isDecidedByJudge = result.Problem is not null;
@@ -305,7 +303,7 @@ internal sealed class LivePlay(
             var isHarmless = isAgentAwayForGood || change.Kind == ActiveChangeKind.Clock;
             if (!isHarmless)
             {
-                return new Doubt(DoubtKind.FaultActive, change.Text);
+                return Doubt.Of(change);
             }
         }
 

@@ -54,8 +54,7 @@ internal static class LiveReplay
     }
 
     /// <summary>The user's actions may have caused a failure, or mended it. One that only stops
-    /// the cluster can make a limit run out, but cannot cause a pass. A crash always counts.
-    /// </summary>
+    /// the cluster can make a limit run out, but cannot cause a pass.</summary>
     public static (Verdict Verdict, string Sentence) Weigh(
         ScenarioResult result, IEnumerable<DoneAction> ofUser)
     {
@@ -63,21 +62,26 @@ internal static class LiveReplay
         var relevant = verdict == Verdict.Pass
             ? ofUser.Where(action => StoryStart.HasStory(action.Parsed.Action.Info))
             : ofUser.Where(action => !action.Parsed.Action.Info.IsQuestion);
-        if (result.Framework.HasExited || relevant.FirstOrDefault() is not { } other)
+        var hasLintError =
+            CheckVerdict.FindingsOf(result).Any(found => found.Finding.Severity == Severity.Error);
+        var mayBeOfUser = verdict == Verdict.Pass
+            ? !result.Framework.HasExited
+            : Verdicts.IsExcusable(verdict, result.Framework.HasExited, hasLintError);
+        if (!mayBeOfUser || relevant.FirstOrDefault() is not { } other)
         {
             return (verdict, sentence);
         }
 
-        var doubt = new Doubt(DoubtKind.OtherAction, $"your {other.Name}");
+        var doubt = Doubt.OfOtherAction($"your {other.Name}");
         return (Verdict.Unclear, $"{doubt.Text}: {sentence}");
     }
 
     private static (Verdict Verdict, string Sentence) Conclude(ScenarioResult result)
     {
-        var verdict = result.HasFailure ? Verdict.Fail : result.Verdict;
+        var verdict = result.Verdict;
         if (verdict == Verdict.Pass)
         {
-            return (verdict, result.Scenario.Name);
+            return (verdict, result.Scenario.Name + JudgementText.NotVerified(result.Unverified));
         }
 
         if (result.Steps.FirstOrDefault(step => step.Verdict == verdict) is not { } step)

@@ -23,7 +23,8 @@ internal static partial class StaleState
     public static async Task<bool> WouldOutliveAsync(
         TestBed bed, FrameworkFacts facts, GradePlan plan)
     {
-        var isRestartableService = facts is { Kind: FrameworkKind.Service, AbortReason: null }
+        var isRestartableService =
+            facts is { Kind: FrameworkKind.Service or FrameworkKind.Queue, AbortReason: null }
             && facts.FindUnmetNeed(Needs.Restart) is null;
         var hasIdOfMaster = IdOfMaster().IsMatch(facts.Seen.Info?.Id?.Value ?? "");
         if (!isRestartableService || !hasIdOfMaster || plan.HasStatePerMock())
@@ -52,7 +53,7 @@ internal static partial class StaleState
             assumptions, [.. opening, finish, CheckFile.Pause(TimeSpan.FromSeconds(1))]);
 
         await bed.StartAsync(FrameworkKind.Batch);
-        var next = await bed.PlayAsync(assumptions, [.. opening, Probe.EndOfJob]);
+        var next = await bed.PlayAsync(assumptions, [.. opening, BaselineRun.EndOfJob]);
         return next.Framework.Job.Finished.Count < facts.Seen.Job.Finished.Count;
     }
 

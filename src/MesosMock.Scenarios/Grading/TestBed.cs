@@ -35,8 +35,7 @@ internal sealed class TestBed(
     {
         await DisposeAsync();
         cancellationToken.ThrowIfCancellationRequested();
-        var server = kind == FrameworkKind.Batch ? GradeCluster.ForJobs(plan.Server) : plan.Server;
-        _runner = await start(server, name, cancellationToken);
+        _runner = await start(GradeCluster.For(kind, plan.Server), name, cancellationToken);
     }
 
     /// <summary>Plays steps whose only variable is <c>{timeout}</c>, the time to get steady.
@@ -59,6 +58,8 @@ internal sealed class TestBed(
             Kind = facts.Kind,
             Job = facts.Seen.Job,
             MayReplaceTasks = !check.KeepsTasks || facts.HasTimeLimit || file.RestartsGang,
+            MustKeepTasks = file.MustKeepTasks,
+            KnowsEndOfFailure = true,
             GangSize = facts.GangSize,
 
             // These checks expect an exit, which a supervisor would hide.

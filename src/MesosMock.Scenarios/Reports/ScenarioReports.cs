@@ -49,6 +49,7 @@ internal sealed class ScenarioReports(
             json.WriteSeconds("seconds", step.Duration.TotalSeconds);
             json.WriteString("because", step.Because);
             json.Write("details", step.Details);
+            json.Write("unverified", step.Unverified);
             json.Write(step.Evidence);
         });
         json.Write(result.Findings);

@@ -68,12 +68,15 @@ internal static class TextReport
             .OrderBy(count => count.Key)
             .Select(count => $"{count.Value} {ScenarioResult.WordOf(count.Key)}")
             .ToList();
+        var unverified = results.Count(result =>
+            result is { Verdict: Verdict.Pass or Verdict.Weak, Unverified.Count: > 0 });
+        var note = unverified == 0 ? "" : $"; {unverified} not fully verified";
         if (files > results.Count)
         {
             counts.Add($"{files - results.Count} not run");
         }
 
-        return Wrap("", $"{files} scenarios: {string.Join(", ", counts)}");
+        return Wrap("", $"{files} scenarios: {string.Join(", ", counts)}{note}");
     }
 
     /// <summary>Why a step did not pass, with its evidence.</summary>
@@ -104,12 +107,12 @@ internal static class TextReport
             return $"{text}; {failed.Problem?.Text ?? failed.Because ?? failed.Text}";
         }
 
-        if (framework.Replicas is { } replicas)
+        if (framework is { Replicas: int replicas and > 0, HasStatedHealth: false })
         {
             var tasks = Counts.Of(replicas, "task");
             text += $"; {framework.Name} kept {tasks} running, compared by {framework.Naming}";
         }
 
-        return text;
+        return text + JudgementText.NotVerified(result.Unverified);
     }
 }

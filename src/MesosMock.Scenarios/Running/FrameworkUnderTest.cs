@@ -22,6 +22,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     private TimeSpan _standstillBefore;
     private bool _wasStopped;
     private bool _isDisturbed;
+    private bool _hasNewWork;
     private bool _hasPods;
     private bool _hasVolumes;
     private string? _firstId;
@@ -61,13 +62,18 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         }
     }
 
+    /// <inheritdoc cref="Judgement.Unverified"/>
+    public IReadOnlyList<string> Unverified => Assumptions.Kind == FrameworkKind.Batch && IsByNumber
+        ? [JudgementText.SameWork]
+        : _judge?.Observation.Unverified ?? [];
+
     /// <summary>Says how long the mock has stalled in this scenario; null if it has not.</summary>
     public Doubt? Standstill
     {
         get
         {
             var lost = _simulator.Observers.RealTime.Standstill - _standstillBefore;
-            return lost > TimeSpan.Zero ? new Doubt(DoubtKind.TooSlow, SpanText.Rough(lost)) : null;
+            return lost > TimeSpan.Zero ? Doubt.OfSlowComputer(lost) : null;
         }
     }
 
@@ -143,8 +149,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         if (_judge is null && Clients.FirstOrDefault(IsUnderTest) is { } first)
         {
             Info = first.Info;
-            _judge = new Judge(first, _simulator);
-            _judge.Expect(Assumptions, learnsAnew: false);
+            _judge = new Judge(first, Assumptions, _simulator);
         }
 
         _cursor.Read(ObserveEntry);
@@ -182,10 +187,30 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     /// <summary>Records that a line was done, so the calm time must begin again.</summary>
     public void Disturb(string line)
     {
+        if (line is Step.Restart or Step.Pause)
+        {
+            // These are no actions, so the observers have not heard of them.
+            _simulator.Observers.Health?.RestartCounts();
+        }
+
+        _hasNewWork = line == Step.Work && Problem is null or { Kind: ProblemKind.RecentChange };
         _judge?.OnAction(givesWork: line == Step.Work);
         _judge?.Look(_facts);
         _isDisturbed |= line != Step.Work;
         _wasStopped |= line is Step.Restart or Step.Pause;
+    }
+
+    /// <summary>A steady framework that has just got more work may want other tasks.</summary>
+    public void ForgetBaselineAfterWork()
+    {
+        if (_hasNewWork && Replicas is not null)
+        {
+            _isDisturbed = false;
+            _judge?.Expect(Assumptions, learnsAnew: true);
+            _judge?.Look(_facts);
+        }
+
+        _hasNewWork = false;
     }
 
     /// <summary>Also learns the replicas, the first time that the framework is steady.</summary>
@@ -207,7 +232,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
 
         if (isLearning)
         {
-            _judge.Learn();
+            _judge.LearnBaseline();
             _hasPods = Running.Any(TaskTraits.IsInPod);
             _hasVolumes = Running.Any(TaskTraits.HasVolume);
         }
@@ -236,7 +261,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         var isJudged = result.Problem is { Kind: not ProblemKind.Removed };
         var hasLintError =
             _simulator.Observers.Linter is { } lint && lint.View.From(Severity.Error).Any();
-        if (isJudged || HasExited || hasLintError)
+        if (isJudged || !Verdicts.IsExcusable(result.Verdict, HasExited, hasLintError))
         {
             return result;
         }
@@ -280,6 +305,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         Job = Job,
         FirstId = _firstId,
         Faults = [.. _faults],
+        HasStatedHealth = _judge is { HasStatedHealth: true },
+        HasJobs = _judge is { HasJobs: true },
         HasPods = _hasPods,
         HasVolumes = _hasVolumes,
         Others =
@@ -298,14 +325,17 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
             ? null
             : SelectorWriter.Quote(_judge.Framework.Id.Value),
         Template.Agent => FindBusiestAgent(),
-        Template.Task =>
-            Running.Select(task => SelectorWriter.Quote(task.Id.Value)).FirstOrDefault(),
+        Template.Task => FindVictim() is { } task ? SelectorWriter.Quote(task.Id.Value) : null,
         _ => LearnReplicas(),
     };
 
     private static bool ShowsProblem(Lane lane, Problem problem) => problem.Damage == Damage.Dead
         ? lane.Kind == LaneKind.Stream
         : problem.Tasks.Contains(lane.Name) || problem.Tasks.Contains(lane.Work);
+
+    /// <summary>The oldest job of a queue may end before the action comes.</summary>
+    private ClusterTask? FindVictim() =>
+        Replicas == 0 ? Running.LastOrDefault() : Running.FirstOrDefault();
 
     private string? FindBusiestAgent() => Running
         .CountBy(task => task.Agent)

@@ -43,17 +43,14 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     {
         get
         {
-            var verdicts = Steps.Select(step => step.Verdict).ToHashSet();
-            if (HasFailure)
-            {
-                // A need that is not met does not take back a failure before it.
-                verdicts.Remove(Verdict.NotApplicable);
-            }
-
-            verdicts.Add(AbortReason is null ? Verdict.Pass : Verdict.Unclear);
-            return verdicts.Max();
+            var least = AbortReason is null ? Verdict.Pass : Verdict.Unclear;
+            return Verdicts.Worst(Steps.Select(step => step.Verdict).Append(least));
         }
     }
+
+    /// <inheritdoc cref="Judgement.Unverified"/>
+    public IReadOnlyList<string> Unverified =>
+        [.. Steps.SelectMany(step => step.Unverified).Distinct()];
 
     public bool HasFailure => Steps.Any(step => step.Verdict == Verdict.Fail);
 
@@ -122,6 +119,12 @@ internal sealed record SeenFramework(FrameworkInfo? Info, int? Replicas, string?
     /// <summary>The faults that have fired on its mock.</summary>
     public IReadOnlyList<string> Faults { get; init; } = [];
 
+    /// <summary>Whether a condition or a probe has said when it is healthy.</summary>
+    public bool HasStatedHealth { get; init; }
+
+    /// <summary>Whether it has had tasks that end by themselves.</summary>
+    public bool HasJobs { get; init; }
+
     /// <summary>Whether it ran task groups when it was first steady.</summary>
     public bool HasPods { get; init; }
 
@@ -168,6 +171,9 @@ internal sealed record StepResult(Step Step, string Text, Verdict Verdict)
 
     /// <summary>Why nobody is to blame; null for no such reason.</summary>
     public Doubt? Doubt { get; init; }
+
+    /// <inheritdoc cref="Judgement.Unverified"/>
+    public IReadOnlyList<string> Unverified { get; init; } = [];
 
     /// <summary>What happened or was missing, a sentence each.</summary>
     public IReadOnlyList<string> Details { get; init; } = [];

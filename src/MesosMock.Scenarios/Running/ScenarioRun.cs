@@ -64,6 +64,9 @@ internal sealed class ScenarioRun(
 
     public bool HasBackgroundSteps => BackgroundSteps.Count > 0;
 
+    /// <summary>The journal's last entry when the scenario began.</summary>
+    public long StartEntry { get; private set; }
+
     public bool IsFirstOnMock => _firstEntry == 0;
 
     /// <summary>Null until it has ended.</summary>
@@ -83,7 +86,7 @@ internal sealed class ScenarioRun(
             NewestDo = _firstEntry;
             _findingsBefore = cluster.Simulator.Observers.Linter?.View ?? LintView.Off;
             Subject.Begin(Scenario.Assumptions, cluster.Simulator);
-            Results.Begin(Scenario);
+            StartEntry = Journal.Last;
         }
 
         Cluster = cluster;
@@ -128,6 +131,7 @@ internal sealed class ScenarioRun(
         {
             Problem = watch?.Problem,
             Doubt = watch?.Doubt,
+            Unverified = watch?.Unverified ?? [],
             EntryCount = watch?.EntryCount,
             IsLeftOut = step.IsOptional && HasDoneNothing(step, details),
             Details = [.. details, .. Notes.Texts],

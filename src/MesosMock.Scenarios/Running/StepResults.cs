@@ -5,36 +5,14 @@ internal sealed class StepResults(
     IScenarioHost host, IClusterJournal journal, FrameworkUnderTest subject)
 {
     private readonly Dictionary<string, StepResult> _results = [];
-    private long _startSequence;
-
-    // The last expect, if all that the scenario expects is steady; null otherwise.
-    private Step? _closingExpect;
-
-    public void Begin(Scenario scenario)
-    {
-        _startSequence = journal.Last;
-        var expectsOnlySteady = scenario.AllSteps
-            .Where(step => step.Verb == Verb.Expect)
-            .All(step => step.Expression == SteadyCondition.Word);
-        var last = scenario.Steps.LastOrDefault(
-            step => step.Verb is Verb.Expect or Verb.Do or Verb.Crash or Verb.Repeat);
-        _closingExpect = expectsOnlySteady && last is { Verb: Verb.Expect } ? last : null;
-    }
 
     /// <summary>Reports a result, and keeps it if it is the step's worst so far.</summary>
     public void Record(StepResult result)
     {
         result = subject.Weigh(result);
-        var isFinalPass =
-            result.Verdict == Verdict.Pass && ReferenceEquals(result.Step, _closingExpect);
-        if (isFinalPass && subject.IsUntested(_startSequence))
-        {
-            result = result.AsUnclear(new Doubt(DoubtKind.NotInjected));
-        }
-
         host.Report(result);
         var earlier = _results.GetValueOrDefault(result.Step.Number);
-        if (earlier is null || result.Verdict > earlier.Verdict)
+        if (earlier is null || Verdicts.RankOf(result.Verdict) > Verdicts.RankOf(earlier.Verdict))
         {
             _results[result.Step.Number] = result;
         }

@@ -14,7 +14,13 @@ internal sealed class WaitSteps(ScenarioRun run)
             yield break;
         }
 
-        while (watch.Decide(run.Facts, run.Subject, run.HasBackgroundSteps) == Verdict.Open)
+        if (step is { Verb: Verb.Wait, IsOnlySteady: true })
+        {
+            run.Subject.ForgetBaselineAfterWork();
+        }
+
+        var recovery = StartRecovery(step, watch);
+        while (watch.Decide(recovery, run) == Verdict.Open)
         {
             yield return true;
         }
@@ -57,6 +63,49 @@ internal sealed class WaitSteps(ScenarioRun run)
             yield return true;
         }
     }
+
+    private Recovery StartRecovery(Step step, Watch watch)
+    {
+        // The limits of a step have room for the default calm time.
+        var simulator = run.Cluster.Simulator;
+        var longerCalm = simulator.Options.Design.CalmTime - FrameworkDesign.CalmTimeDefault;
+        var extra = watch.AsksJudge ? Durations.Max(longerCalm, TimeSpan.Zero) : TimeSpan.Zero;
+        var limits = new Limits(step.Within + extra, (step.Late ?? step.Within) + extra);
+        var lastJudged = run.Scenario.Steps.LastOrDefault(other => other.Verb
+            is Verb.Do or Verb.Crash or Verb.Repeat
+            || other is { Verb: Verb.Expect, IsOnlySteady: true });
+        if (step.Verb != Verb.Expect || !ReferenceEquals(step, lastJudged))
+        {
+            return new Recovery(limits, simulator);
+        }
+
+        var expectsOnlySteady =
+            run.Scenario.AllSteps.All(other => other.Verb != Verb.Expect || other.IsOnlySteady);
+        var awaitsEnd = run.Scenario.Assumptions
+            is { KnowsEndOfFailure: false, Kind: not FrameworkKind.Batch };
+        var timeLeft = run.Scenario.Timeout - run.Now - limits.Timeout - step.Hold;
+        return new Recovery(limits, simulator)
+        {
+            AwaitsEnd = awaitsEnd,
+            Horizon = awaitsEnd && !MayOutlastFailure(step)
+                ? TimeSpan.Zero
+                : Durations.Min(timeLeft, Recovery.HorizonMax),
+            HasHitNothing = () => expectsOnlySteady && run.Subject.IsUntested(run.StartEntry),
+        };
+    }
+
+    /// <summary>Other steps may be about the time of the failure, such as a <c>never</c> for the
+    /// KILL that is right once an agent has returned.</summary>
+    private bool MayOutlastFailure(Step closing)
+    {
+        var later = run.Scenario.Steps.SkipWhile(step => !ReferenceEquals(step, closing)).Skip(1);
+        var nevers = run.Scenario.AllSteps.Where(step => step is { Verb: Verb.Never, Until: null });
+        return !run.HasBackgroundSteps && later.Concat(nevers).All(AsksOnlyLinter);
+    }
+
+    private bool AsksOnlyLinter(Step step) =>
+        WaitExpression.TryParse(run.Variables.Fill(step.Expression ?? ""), out var parsed, out _)
+        && parsed is { NeedsLinter: true, Words.Count: 1 };
 
     private string ExplainMissingValue(string variable)
     {

@@ -18,7 +18,6 @@ internal sealed class Watch(
 
     private readonly JournalCursor _cursor = new(journal, since);
     private TimeSpan? _heldFrom;
-    private Deadline? _deadline;
     private bool _hasBrokenOff;
 
     public Step Step => step;
@@ -44,6 +43,11 @@ internal sealed class Watch(
 
     /// <summary>Why nobody is to blame that it never held; null for no such reason.</summary>
     public Doubt? Doubt { get; private set; }
+
+    /// <inheritdoc cref="Judgement.Unverified"/>
+    public IReadOnlyList<string> Unverified { get; private set; } = [];
+
+    public bool AsksJudge => expression.Steady is not null;
 
     public bool IsOnlySteady => expression.Words.SetEquals([SteadyCondition.Word]);
 
@@ -73,17 +77,14 @@ internal sealed class Watch(
     }
 
     /// <summary>Looks once more.</summary>
-    /// <param name="facts">The cluster.</param>
-    /// <param name="subject">The framework.</param>
-    /// <param name="mayRevive">Whether a step in the background may bring it back.</param>
+    /// <param name="recovery">Gives the verdict.</param>
+    /// <param name="run">The scenario.</param>
     /// <returns>The verdict, which is <see cref="Verdict.Open"/> while it waits.</returns>
-    public Verdict Decide(in WaitFacts facts, FrameworkUnderTest subject, bool mayRevive)
+    public Verdict Decide(Recovery recovery, ScenarioRun run)
     {
-        var time = facts.Simulator!.Observers.RealTime; // a scenario has its cluster
-        _deadline ??= new Deadline(new Limits(step.Within, Limit), time);
-        if (Holds(facts))
+        if (Holds(run.Facts))
         {
-            return DecideMet(_deadline, subject);
+            return DecideMet(recovery, run.Subject);
         }
 
         if (_heldFrom is not null)
@@ -92,15 +93,14 @@ internal sealed class Watch(
             _heldFrom = null;
         }
 
-        return DecideUnmet(_deadline, subject, mayRevive);
+        return DecideUnmet(recovery, run.Subject, mayRevive: run.HasBackgroundSteps);
     }
 
-    private Verdict DecideUnmet(Deadline deadline, FrameworkUnderTest subject, bool mayRevive)
+    private Verdict DecideUnmet(Recovery recovery, FrameworkUnderTest subject, bool mayRevive)
     {
         Problem? problem = null;
         Doubt? doubt = null;
-        var asksJudge = expression.Words.Contains(SteadyCondition.Word) && !IsForgotten;
-        if (asksJudge)
+        if (AsksJudge && !IsForgotten)
         {
             problem = IsOnlySteady ? subject.Problem : null;
             doubt = subject.Doubt;
@@ -108,15 +108,9 @@ internal sealed class Watch(
 
         // No problem ends the wait early while a step in the background may still mend it.
         var decidingProblem = mayRevive ? null : problem;
-        var judgement = deadline.DecideUnmet(decidingProblem, doubt);
-        var isTimeUp = judgement.Verdict switch
-        {
-            Verdict.Fail => true,
-            Verdict.Open => false,
-            _ => deadline.IsOverdue,
-        };
+        var judgement = recovery.Decide(new Observation(Holds: false, decidingProblem, doubt));
         var isDecidedByExit = !mayRevive && subject.HasExited && EndsAtExit(subject);
-        if (!isTimeUp && !isDecidedByExit)
+        if (!recovery.IsOver && !isDecidedByExit)
         {
             return Verdict.Open;
         }
@@ -129,7 +123,8 @@ internal sealed class Watch(
             Doubt = null;
         }
 
-        return End(ChooseUnmetVerdict(), [ExplainUnmet(deadline), .. Unmet]);
+        var notes = JudgementText.NotesOf(AsksJudge && Doubt is null ? subject.Problem : null);
+        return End(ChooseUnmetVerdict(), [ExplainUnmet(recovery), .. Unmet, .. notes]);
     }
 
     private Verdict ChooseUnmetVerdict()
@@ -150,14 +145,14 @@ internal sealed class Watch(
     private bool EndsAtExit(FrameworkUnderTest subject) =>
         subject.Assumptions.EndsAtFailure || expression.Words.IsSubsetOf(SettledByExit);
 
-    private string ExplainUnmet(Deadline deadline)
+    private string ExplainUnmet(Recovery recovery)
     {
         if (Doubt is not null)
         {
             return $"unclear: {Doubt.Text}";
         }
 
-        if (deadline.Elapsed < Limit)
+        if (recovery.Elapsed < Limit)
         {
             return "it can no longer hold";
         }
@@ -168,26 +163,33 @@ internal sealed class Watch(
             : $"it did not hold within {limit}";
     }
 
-    private Verdict DecideMet(Deadline deadline, FrameworkUnderTest subject)
+    private Verdict DecideMet(Recovery recovery, FrameworkUnderTest subject)
     {
-        var verdict = deadline.DecideMet().Verdict;
-        _heldFrom ??= deadline.Elapsed;
+        var unverified = step.Verb == Verb.Expect && AsksJudge ? subject.Unverified : [];
+        var judgement = recovery.Decide(new Observation(Holds: true) { Unverified = unverified });
+        _heldFrom ??= recovery.Elapsed;
         var from = _heldFrom.Value;
-        var heldFor = deadline.Elapsed - from;
-        if (heldFor < step.Hold)
+        var heldFor = recovery.Elapsed - from;
+        if (!recovery.IsOver || heldFor < step.Hold)
         {
             return Verdict.Open;
         }
 
-        if (verdict == Verdict.Weak)
+        Doubt = judgement.Doubt;
+        Unverified = judgement.Unverified;
+        List<string> details = Doubt is null ? [] : [$"unclear: {Doubt.Text}"];
+        if (judgement.Verdict == Verdict.Weak)
         {
             var within = DurationText.Format(step.Within);
-            return End(verdict, $"it held after {Text(from)}, not within {within}");
+            details.Add($"it held after {Text(from)}, not within {within}");
         }
 
-        return step.Verb == Verb.Expect && IsOnlySteady && subject.IsByNumber
-            ? End(verdict, $"its tasks were {JudgementText.ByNumber}")
-            : End(verdict);
+        if (Unverified is not [])
+        {
+            details.Add(JudgementText.NotVerified(Unverified, separator: ""));
+        }
+
+        return End(judgement.Verdict, [.. details]);
     }
 
     private void Observe(JournalEntry entry)

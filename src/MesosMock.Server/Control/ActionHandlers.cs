@@ -31,6 +31,12 @@ internal sealed class ActionHandlers(EndpointServices services)
             return ControlAnswer.Refuse(StatusCodes.Status403Forbidden, forbidden);
         }
 
+        return AnswerOf(await RunAsync(line));
+    }
+
+    /// <summary>Runs a line that is not forbidden.</summary>
+    public async Task<CallReply> RunAsync(string line)
+    {
         var reply = await services.Loop.PostAsync(new Command.Act(line));
         var checks = services.Options.Checks;
         if (reply.Content is ReplyContent.Action done
@@ -40,6 +46,11 @@ internal sealed class ActionHandlers(EndpointServices services)
             checkHost.NoteUserAction(done.Result.Sequence);
         }
 
+        return reply;
+    }
+
+    public static ControlAnswer AnswerOf(CallReply reply)
+    {
         return reply.Content switch
         {
             ReplyContent.Action { Result: var result } =>

@@ -30,6 +30,7 @@ internal sealed class StoryHandlers(EndpointServices services)
         json.WriteString("suggested_action"u8, story.Suggestion?.Line);
         json.WriteString("unclear"u8, story.Judgement?.Doubt?.Text);
         json.WriteString("title"u8, story.Title);
+        json.WriteStrings("unverified", story.Judgement?.Unverified ?? []);
     }
 
     public async Task<ControlAnswer?> ListAsync(HttpContext context)

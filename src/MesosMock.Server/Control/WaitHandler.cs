@@ -1,4 +1,5 @@
 using System.Text.Json;
+using MesosMock.Simulation.Waits;
 using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Control;
@@ -13,15 +14,12 @@ internal sealed class WaitHandler(EndpointServices services)
     private const string FailOnExit = "fail_on_exit";
     private const string FailOnMiss = "fail_on_miss";
 
-    // A journal may keep millions, and reading them holds up the cluster.
-    private const int ReportedEntriesMax = 100_000;
-
     private static readonly TimeSpan TimeoutDefault = TimeSpan.FromSeconds(30);
-
-    private static readonly TimeSpan ExitInterval = TimeSpan.FromMilliseconds(100);
 
     // .NET timers cannot wait longer.
     private static readonly TimeSpan TimeoutMax = TimeSpan.FromDays(49);
+
+    private readonly WaitAnswers _answers = new(services);
 
     public async Task<ControlAnswer?> WaitAsync(HttpContext context)
     {
@@ -43,13 +41,12 @@ internal sealed class WaitHandler(EndpointServices services)
             return LintHandlers.Off;
         }
 
+        expression.Ask(new SteadyQuestion { HardTimeout = timeout });
         var namesEntryNumber = request.Find("after")?.ValueKind == JsonValueKind.Number;
         var wait = services.Waits.Add(expression, after, countsAllFindings: !namesEntryNumber);
         if (wait is null)
         {
-            return ControlAnswer.Refuse(
-                StatusCodes.Status503ServiceUnavailable,
-                $"{PendingWaits.WaitsMax} waits are under way already");
+            return WaitAnswers.TooMany;
         }
 
         var asked = new WaitRequest(
@@ -59,6 +56,22 @@ internal sealed class WaitHandler(EndpointServices services)
             FailsOnExit: request.Find(FailOnExit)?.ValueKind == JsonValueKind.True,
             FailsOnMiss: request.Find(FailOnMiss)?.ValueKind == JsonValueKind.True);
         return await AnswerWhenOverAsync(context, wait, asked);
+    }
+
+    /// <summary>Replaces a default by the request's timeout, if it has one.</summary>
+    /// <returns>What is wrong with that timeout; null if nothing is.</returns>
+    public static string? ReadTimeout(JsonElement request, ref TimeSpan timeout)
+    {
+        // Generated clients send null for what is not set, which Find treats as missing.
+        if (request.Find("timeout") is { } time && !TryReadTimeout(time, out timeout))
+        {
+            return $"{time.GetRawText()} is not a valid timeout; allowed: "
+                + DurationText.DurationAllowed;
+        }
+
+        return timeout > TimeoutMax
+            ? $"\"timeout\" is too long; allowed: up to {TimeoutMax.Days}d"
+            : null;
     }
 
     private async Task<ControlAnswer?> AnswerWhenOverAsync(
@@ -72,11 +85,11 @@ internal sealed class WaitHandler(EndpointServices services)
                 context.RequestAborted, services.Stopping);
             Task decided = asked.IsNever ? wait.Met : Task.WhenAny(wait.Met, wait.Failed);
             var over = decided.WaitAsync(asked.Timeout, services.Streams.Time, stop.Token);
-            var exitCode = asked.FailsOnExit ? await WaitForExitAsync(over) : null;
+            var exitCode = asked.FailsOnExit ? await _answers.WaitForExitAsync(over) : null;
 
             // A batch job exits with 0 when it is done, and a test then looks at what it did.
             var needsNoMoreCalls = asked.IsNever || wait.Met.IsCompleted;
-            if (exitCode == 0 && needsNoMoreCalls && !await RunsServicesAsync())
+            if (exitCode == 0 && needsNoMoreCalls && !await _answers.RunsServicesAsync())
             {
                 exitCode = null;
             }
@@ -108,25 +121,6 @@ internal sealed class WaitHandler(EndpointServices services)
         }
     }
 
-    /// <returns>The framework's exit code; null if the wait is over first.</returns>
-    private async Task<int?> WaitForExitAsync(Task over)
-    {
-        if (services.Loop.Scheduler is not { } scheduler)
-        {
-            return null;
-        }
-
-        while (scheduler.ExitCode is null && !over.IsCompleted)
-        {
-            await Task.WhenAny(over, Task.Delay(ExitInterval, services.Streams.Time));
-        }
-
-        return scheduler.ExitCode;
-    }
-
-    private ValueTask<bool> RunsServicesAsync() => services.Loop.ReadAsync(
-        static cluster => cluster.Simulator.Observers.Scheduler.RunsServices());
-
     private ValueTask<bool> HasLastActionMissedAsync()
     {
         var before = services.Journal.LastAction - 1;
@@ -148,89 +142,36 @@ internal sealed class WaitHandler(EndpointServices services)
         if (exitCode is not null)
         {
             var exit = $"the framework exited with code {exitCode}";
-            return await FailAsync(context, wait, exit, failed with { Time = $"because {exit}" });
+            return await _answers.FailAsync(
+                context, wait, exit, failed with { Time = $"because {exit}" });
         }
 
         if (asked.FailsOnMiss && await HasLastActionMissedAsync())
         {
-            const string Miss = "the action has hit nothing";
-            var advice = new Unmet(
-                "no task or message was affected; agent(framework=*) selects agents with tasks");
-            var missed = failed with { Time = $"because {Miss}", Unmet = [advice] };
-            return await FailAsync(context, wait, Miss, missed);
+            return await _answers.MissAsync(context, wait, failed);
         }
 
         if (asked.IsNever && hasHeld)
         {
             var held = $"it held at journal entry {sequence}";
-            return await FailAsync(context, wait, held, failed with { Unmet = [new(held)] });
+            return await _answers.FailAsync(
+                context, wait, held, failed with { Unmet = [new(held)] });
         }
 
         var hasNeverHeld = asked.IsNever && !wait.Expression.IsForgotten;
         if (hasHeld || hasNeverHeld)
         {
-            return ControlAnswer.Create(json => json.WriteNumber("seq"u8, sequence));
+            return WaitAnswers.Held(sequence, wait.Expression.Steady?.Judgement);
         }
 
         if (wait.Failed.IsCompleted)
         {
             const string Final = FailureText.CannotRecover;
-            return await FailAsync(context, wait, Final, failed with { Time = $"because {Final}" });
+            return await _answers.FailAsync(
+                context, wait, Final, failed with { Time = $"because {Final}" });
         }
 
-        return await FailAsync(context, wait, "it did not hold in time", failed);
-    }
-
-    private async Task<ControlAnswer> FailAsync(
-        HttpContext context, PendingWait wait, string error, FailedExpectation failed)
-    {
-        // Without this header OkHttp repeats a request after a 408, which doubles the limit.
-        context.Response.Headers.RetryAfter = "1";
-
-        var report = await ReportAsync(context, failed);
-        return ControlAnswer.Create(
-            json =>
-            {
-                json.WriteString("error"u8, error);
-                json.WriteStrings("nearest", failed.Unmet.Select(condition => condition.Text));
-                json.WriteObjects("unmet", failed.Unmet, condition => Write(condition, json));
-                json.WriteBoolean("forgotten"u8, wait.Expression.IsForgotten);
-                json.WriteBoolean("final"u8, wait.Failed.IsCompleted);
-                json.WriteString("unclear"u8, wait.Expression.Doubt?.Text);
-                json.WriteString("report"u8, report);
-            },
-            StatusCodes.Status408RequestTimeout);
-    }
-
-    private static void Write(Unmet condition, Utf8JsonWriter json)
-    {
-        json.WriteString("seen"u8, condition.Seen);
-        json.WriteString("nearest"u8, condition.Nearest);
-    }
-
-    private async Task<string> ReportAsync(HttpContext context, FailedExpectation failed)
-    {
-        var view = await services.Loop.TakeViewAsync();
-        var journal = services.Journal.Read(
-            services.Journal.Last - ReportedEntriesMax, ReportedEntriesMax, JournalQuery.All);
-        return FailureText.Format(
-            failed with
-            {
-                Repeat = [$"start the mock with --seed {view.Options.Seed}"],
-                Started = view.Scheduler is { } scheduler ? [Describe(scheduler)] : [],
-                Stories = [.. view.Stories],
-                JournalFile = "GET journal of the control API",
-            },
-            ReportedCluster.Of($"{context.Request.Host}", view, journal));
-    }
-
-    private static (string Status, IReadOnlyList<string> Output) Describe(SchedulerView scheduler)
-    {
-        var written = scheduler.Output.Where(line => line.Source != OutputSource.Mock);
-        var output = scheduler.ExitCode is null
-            ? written.Select(line => line.Text)
-            : scheduler.LastLines;
-        return ($"{scheduler.Command} ({JournalJson.NameOf(scheduler.State)})", [.. output]);
+        return await _answers.FailAsync(context, wait, "it did not hold in time", failed);
     }
 
     /// <returns>What is wrong with the request; null if nothing is.</returns>
@@ -250,16 +191,15 @@ internal sealed class WaitHandler(EndpointServices services)
             return error;
         }
 
-        // Generated clients send null for what is not set, which Find treats as missing.
-        if (request.Find("timeout") is { } time && !TryReadTimeout(time, out timeout))
+        var design = services.Options.Cluster.Design;
+        if (expression is { Steady: not null } && design.Timeout is not null)
         {
-            return $"{time.GetRawText()} is not a valid timeout; allowed: "
-                + DurationText.DurationAllowed;
+            timeout = Limits.Of(design).Timeout;
         }
 
-        if (timeout > TimeoutMax)
+        if (ReadTimeout(request, ref timeout) is { } problem)
         {
-            return $"\"timeout\" is too long; allowed: up to {TimeoutMax.Days}d";
+            return problem;
         }
 
         if (request.Find("after") is { } last && !TryReadEntry(last, out after))

@@ -73,6 +73,12 @@ internal sealed class PendingWaits(JournalStore journal)
         {
             foreach (var wait in _waits)
             {
+                if (wait.Met.IsCompleted)
+                {
+                    // The answer is about the moment at which the expression held.
+                    continue;
+                }
+
                 wait.ObserveEarlierFindings(cluster);
                 if (wait.Expression.IsMet(cluster))
                 {

@@ -30,6 +30,9 @@ public sealed record ClusterOptions
     /// </summary>
     internal IReadOnlyList<KeyValuePair<string, string>>? ChangedKeys { get; init; }
 
+    /// <summary>What healthy means for the framework under test.</summary>
+    internal FrameworkDesign Design { get; init; } = new();
+
     /// <summary>Host name that the master advertises. Mesos flag <c>--hostname</c>.</summary>
     /// <value>Not empty. Default <c>localhost</c>.</value>
     public string Hostname { get; init; } = "localhost";

@@ -208,7 +208,7 @@ internal sealed class WorkCensus
     }
 
     /// <summary>Whether a task was launched although the one before was known to run.</summary>
-    private static bool RunConcurrently(IEnumerable<ClusterTask> tasks)
+    public static bool RunConcurrently(IEnumerable<ClusterTask> tasks)
     {
         var neighbours = tasks.Zip(tasks.Skip(1));
         return neighbours.Any(pair => WasKnownToRun(pair.First, pair.Second.LaunchedAt));

@@ -7,6 +7,7 @@ internal sealed class CallRate
     private const int FloodFactor = 5;
     private const int FloodMargin = 5;
 
+    private static readonly TimeSpan Window = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan SampleInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly Queue<(TimeSpan Time, long Calls)> _samples = new();
@@ -22,7 +23,7 @@ internal sealed class CallRate
 
     public void Sample(TimeSpan now, long calls)
     {
-        while (_samples.TryPeek(out var oldest) && now - oldest.Time > Steadiness.CalmTime)
+        while (_samples.TryPeek(out var oldest) && now - oldest.Time > Window)
         {
             _samples.Dequeue();
         }
@@ -35,6 +36,6 @@ internal sealed class CallRate
 
         // The difference is negative if a new record of the framework has begun to count from 0.
         var recentCalls = Math.Max(0, calls - _samples.Peek().Calls);
-        Current = recentCalls / Steadiness.CalmTime.TotalSeconds;
+        Current = recentCalls / Window.TotalSeconds;
     }
 }

@@ -5,30 +5,40 @@ namespace MesosMock.Simulation.Judging;
 /// <param name="Timeout">After this it has failed.</param>
 internal readonly record struct Limits(TimeSpan Prompt, TimeSpan Timeout)
 {
-    /// <summary>The limits of <c>grade</c>, plus the calm time that proves a recovery.</summary>
-    public static Limits Usual => new(
-        Prompt: (Steadiness.RecoveryTimeout / 4) + Steadiness.CalmTime,
-        Timeout: Steadiness.RecoveryTimeout + Steadiness.CalmTime);
+    /// <summary>The limits of a recovery, plus the calm time that proves it.</summary>
+    public static Limits Of(FrameworkDesign design)
+    {
+        var timeout = design.Timeout ?? Steadiness.RecoveryTimeout;
+        return new(Prompt: (timeout / 4) + design.CalmTime, Timeout: timeout + design.CalmTime);
+    }
 }
 
 /// <summary>
-/// Turns problems into a verdict, by the one rule for time: limits are real time, and time under a
-/// doubt does not count. A limit only runs out at a look that finds it unmet.
+/// Times a problem for a <see cref="Recovery"/>, by one rule: limits are real time, and time under
+/// a doubt does not count. A limit only runs out at a look that finds it unmet.
 /// </summary>
-internal sealed class Deadline(Limits limits, RealTime time)
+internal sealed class Deadline(Limits limits, TimeSpan calmTime, RealTime time)
 {
     private readonly TimeSpan _start = time.Now;
     private TimeSpan _totalStarvedAtLastLook = time.Starved;
     private TimeSpan _starved;
     private TimeSpan _lookedAt = time.Now;
     private TimeSpan _excused;
+    private TimeSpan _plannedUntil = time.Now;
     private bool _wasExcused;
     private bool _wasLate;
 
     public TimeSpan Elapsed => time.Now - _start;
 
+    /// <summary>The part of <see cref="Elapsed"/> that does not count.</summary>
+    public TimeSpan Excused => _excused + _starved;
+
     /// <summary>Whether a wait has lasted so long that it ends, although it is unclear.</summary>
-    public bool IsOverdue => Elapsed >= 2 * limits.Timeout;
+    public bool IsOverdue => time.Now - _plannedUntil >= 2 * limits.Timeout;
+
+    /// <summary>The time so far was a delay with a known end, so it makes no wait overdue.
+    /// </summary>
+    public void OnPlannedDelay() => _plannedUntil = time.Now;
 
     /// <summary>The verdict on what holds now.</summary>
     public Judgement DecideMet()
@@ -43,7 +53,7 @@ internal sealed class Deadline(Limits limits, RealTime time)
     public Judgement DecideUnmet(Problem? problem, Doubt? doubt)
     {
         TrackTime(doubt);
-        var counted = Elapsed - _excused - _starved;
+        var counted = Elapsed - Excused;
         _wasLate = counted >= limits.Prompt;
         if (problem is { IsFinal: true })
         {
@@ -57,7 +67,7 @@ internal sealed class Deadline(Limits limits, RealTime time)
 
         // A framework that recovers just before the timeout gets extra time to settle.
         var allowsLate = limits.Timeout > limits.Prompt;
-        var settlingLimit = limits.Timeout + (2 * Steadiness.CalmTime);
+        var settlingLimit = limits.Timeout + (2 * calmTime);
         var hasTimeToSettle = allowsLate && counted < settlingLimit;
         if (problem is { IsSettling: true } && hasTimeToSettle)
         {
@@ -72,8 +82,7 @@ internal sealed class Deadline(Limits limits, RealTime time)
         var isDelayedBySlowComputer = _starved > _excused;
         if (IsOverdue && isDelayedBySlowComputer)
         {
-            var tooSlow = new Doubt(DoubtKind.TooSlow, SpanText.Rough(_starved));
-            return new(Verdict.Unclear, problem, tooSlow);
+            return new(Verdict.Unclear, problem, Doubt.OfSlowComputer(_starved));
         }
 
         return new(Verdict.Open, problem);

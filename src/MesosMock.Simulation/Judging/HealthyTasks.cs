@@ -27,6 +27,12 @@ internal sealed class HealthyTasks(Simulator simulator)
     /// </summary>
     public bool KillsByDesign { get; set; }
 
+    /// <summary>What the user has stated. It replaces <see cref="KillsByDesign"/>.</summary>
+    public FrameworkDesign Design { get; set; } = new();
+
+    /// <inheritdoc cref="Expectation.MustKeepTasks"/>
+    public bool MustKeepTasks { get; set; }
+
     public void OnSteady(TaskSurvey tasks, Presence presence)
     {
         Tasks = tasks.Services;
@@ -51,15 +57,22 @@ internal sealed class HealthyTasks(Simulator simulator)
     }
 
     /// <returns>The harm that it has done since it was steady; null for none.</returns>
-    public Problem? Look(Presence presence, IReadOnlyList<string> copies)
+    public Problem? Look(Presence presence, TaskSurvey tasks, IReadOnlyList<string> copies)
     {
+        if (MustKeepTasks && _harm is null)
+        {
+            _harm = FindAnyHarm(presence.Framework, tasks, copies);
+            return _harm;
+        }
+
         if (_harm is not null || _mayReplaceTasks)
         {
             return _harm;
         }
 
         var framework = presence.Framework;
-        if (presence.Stream != _stream || simulator.Faults.Rules.Any(HasDuplicatedUpdate))
+        var hasLostStream = presence.Stream != _stream || !presence.IsListening();
+        if (hasLostStream || simulator.Faults.Rules.Any(HasDuplicatedUpdate))
         {
             _isInterrupted = true;
         }
@@ -82,7 +95,7 @@ internal sealed class HealthyTasks(Simulator simulator)
             return null;
         }
 
-        if (KillsByDesign || Tasks is [])
+        if ((Design.ReplacesHealthyTasks ?? KillsByDesign) || Tasks is [])
         {
             return null;
         }
@@ -98,17 +111,40 @@ internal sealed class HealthyTasks(Simulator simulator)
             return null;
         }
 
-        var name = framework.Info.Name;
-        if (hasKilledHealthyTask)
+        _harm = DescribeHarm(framework, hasKilledHealthyTask ? killed : [], copies);
+        return _harm;
+    }
+
+    private Problem? FindAnyHarm(
+        Framework framework, TaskSurvey tasks, IReadOnlyList<string> copies)
+    {
+        // A replacement must be kept, too.
+        Tasks = [.. Tasks.Union(tasks.Services)];
+        foreach (var task in Tasks)
         {
-            _harm = new(ProblemKind.HealthyTaskKilled, name) { Tasks = killed, IsFinal = true };
-        }
-        else if (copies.Count > 0)
-        {
-            _harm = new(ProblemKind.HealthyTaskCopied, name) { Tasks = copies, IsFinal = true };
+            NoteDisturbances(task);
         }
 
-        return _harm;
+        return DescribeHarm(framework, FindKilled(), copies);
+    }
+
+    private Problem? DescribeHarm(
+        Framework framework, string[] killed, IReadOnlyList<string> copies)
+    {
+        var harm = new Problem(ProblemKind.HealthyTaskKilled, framework.Info.Name)
+        {
+            Tasks = killed,
+            IsFinal = true,
+            Guess = Design.ReplacesHealthyTasks is null ? Guess.KeepsHealthyTasks : Guess.None,
+        };
+        if (killed is not [])
+        {
+            return harm;
+        }
+
+        return copies is []
+            ? null
+            : harm with { Kind = ProblemKind.HealthyTaskCopied, Tasks = copies };
     }
 
     private static bool HasComeBack(ClusterTask task) =>
@@ -138,7 +174,8 @@ internal sealed class HealthyTasks(Simulator simulator)
     private bool MayKill()
     {
         var hasUnreplacedEnd = _ended.Count > _endedAtLaunch;
-        return hasUnreplacedEnd || _mayReplaceTasks;
+        var mayBeGang = Design.GangSize is not 1;
+        return (hasUnreplacedEnd && mayBeGang) || _mayReplaceTasks;
     }
 
     /// <summary>The rest of a pod may always be killed once one of its tasks has ended.</summary>

@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Judging;
 
 /// <summary>
 /// Says why one framework is not steady, and whether it is to blame. Stories, waits, scenarios and
-/// checks all ask it, and a <see cref="Deadline"/> makes the verdict. It only observes: it sets no
+/// checks all ask it, and a <see cref="Recovery"/> makes the verdict. It only observes: it sets no
 /// timer and writes no entry. docs/VERDICTS.md has its rules in plain words.
 /// </summary>
 internal sealed class Judge
@@ -12,25 +12,37 @@ internal sealed class Judge
     private readonly Simulator _simulator;
     private readonly Presence _presence;
     private readonly HealthyTasks _healthy;
+    private readonly StatedHealth _health;
+    private readonly Excuses _excuses;
     private readonly CallRate _calls = new();
+    private ExpectedWork? _workload;
     private TaskSurvey _tasks;
     private bool _jobsAreReplicas;
     private TimeSpan _calmSince;
-    private Instant _steadyAt;
+    private TimeSpan _changedAt;
     private long _launchesWhenSteady;
+    private long _launchesAtAction = -1;
 
-    // What it had yet to do when it was last subscribed.
+    // Healthy tasks that the framework has killed without ceasing to be healthy as stated.
+    private IReadOnlyList<string> _toleratedKills = [];
+    private bool _wasUnhealthyAfterKill;
+
+    // The framework's unfinished work when its stream ended.
     private IReadOnlyList<string> _missing = [];
     private List<ClusterTask> _liveJobs = [];
 
-    public Judge(Framework framework, Simulator simulator)
+    public Judge(Framework framework, Expectation expected, Simulator simulator)
     {
         _simulator = simulator;
         _presence = new(framework, simulator);
         _presence.Look(mayChangeId: false);
         _healthy = new(simulator);
-        _tasks = new TaskSurvey(framework, simulator, countsJobs: false);
+        _health = new(simulator);
+        _excuses = new(_presence, simulator);
+        Expect(expected, learnsAnew: false);
+        _tasks = new TaskSurvey(framework, simulator, IsService);
         _calmSince = Now;
+        _changedAt = Now;
     }
 
     public Expectation Expected { get; private set; } = new();
@@ -39,7 +51,27 @@ internal sealed class Judge
     public Framework Framework => _presence.Framework;
 
     /// <summary>What the framework is compared with; null until that is learned.</summary>
-    public WorkComparison? Steady { get; private set; }
+    public WorkComparison? Steady => _workload?.Baseline;
+
+    /// <summary>What the user has stated about the framework.</summary>
+    public FrameworkDesign Design { get; private set; } = new();
+
+    /// <summary>Whether a condition or a probe says when it is healthy.</summary>
+    public bool HasStatedHealth => !Expected.IsBystander && _health.IsGiven;
+
+    /// <summary>Whether its baseline needs no time to be learned.</summary>
+    public bool IsWorkStated => HasStatedHealth || Design.Replicas is not null || IsQueue;
+
+    /// <inheritdoc cref="ExpectedWork.TakesCensus"/>
+    public bool TakesCensus { get; set; } = true;
+
+    /// <summary>The result of the last look.</summary>
+    public Observation Observation => Problem is null
+        ? new(Holds: true) { Unverified = [.. FindUnverified()] }
+        : new(Holds: false, Problem, Doubt);
+
+    /// <summary>Whether it has lost a task or its stream since it was last steady.</summary>
+    public bool HasMetFailure => Framework.ReregisteredAt > _excuses.SteadyAt || Lost.Any();
 
     /// <summary>Why it was not steady at the last look; null if it was.</summary>
     public Problem? Problem { get; private set; }
@@ -54,11 +86,19 @@ internal sealed class Judge
     public bool HasWorkUndone => Steady is { Replicas: 0 } && Undone.Any();
 
     /// <summary>How long its stream and services have stayed the same.</summary>
-    public TimeSpan CalmFor => Now - _calmSince;
+    public TimeSpan UnchangedFor => Now - _changedAt;
+
+    private bool IsQueue =>
+        Expected.Kind == FrameworkKind.Queue || Design.Kind == FrameworkKind.Queue;
+
+    private bool IsIdle => Expected.Kind == FrameworkKind.Idle || Design.Kind == FrameworkKind.Idle;
 
     private TimeSpan Now => _simulator.Observers.RealTime.Now;
 
     private string Name => Framework.Info.Name;
+
+    private IEnumerable<ClusterTask> Lost =>
+        _workload?.Lost ?? Framework.UnreachableTasks.Concat(Framework.CompletedTasks);
 
     private bool HasNoWork => Steady is { Replicas: 0 } && !Undone.Any();
 
@@ -68,14 +108,18 @@ internal sealed class Judge
     public void Expect(Expectation expected, bool learnsAnew)
     {
         Expected = expected;
+        Design = expected.IsBystander ? new() : _simulator.Options.Design;
+        _healthy.Design = Design;
+        _healthy.MustKeepTasks = expected.MustKeepTasks;
         if (learnsAnew)
         {
-            Steady = null;
+            _workload = null;
         }
 
         if (learnsAnew || Problem is { IsOfHealthyTask: true })
         {
             _healthy.AllowReplacing();
+            _workload?.ForgetCopies();
         }
     }
 
@@ -83,45 +127,65 @@ internal sealed class Judge
     /// <param name="givesWork">Whether it has given the framework work, and broken nothing.</param>
     public void OnAction(bool givesWork = false)
     {
-        _calmSince = Now;
+        RestartCalmTime();
+        _changedAt = Now;
+        _launchesAtAction = Framework.Launches;
+        _toleratedKills = [];
         _healthy.OnAction();
+        _workload?.OnAction();
         if (givesWork && Problem is not { IsOfHealthyTask: true })
         {
             _healthy.AllowReplacing();
         }
     }
 
-    /// <summary>Takes the state of the last look, which had no problem, as the steady one.
-    /// </summary>
-    public WorkComparison Learn()
+    /// <summary>Shortens the learning time of a framework that has long been at rest.</summary>
+    public void BackdateLastChange()
+    {
+        var launches = _tasks.Services.Select(task => task.LaunchedAt);
+        var lastChange = launches.Append(Framework.RegisteredAt).Max();
+        _calmSince = Now - ((_simulator.Now - lastChange) / _simulator.Clock.Speed);
+    }
+
+    /// <summary>Takes the state of the last look as the steady one.</summary>
+    public WorkComparison LearnBaseline()
     {
         _calls.Usual = _calls.Current;
-        return Adopt(learnsWork: true);
+        _calmSince = _changedAt < _calmSince ? _changedAt : _calmSince;
+        return SetBaseline(learnsWork: true);
     }
 
     /// <summary>Takes the present state as the steady one, without having watched it.</summary>
     /// <param name="learnsWork">Whether to learn which tasks do the same work.</param>
     /// <param name="earlierReplicas">A number of replicas that it may want to reach again.</param>
-    public void Presume(bool learnsWork, int earlierReplicas)
+    public void AssumeBaseline(bool learnsWork, int earlierReplicas)
     {
         Refresh(HostFacts.Unknown);
-        _healthy.Look(_presence, copies: []);
+        _healthy.Look(_presence, _tasks, copies: []);
         var before = Steady;
-        var steady = Adopt(learnsWork);
+        var steady = SetBaseline(learnsWork);
         var realAge = (_simulator.Now - Framework.RegisteredAt) / _simulator.Clock.Speed;
-        steady.MayGrow = steady.Replicas == 0
-            || steady.Replicas < earlierReplicas
-            || realAge < Steadiness.LearningTime
-            || IsGrowing(before, steady)
-            || LacksOffersFor(_tasks.Services[0]);
+        if (!IsWorkStated)
+        {
+            steady.MayGrow = steady.Replicas == 0
+                || steady.Replicas < earlierReplicas
+                || realAge < Steadiness.LearningTime
+                || IsGrowing(before, steady)
+                || LacksOffersFor(_tasks.Services[0]);
+        }
 
         // The rate was not watched. Its estimate allows one more call a second for each replica.
         var averageCallRate = Framework.Metrics.AllCalls / Math.Max(1, realAge.TotalSeconds);
         _calls.Usual = averageCallRate + steady.Replicas;
-        Problem = FindRecentChange(Steadiness.CalmTime);
+        Problem = FindRecentChange(Design.CalmTime);
         Doubt = null;
         NoteUndone();
     }
+
+    /// <summary>A failure is about to begin. It tests nothing if the stated health is lacking.
+    /// </summary>
+    public void CheckPrecondition() =>
+        _excuses.ProblemBefore = HasStatedHealth ? _health.FindProblem(Name) : null;
 
     /// <summary>Looks at the cluster after a turn.</summary>
     public void Look(HostFacts host)
@@ -134,8 +198,9 @@ internal sealed class Judge
         }
 
         Problem = Expected.Kind == FrameworkKind.Batch
-            ? ExamineJob(absence, host)
+            ? ExamineBatchJob(absence, host)
             : ExamineService(absence);
+        _excuses.Update();
         Doubt = Problem is { IsFinal: false } problem ? FindDoubt(problem, host) : null;
         if (absence is null)
         {
@@ -144,8 +209,18 @@ internal sealed class Judge
 
         if (Problem is null)
         {
+            _excuses.ProblemBefore = null;
             OnSteady();
         }
+    }
+
+    private bool IsService(ClusterTask task) =>
+        !IsQueue && (_jobsAreReplicas || task.IsService(_simulator));
+
+    private void RestartCalmTime()
+    {
+        _calmSince = Now;
+        _health.OnChange();
     }
 
     private bool IsGrowing(WorkComparison? before, WorkComparison now)
@@ -177,23 +252,36 @@ internal sealed class Judge
 
         // A first SUBSCRIBE may time out before the framework has read its id.
         var isUnused = Steady is null && Framework is { Launches: 0, Tasks.Count: 0 };
-        var mayChangeId = Expected.Kind != FrameworkKind.Service || HasNoWork || isUnused;
+        var keepsTasks = Expected.Kind is FrameworkKind.Service or FrameworkKind.Queue;
+        var mayChangeId = !keepsTasks || (HasNoWork && !IsQueue) || isUnused;
         var absence = _presence.Look(mayChangeId);
-        _tasks = new TaskSurvey(Framework, _simulator, _jobsAreReplicas);
-        HasJobs |= _tasks.Jobs.Count > 0;
+        if (Design.Replicas is not null && Steady is null)
+        {
+            _jobsAreReplicas = !Framework.Tasks.Any(task => task.IsService(_simulator));
+        }
+
+        _tasks = new TaskSurvey(Framework, _simulator, IsService);
+        HasJobs = HasJobs || _tasks.Jobs.Count > 0 || (_tasks.Services is [] && HasFinishedJob());
         _calls.Sample(Now, Framework.Metrics.AllCalls);
-        var hasChanged =
-            _presence.Stream != streamBefore || _tasks.RunningFingerprint != runningBefore;
+
+        // Tasks may come and go for as long as the stated health holds.
+        var followsTasks = !HasStatedHealth || Expected.Kind == FrameworkKind.Batch;
+        var haveTasksChanged = followsTasks && _tasks.RunningFingerprint != runningBefore;
+        var hasChanged = _presence.Stream != streamBefore || haveTasksChanged;
         var isStopped = host.IsStopped || _simulator.Breakpoints.IsStopped;
         if (hasChanged || absence is not null || isStopped)
         {
-            _calmSince = Now;
+            RestartCalmTime();
+            _changedAt = Now;
         }
 
         return absence;
     }
 
-    private WorkComparison Adopt(bool learnsWork)
+    private bool HasFinishedJob() => Framework.CompletedTasks.Any(
+        task => task.State == TaskState.Finished && (IsQueue || !task.IsService(_simulator)));
+
+    private WorkComparison SetBaseline(bool learnsWork)
     {
         // Before the first action, nothing has given it a reason to kill a task.
         if (_simulator.Observers.Stories.IsEmpty
@@ -202,17 +290,21 @@ internal sealed class Judge
             _healthy.KillsByDesign = true;
         }
 
-        Steady = new WorkComparison(_presence, _simulator, _tasks, _jobsAreReplicas, learnsWork);
+        var baseline = new WorkComparison(_presence, _simulator, _tasks, IsService, learnsWork);
+        baseline.Replicas = Design.Replicas ?? baseline.Replicas;
+        var health = HasStatedHealth ? _health : null;
+        _workload = new ExpectedWork(baseline, Design, health, IsService, _simulator.Now);
         OnSteady();
-        return Steady;
+        return baseline;
     }
 
     private void OnSteady()
     {
-        _steadyAt = _simulator.Now;
+        _excuses.OnSteady();
+        _wasUnhealthyAfterKill = false;
         _launchesWhenSteady = Framework.Launches;
         _healthy.OnSteady(_tasks, _presence);
-        Steady?.OnSteady();
+        _workload?.OnSteady(_simulator.Now);
     }
 
     private void NoteUndone()
@@ -223,20 +315,21 @@ internal sealed class Judge
 
     private Problem? ExamineService(Problem? absence)
     {
-        if (Steady is not { } steady)
+        if (_workload is not { } workload)
         {
             return absence ?? ExamineStart();
         }
 
-        var shouldRunWork = absence is null && Expected.Kind != FrameworkKind.Idle;
-        var workProblem = shouldRunWork ? steady.Compare(_tasks, Expected.IgnoresJobs) : null;
-        var harm = Expected.MayReplaceTasks ? null : _healthy.Look(_presence, steady.Copies);
-        var runsTasks = HasJobs || Expected.Kind != FrameworkKind.Idle;
-        var hasOnlyJobs = runsTasks && steady.Replicas == 0;
-        if (hasOnlyJobs && absence is { Kind: ProblemKind.Left })
+        workload.TakesCensus = TakesCensus;
+        var shouldRunWork = absence is null && (!IsIdle || HasStatedHealth);
+        var workProblem =
+            shouldRunWork ? workload.Examine(Framework, _tasks, Expected.IgnoresJobs) : null;
+        var harm = FindHarm(workload.Baseline, workProblem);
+        var hasOnlyJobs = (HasJobs || !IsIdle) && workload.Baseline.Replicas == 0;
+        if (hasOnlyJobs && !IsQueue && absence is { Kind: ProblemKind.Left })
         {
             // A framework that has only jobs may leave when they are done.
-            return HasNoWork ? null : absence with { Tasks = [.. Undone] };
+            return HasNoWork ? FindUnmetCondition() : absence with { Tasks = [.. Undone] };
         }
 
         var hasLastingWorkProblem = workProblem is { EndsByItself: false };
@@ -248,22 +341,46 @@ internal sealed class Judge
         var problem = absence ?? harm ?? workProblem;
         if (problem is not null)
         {
-            _calmSince = Now;
+            RestartCalmTime();
             return problem;
         }
 
-        return FindLateAcknowledgement() ?? FindRecentChange(Steadiness.CalmTime) ?? FindFlood();
+        return FindLateAcknowledgement() ?? FindRecentChange(Design.CalmTime) ?? FindFlood();
+    }
+
+    /// <summary>What the framework has done to tasks that no failure had touched.</summary>
+    private Problem? FindHarm(WorkComparison baseline, Problem? workProblem)
+    {
+        if (Expected.MayReplaceTasks)
+        {
+            return null;
+        }
+
+        var harm = _healthy.Look(_presence, _tasks, baseline.Copies);
+        if (harm is not { Guess: not Guess.None } || !HasStatedHealth)
+        {
+            return harm;
+        }
+
+        // A step down launches nothing, and a careful rollout stays healthy.
+        _wasUnhealthyAfterKill |= workProblem is { IsOfStatedHealth: true };
+        var hasLaunched = Framework.Launches != _launchesWhenSteady;
+        _toleratedKills = hasLaunched ? harm.Tasks : [];
+        return hasLaunched && _wasUnhealthyAfterKill ? harm : null;
     }
 
     /// <summary>Why the steady state cannot be learned yet; null if it can.</summary>
     private Problem? ExamineStart()
     {
-        // Jobs are only told apart beside services. Otherwise all tasks count as replicas.
-        var allTasks = Framework.Tasks.Concat(Framework.CompletedTasks);
-        var isMixed = Framework.Tasks.Any(task => task.IsService(_simulator))
-            && allTasks.Any(IsJob);
-        _jobsAreReplicas = !Expected.IgnoresJobs && !isMixed;
-        if (Expected.Kind != FrameworkKind.Idle && FindWrongReplicas() is { } wrong)
+        _jobsAreReplicas = MayCountJobsAsReplicas();
+        _tasks = new TaskSurvey(Framework, _simulator, IsService);
+        if (HasStatedHealth && _health.FindProblem(Name) is { } unhealthy)
+        {
+            RestartCalmTime();
+            return unhealthy;
+        }
+
+        if (!IsIdle && FindWrongReplicas() is { } wrong)
         {
             return wrong;
         }
@@ -273,96 +390,108 @@ internal sealed class Judge
             return WorkComparison.Changing(busy);
         }
 
-        var calm = Expected.Replicas is null ? Steadiness.LearningTime : Steadiness.StartTime;
-        return FindRecentChange(calm) ?? FindLateAcknowledgement();
+        return FindRecentChange(FindLearningTime()) ?? FindLateAcknowledgement();
     }
 
-    private bool IsJob(ClusterTask task) => task.Plan is not null && !task.IsService(_simulator);
+    /// <summary>Tasks that end by themselves count as replicas if the framework has no others, and
+    /// none of them has finished yet.</summary>
+    private bool MayCountJobsAsReplicas()
+    {
+        var allTasks = Framework.Tasks.Concat(Framework.CompletedTasks);
+        var isMixed = Framework.Tasks.Any(task => task.IsService(_simulator))
+            && allTasks.Any(task => task.Plan is not null && !task.IsService(_simulator));
+        if (Expected.IgnoresJobs || isMixed)
+        {
+            return false;
+        }
+
+        var hasJobsByDesign = HasStatedHealth
+            || Design is { RetriesJobs: not null } or { Kind: FrameworkKind.Batch };
+        return Design.Replicas is not null || !(hasJobsByDesign || HasFinishedJob());
+    }
+
+    private TimeSpan FindLearningTime()
+    {
+        if (Expected.Replicas is not null)
+        {
+            return Steadiness.StartTime;
+        }
+
+        if (Design is { Healthy: not null } or { Replicas: not null })
+        {
+            return TimeSpan.Zero;
+        }
+
+        // A probe may call a framework healthy that has not launched its tasks yet.
+        return IsWorkStated ? Design.CalmTime : Steadiness.LearningTime;
+    }
 
     private Problem? FindWrongReplicas()
     {
-        if (Expected.Replicas is not { } replicas)
+        var learned = HasStatedHealth ? null : Expected.Replicas;
+        if ((Design.Replicas ?? learned) is { } replicas and > 0)
         {
-            return _tasks.Running == 0 ? new(ProblemKind.NoTask, Name) : null;
+            return ExpectedWork.CompareCount(_tasks, replicas, Name);
         }
 
-        if (_tasks.Running == replicas)
-        {
-            return null;
-        }
-
-        var kind = _tasks.Running < replicas ? ProblemKind.WorkMissing : ProblemKind.TooManyTasks;
-        return new(kind, Name) { Found = _tasks.Running, Expected = replicas };
+        var hasRunTasks = _tasks.Running > 0 || (HasJobs && !_jobsAreReplicas);
+        return hasRunTasks || IsWorkStated ? null : new(ProblemKind.NoTask, Name);
     }
 
-    /// <summary>A batch job is steady when it is over, and has done what it does without faults.
-    /// </summary>
-    private Problem? ExamineJob(Problem? absence, HostFacts host)
+    private Problem? ExamineBatchJob(Problem? absence, HostFacts host)
     {
         _jobsAreReplicas = true;
-        var usual = Expected.Job;
-        var job = new JobOutcome(host.Finished, host.ExitCode)
+        if (new BatchJob(_presence, Expected.Job).Examine(absence, host) is { } problem)
         {
-            RepeatsAllowed = host.RepeatsAllowed,
-        };
-        var difference = usual is null ? null : job.CompareWith(usual, Name);
-        if (absence is { Kind: ProblemKind.ProcessEnded })
-        {
-            var hasOtherExitCode = usual is not null && usual.ExitCode != job.ExitCode;
-            if (hasOtherExitCode)
-            {
-                return absence;
-            }
-
-            return difference is null ? null : difference with { IsFinal = true };
+            return problem;
         }
 
-        // A job that has left can do no more work, but its process may yet report that.
-        var mayYetReport = host.HasProcess && _presence.AbsentFor <= Steadiness.JobEndTime;
-        var isOver = absence is { Kind: ProblemKind.Left } && !mayYetReport;
-        if (isOver && difference is not null)
+        var hasExited = absence is { Kind: ProblemKind.ProcessEnded };
+        if (hasExited || (Framework.HasLeft && !host.HasProcess))
         {
-            return difference with { IsFinal = true };
+            return FindUnmetCondition();
         }
 
-        // A job may leave before its process exits.
-        var isAbsentWithoutTeardown = absence is not null && !Framework.HasLeft;
-        if (isAbsentWithoutTeardown)
-        {
-            return absence;
-        }
+        var unhealthy = HasStatedHealth ? _health.FindProblem(Name) : null;
+        var quietTime = Expected.Job is null ? Steadiness.JobEndTime : Design.CalmTime;
+        return unhealthy ?? FindRecentChange(quietTime);
+    }
 
-        if (difference is not null)
-        {
-            return difference;
-        }
+    /// <summary>The condition of a framework that has left. No probe can ask it any more.</summary>
+    private Problem? FindUnmetCondition() =>
+        HasStatedHealth && _health.FindProblem(Name) is { Kind: ProblemKind.Unhealthy } unmet
+            ? unmet with { IsFinal = true }
+            : null;
 
-        var shouldExit = usual?.ExitCode is not null;
-        if (shouldExit)
-        {
-            return new(ProblemKind.NoExit, Name);
-        }
-
-        if (Framework.TaskCounts.Living > 0 || job.Finished.Count == 0)
-        {
-            return new(ProblemKind.JobNotOver, Name);
-        }
-
-        if (Framework.HasLeft && !host.HasProcess)
-        {
-            return null;
-        }
-
-        return FindRecentChange(usual is null ? Steadiness.JobEndTime : Steadiness.CalmTime);
+    private IEnumerable<string> FindUnverified()
+    {
+        var hasOnlyJobs = (HasJobs || IsQueue) && Steady is { Replicas: 0 };
+        var hasLaunched = Framework.Launches > _launchesAtAction;
+        var ofWork = _workload?.FindUnverified(hasOnlyJobs, hasLaunched) ?? [];
+        return _toleratedKills is []
+            ? ofWork
+            : ofWork.Append($"that it meant to replace {JudgementText.List(_toleratedKills)}");
     }
 
     private Problem? FindAgentAway() => _tasks.Away is { } task
         ? new(ProblemKind.AgentAway, Name) { Tasks = [task.Id.Value] }
         : null;
 
-    private Problem? FindRecentChange(TimeSpan calm) => CalmFor < calm
-        ? new(ProblemKind.RecentChange, Name) { Expected = calm.TotalSeconds }
-        : null;
+    private Problem? FindRecentChange(TimeSpan calm)
+    {
+        var change = new Problem(ProblemKind.RecentChange, Name) { Expected = calm.TotalSeconds };
+        if (Now - _calmSince < calm)
+        {
+            _health.OnCalmTimeLeft();
+            return HasStatedHealth
+                ? change with { Detail = $"it has not stayed healthy for {SpanText.Rough(calm)}" }
+                : change;
+        }
+
+        return HasStatedHealth && _health.AwaitsProbe
+            ? change with { Detail = "the probe has not answered yet" }
+            : null;
+    }
 
     private Problem? FindLateAcknowledgement()
     {
@@ -385,41 +514,17 @@ internal sealed class Judge
 
     private Doubt? FindDoubt(Problem problem, HostFacts host)
     {
-        if (Framework.HasLeft || problem.Kind is ProblemKind.Removed or ProblemKind.NewId)
-        {
-            return null;
-        }
-
-        if (host.IsStopped)
-        {
-            return new(DoubtKind.FaultActive, "a restart or pause of its process");
-        }
-
-        if (_presence.IsTakenOver)
-        {
-            return new(DoubtKind.TakenOver, Name);
-        }
-
-        var obstacles = new Obstacles(Framework, _simulator)
-        {
-            Since = _steadyAt,
-            HasLaunched = Framework.Launches != _launchesWhenSteady,
-        };
-        var doubt = obstacles.Find(problem, _tasks, () => FindUnplaced(problem));
-        if (doubt is not null)
-        {
-            return doubt;
-        }
-
-        var mayBeDone = problem.Kind == ProblemKind.NotSubscribed && HasJobs && HasNoWork;
-        return mayBeDone ? new Doubt(DoubtKind.MayBeDone, Name) : null;
+        var doubt = _excuses.Find(problem, host, _tasks, () => FindUnplaced(problem))
+            ?? _excuses.FindWait(problem, Design, _healthy.Tasks.Concat(Lost));
+        var mayBeDone = problem.Kind == ProblemKind.NotSubscribed && HasJobs && HasNoWork
+            && !IsWorkStated && Design.RetriesJobs is null;
+        return doubt is null && mayBeDone ? new Doubt(DoubtKind.MayBeDone, Name) : doubt;
     }
 
     /// <summary>The last tasks of the work that is missing, which show what it needs.</summary>
     private List<ClusterTask> FindUnplaced(Problem problem)
     {
-        var lost = Steady?.Lost ?? Framework.UnreachableTasks.Concat(Framework.CompletedTasks);
-        var ended = _healthy.Tasks.Union(lost).Where(task => !Steadiness.IsLive(task)).ToList();
+        var ended = _healthy.Tasks.Union(Lost).Where(task => !Steadiness.IsLive(task)).ToList();
         var names = problem.Tasks.ToHashSet();
         var named = ended.FindAll(IsNamedByProblem);
         return named is [] ? ended : named;

@@ -1,3 +1,4 @@
+using System.Globalization;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Judging;
@@ -7,10 +8,16 @@ namespace MesosMock.Simulation.Judging;
 /// <param name="Verdict">The verdict.</param>
 /// <param name="Problem">Why the framework is not steady; null if it is.</param>
 /// <param name="Doubt">Why the verdict is unclear; null for every other verdict.</param>
-internal sealed record Judgement(Verdict Verdict, Problem? Problem = null, Doubt? Doubt = null);
+internal sealed record Judgement(Verdict Verdict, Problem? Problem = null, Doubt? Doubt = null)
+{
+    /// <summary>What a pass could not verify, each as a clause that begins with "that".</summary>
+    public IReadOnlyList<string> Unverified { get; init; } = [];
 
-/// <summary>What came of a story, a step, a scenario or a check. Each value outweighs those
-/// that are listed before it.</summary>
+    public bool HasRecovered => Verdict is Verdict.Pass or Verdict.Weak && Problem is null;
+}
+
+/// <summary>What came of a story, a step, a scenario or a check.
+/// <see cref="Verdicts"/> says which is worse.</summary>
 internal enum Verdict
 {
     /// <summary>The scenario ended before the step was decided.</summary>
@@ -46,6 +53,25 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     /// <summary>Whether waiting is of no use.</summary>
     public bool IsFinal { get; init; }
 
+    /// <summary>What the kind says in words, such as the unmet part of a condition.</summary>
+    public string Detail { get; init; } = "";
+
+    /// <summary>What the judge had to guess to call this a problem.</summary>
+    public Guess Guess { get; init; }
+
+    /// <summary>The last lines of a probe that has failed. They may have secrets.</summary>
+    public IReadOnlyList<string> Output { get; init; } = [];
+
+    /// <summary>How many tasks are missing, if that is the problem.</summary>
+    public int Lack => Tasks is [] ? (int)(Expected - Found) : Tasks.Count;
+
+    /// <summary>Whether the user's condition or probe has found it.</summary>
+    public bool IsOfStatedHealth => Kind is ProblemKind.Unhealthy or ProblemKind.ProbeFailed;
+
+    /// <summary>Whether other tasks run than in the baseline.</summary>
+    public bool IsOfWorkload => Kind is ProblemKind.WorkMissing or ProblemKind.WorkTwice
+        or ProblemKind.TooManyTasks or ProblemKind.OtherTasks;
+
     /// <summary>Whether the right number of tasks runs, and only a little time is lacking.
     /// </summary>
     public bool IsSettling => Kind is ProblemKind.TaskChanging or ProblemKind.RecentChange;
@@ -67,6 +93,8 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
             or ProblemKind.TaskStarting or ProblemKind.WorkUnfinished => Damage.Lost,
         ProblemKind.WorkTwice or ProblemKind.TooManyTasks or ProblemKind.HealthyTaskCopied
             or ProblemKind.WorkFinishedTwice or ProblemKind.JobNotOver => Damage.Twice,
+        ProblemKind.Unhealthy or ProblemKind.ProbeFailed when Found > Expected => Damage.Twice,
+        ProblemKind.Unhealthy or ProblemKind.ProbeFailed or ProblemKind.OtherTasks => Damage.Lost,
         _ => Damage.Wrong,
     };
 
@@ -98,6 +126,28 @@ internal enum ProblemKind
     TaskStarting,
     TaskChanging,
     RecentChange,
+    OtherTasks,
+    Unhealthy,
+    ProbeFailed,
+    FailureNotOver,
+}
+
+/// <summary>What the judge assumes where <c>[framework]</c> is silent.</summary>
+internal enum Guess
+{
+    None,
+
+    /// <summary>The framework wants the tasks that it ran before.</summary>
+    SameTasks,
+
+    /// <summary>The framework has no reason of its own to kill or to copy a task.</summary>
+    KeepsHealthyTasks,
+
+    /// <summary>The framework runs a failed job again.</summary>
+    RetriesJobs,
+
+    /// <summary>The framework replaces an unreachable task without a long wait.</summary>
+    ReplacesUnreachable,
 }
 
 /// <summary>What a failure has cost, the worst last.</summary>
@@ -125,8 +175,16 @@ internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLin
     public const string AddAgent = "agents add";
     public const string HealAll = HealAllAction.Name;
 
-    /// <summary>Whether the framework may be gone for good, and rightly so.</summary>
-    public bool IsFinal => Kind is DoubtKind.TakenOver or DoubtKind.MayBeDone;
+    public static Doubt NotInjected { get; } = new(DoubtKind.NotInjected);
+
+    public static Doubt NoFramework { get; } = new(DoubtKind.NoFramework);
+
+    /// <summary>Whether waiting is of no use, as when the framework has rightly left.</summary>
+    public bool IsFinal =>
+        Kind is DoubtKind.TakenOver or DoubtKind.MayBeDone or DoubtKind.UnhealthyBefore;
+
+    /// <summary>Whether it lasts for a known time, which is worth waiting for.</summary>
+    public bool EndsByItself => Kind is DoubtKind.MayWait or DoubtKind.SilenceUnnoticed;
 
     public string Text => JudgementText.Of(this);
 
@@ -134,6 +192,20 @@ internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLin
         DoubtKind.FaultActive,
         $"fault {rule.Number} {rule.Definition.Id}",
         $"fault heal {rule.Number}");
+
+    public static Doubt OfSlowComputer(TimeSpan lost) =>
+        new(DoubtKind.TooSlow, SpanText.Rough(lost));
+
+    public static Doubt OfFailedStart(string reason) => new(DoubtKind.NotSteadyBefore, reason);
+
+    public static Doubt OfOtherAction(string action) => new(DoubtKind.OtherAction, action);
+
+    public static Doubt OfNamesake(string name) => new(DoubtKind.SameName, name);
+
+    public static Doubt Of(ActiveChange change) => new(DoubtKind.FaultActive, change.Text);
+
+    public static Doubt OfSpeed(double speed) => new(
+        DoubtKind.ClockChanged, string.Create(CultureInfo.InvariantCulture, $"at {speed:0.###}x"));
 
     public static Doubt OfRatio(string name) =>
         new(DoubtKind.FaultActive, $"the ratio {name}", $"ratio set {name}=0");
@@ -156,4 +228,8 @@ internal enum DoubtKind
     OtherAction,
     SameName,
     NoFramework,
+    MayWait,
+    SilenceUnnoticed,
+    UnhealthyBefore,
+    TimeUsedUp,
 }

@@ -5,8 +5,8 @@ namespace MesosMock.Simulation.Judging;
 /// <summary>The sentences for problems and doubts. Nothing reads them back.</summary>
 internal static class JudgementText
 {
-    /// <summary>Follows a recovery whose tasks could not be told apart.</summary>
-    public const string ByNumber = "compared by number";
+    public const string SameWork = "that the same work runs (compared by number)";
+    public const string AllJobs = "that all its jobs run";
 
     private const int NamesMax = 5;
 
@@ -15,6 +15,42 @@ internal static class JudgementText
     {
         var listed = string.Join(", ", names.Take(countMax));
         return names.Count > countMax ? $"{listed} and {names.Count - countMax} more" : listed;
+    }
+
+    /// <summary>What a pass could not verify; empty if it has verified all.</summary>
+    /// <param name="unverified">The clauses.</param>
+    /// <param name="separator">Joins the text to a sentence before it.</param>
+    public static string NotVerified(IReadOnlyList<string> unverified, string separator = "; ") =>
+        unverified is [] ? "" : $"{separator}not verified: {string.Join(", and ", unverified)}";
+
+    /// <summary>The guess behind a problem, and the line that overrides it; null for none.
+    /// </summary>
+    public static string? GuessOf(Problem? problem)
+    {
+        return problem?.Guess switch
+        {
+            Guess.SameTasks => Advise(
+                "wants the same tasks as before",
+                $"{FrameworkDesign.HealthyKey} = \"count(task(state=RUNNING)) >= "
+                    + $"{Math.Min(problem.Found, problem.Expected)}\""),
+            Guess.KeepsHealthyTasks => Advise(
+                "keeps its healthy tasks", $"{FrameworkDesign.ReplacesHealthyTasksKey} = true"),
+            Guess.RetriesJobs => Advise(
+                "retries failed jobs", $"{FrameworkDesign.RetriesJobsKey} = false"),
+            Guess.ReplacesUnreachable => Advise(
+                "replaces unreachable tasks", $"{FrameworkDesign.UnreachableWaitKey} = \"5m\""),
+            _ => null,
+        };
+
+        static string Advise(string guess, string line) =>
+            $"guessed: the framework {guess}; if not, state in [framework]: {line}";
+    }
+
+    /// <summary>The lines that follow a failure: the probe's output, and the guess.</summary>
+    public static IEnumerable<string> NotesOf(Problem? problem)
+    {
+        var output = (problem?.Output ?? []).Select(line => $"probe: {line}");
+        return GuessOf(problem) is { } guess ? output.Append(guess) : output;
     }
 
     /// <summary>A problem as the reason of a verdict.</summary>
@@ -55,6 +91,10 @@ internal static class JudgementText
             ProblemKind.AgentAway => $"the agent of {tasks} is away",
             ProblemKind.TaskStarting => $"{running}; {tasks} is {state}",
             ProblemKind.TaskChanging => $"{tasks} is {state}",
+            ProblemKind.OtherTasks or ProblemKind.ProbeFailed => problem.Detail,
+            ProblemKind.Unhealthy => $"not healthy: {problem.Detail}",
+            ProblemKind.FailureNotOver => $"the failure is not over: {problem.Detail}",
+            ProblemKind.RecentChange when problem.Detail is not "" => problem.Detail,
             ProblemKind.RecentChange =>
                 $"its stream and tasks have not stayed the same for {problem.Expected}s",
 
@@ -72,13 +112,14 @@ internal static class JudgementText
         var tasks = List(problem.Tasks, countMax: 3);
         var which = problem.Tasks is [] ? "" : $": {tasks}";
         var state = EnumNames<TaskState>.ShortName(problem.State);
-        var missing = problem.Tasks is [] ? problem.Expected - problem.Found : problem.Tasks.Count;
         return problem.Kind switch
         {
             ProblemKind.NotSubscribed => $"{name} still not subscribed{time}",
             ProblemKind.StreamSilent => $"the stream of {name} is still silent{time}",
+            ProblemKind.OtherTasks => $"still the wrong tasks{time}: {problem.Detail}",
+            _ when problem.IsOfStatedHealth => $"still not healthy{time}: {problem.Detail}",
             ProblemKind.WorkMissing =>
-                $"{Counts.Of((int)missing, "task")} still missing{time}{which}",
+                $"{Counts.Of(problem.Lack, "task")} still missing{time}{which}",
             ProblemKind.WorkTwice => $"the same work still runs twice{time}{which}",
             ProblemKind.TooManyTasks => $"still {Of(problem)}{time}",
             ProblemKind.UpdateUnacknowledged => $"an update still not acknowledged{time}{which}",
@@ -89,6 +130,10 @@ internal static class JudgementText
             _ => Of(problem),
         };
     }
+
+    /// <summary>Missing work that may still run on unreachable agents.</summary>
+    public static string StillWaits(Problem problem, string time) =>
+        $"still waits for {Counts.Of(problem.Lack, "unreachable task")}{time}";
 
     /// <summary>The reason of a doubt, and what would end it.</summary>
     public static string Of(Doubt doubt)
@@ -114,6 +159,11 @@ internal static class JudgementText
             DoubtKind.OtherAction => $"{subject} came in between",
             DoubtKind.SameName => $"two frameworks are named {subject}",
             DoubtKind.NoFramework => "no framework is subscribed",
+            DoubtKind.MayWait => $"the framework may wait for its unreachable tasks {subject}",
+            DoubtKind.SilenceUnnoticed =>
+                $"the framework may take {subject} to notice that its stream is silent",
+            DoubtKind.UnhealthyBefore => $"the framework was not healthy before: {subject}",
+            DoubtKind.TimeUsedUp => $"the mock's own delays took {subject} of the timeout",
 
             // A newer mock may send a console a kind that it does not know.
             _ => "the mock cannot tell",

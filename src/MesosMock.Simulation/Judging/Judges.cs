@@ -1,8 +1,8 @@
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>
-/// The judges of all frameworks, for stories and for waits. Nobody has told them about a framework,
-/// so they compare it with how it was before an action.
+/// The judges of all frameworks for the stories. They compare each framework with how it was before
+/// an action. The oldest framework is the one under test.
 /// </summary>
 internal sealed class Judges(Simulator simulator)
 {
@@ -16,8 +16,20 @@ internal sealed class Judges(Simulator simulator)
     private readonly List<WatchedFramework> _watched = [];
     private TimeSpan _nextLookAt;
 
-    /// <summary>Shares a judge for the waits; null for nobody.</summary>
-    public IJudgesListener? Listener { get; set; }
+    /// <summary>The first judge that was replaced because its framework had failed; null for none.
+    /// It still has the baseline from before that failure.</summary>
+    public Judge? FirstFailed { get; private set; }
+
+    /// <summary>How a bystander has failed since the last action; null if none has.</summary>
+    public Problem? BystanderFailure { get; private set; }
+
+    /// <summary>The more tasks there are, the longer is the pause until the next look.</summary>
+    public TimeSpan Pause =>
+        TimeSpan.FromTicks(Math.Min(PausePerTask.Ticks * CostOfLook(), PauseMax.Ticks));
+
+    public bool IsSmallEnoughForCensus =>
+        simulator.FrameworkTable.Known.Count <= CensusFrameworksMax
+        && CostOfLook() <= Steadiness.CensusTasksMax;
 
     public IEnumerable<Judge> All => _watched.Select(watched => watched.Judge);
 
@@ -26,26 +38,23 @@ internal sealed class Judges(Simulator simulator)
 
     /// <summary>Takes all frameworks as they are now.</summary>
     /// <param name="learnsWork">Whether to learn which tasks do the same work.</param>
-    public void Presume(bool learnsWork)
+    public void AssumeBaselines(bool learnsWork)
     {
         PlanNextLook();
-        var takesCensus = IsSmallEnoughForCensus();
-        foreach (var failed in _watched.Where(watched => watched.HasFailed))
-        {
-            Listener?.OnDroppingFailed(failed.Judge);
-        }
-
+        var takesCensus = IsSmallEnoughForCensus;
+        FirstFailed ??= _watched.Take(1).FirstOrDefault(watched => watched.HasFailed)?.Judge;
         _watched.RemoveAll(watched => !watched.Judge.Framework.CanAnswer);
         foreach (var watched in _watched)
         {
-            var isPinned = Listener is not null && Listener.IsPinned(watched.Judge);
-            if (watched.HasFailed || isPinned)
+            var framework = watched.Judge.Framework;
+            var expected = ExpectationOf(framework);
+            if (watched.HasFailed || expected != watched.Judge.Expected)
             {
-                watched.Judge = new Judge(watched.Judge.Framework, simulator);
+                watched.Judge = new Judge(framework, expected, simulator);
             }
 
             watched.HasFailed = false;
-            watched.Judge.Presume(learnsWork && takesCensus, watched.ReplicasAtFailure);
+            watched.Judge.AssumeBaseline(learnsWork && takesCensus, watched.ReplicasAtFailure);
             RestartDeadline(watched);
         }
 
@@ -55,7 +64,7 @@ internal sealed class Judges(Simulator simulator)
     /// <summary>An action has run, so the limits begin anew.</summary>
     public void OnAction()
     {
-        Listener?.OnAction();
+        BystanderFailure = null;
         foreach (var watched in _watched)
         {
             watched.Judge.OnAction();
@@ -84,16 +93,10 @@ internal sealed class Judges(Simulator simulator)
     public Judgement Look()
     {
         PlanNextLook();
-        var takesCensus = IsSmallEnoughForCensus();
-        var judges = All;
-        if (Listener?.Awaited is { } awaited)
+        var takesCensus = IsSmallEnoughForCensus;
+        foreach (var judge in All)
         {
-            judges = judges.Union([awaited]);
-        }
-
-        foreach (var judge in judges)
-        {
-            judge.Steady?.TakesCensus = takesCensus;
+            judge.TakesCensus = takesCensus;
             judge.Look(simulator.Observers.Scheduler.FactsFor(judge));
         }
 
@@ -104,32 +107,26 @@ internal sealed class Judges(Simulator simulator)
         }
 
         AddNewcomers(learnsWork: false);
-        var worst = _watched.Select(Decide).MaxBy(RankOf);
-        return worst ?? new Judgement(Verdict.Pass);
+        return Verdicts.Worst(_watched.ConvertAll(Decide));
     }
 
-    /// <summary>The more tasks there are, the longer is the pause until the next look.</summary>
-    public void PlanNextLook()
-    {
-        var pauseTicks = Math.Min(PausePerTask.Ticks * CostOfLook(), PauseMax.Ticks);
-        _nextLookAt = simulator.Observers.RealTime.Now + TimeSpan.FromTicks(pauseTicks);
-    }
+    private void PlanNextLook() => _nextLookAt = simulator.Observers.RealTime.Now + Pause;
 
-    public void AddNewcomers(bool learnsWork)
+    private Expectation ExpectationOf(Framework framework) =>
+        new() { IsBystander = _watched is [var first, ..] && first.Judge.Framework != framework };
+
+    private void AddNewcomers(bool learnsWork)
     {
         var judged = All.Select(judge => judge.Framework.Id).ToHashSet();
         foreach (var framework in simulator.FrameworkTable.Known)
         {
             if (framework.CanAnswer && !judged.Contains(framework.Id))
             {
-                var judge = new Judge(framework, simulator);
-                judge.Presume(learnsWork, earlierReplicas: 0);
-                var deadline = new Deadline(Limits.Usual, simulator.Observers.RealTime);
-                _watched.Add(new WatchedFramework(judge, deadline));
+                var judge = new Judge(framework, ExpectationOf(framework), simulator);
+                judge.AssumeBaseline(learnsWork, earlierReplicas: 0);
+                _watched.Add(new WatchedFramework(judge, StartRecovery()));
             }
         }
-
-        Listener?.OnJudgesChanged();
     }
 
     private static bool IsGoneWithoutBlame(Judge judge)
@@ -140,22 +137,6 @@ internal sealed class Judges(Simulator simulator)
 
     private static (long Launches, string? Stream) ProgressOf(Judge judge) =>
         (judge.Framework.Launches, judge.Framework.StreamId);
-
-    /// <summary>A worse judgement has a higher rank.</summary>
-    private static int RankOf(Judgement judgement) => judgement switch
-    {
-        { Verdict: Verdict.Fail } => 6,
-        { Verdict: Verdict.Open, Problem.EndsByItself: false } => 5,
-        { Verdict: Verdict.Unclear } => 4,
-        { Problem.Kind: not ProblemKind.RecentChange } => 3,
-        { Verdict: Verdict.Open } => 2,
-        { Verdict: Verdict.Weak } => 1,
-        _ => 0,
-    };
-
-    private bool IsSmallEnoughForCensus() =>
-        simulator.FrameworkTable.Known.Count <= CensusFrameworksMax
-        && CostOfLook() <= Steadiness.CensusTasksMax;
 
     /// <summary>A look costs one unit for each framework and for each task.</summary>
     private int CostOfLook()
@@ -168,37 +149,42 @@ internal sealed class Judges(Simulator simulator)
 
     private Judgement Decide(WatchedFramework watched)
     {
-        if (watched.Judge.Problem is not { } problem)
+        var judgement = watched.Recovery.Decide(watched.Judge.Observation);
+        if (judgement.HasRecovered)
         {
-            var judgement = watched.Deadline.DecideMet();
             RestartDeadline(watched);
             return judgement;
         }
 
-        var unmet = watched.Deadline.DecideUnmet(problem, watched.Judge.Doubt);
-        watched.HasFailed = unmet.Verdict == Verdict.Fail;
+        watched.HasFailed = judgement.Verdict is Verdict.Fail or Verdict.Weak;
         if (watched.HasFailed)
         {
             var replicas = watched.Judge.Steady?.Replicas ?? 0;
             watched.ReplicasAtFailure = Math.Max(watched.ReplicasAtFailure, replicas);
-            Listener?.OnFailure(watched.Judge, problem);
+            if (watched.Judge.Expected.IsBystander)
+            {
+                BystanderFailure = judgement.Problem;
+            }
         }
 
-        return unmet;
+        return judgement;
     }
+
+    private Recovery StartRecovery() =>
+        new(Limits.Of(simulator.Options.Design), simulator) { AllowsWaiting = true };
 
     private void RestartDeadline(WatchedFramework watched)
     {
-        watched.Deadline = new(Limits.Usual, simulator.Observers.RealTime);
+        watched.Recovery = StartRecovery();
         watched.Progress = ProgressOf(watched.Judge);
     }
 
     /// <summary>A framework's judge, and the time that the framework has.</summary>
-    private sealed class WatchedFramework(Judge judge, Deadline deadline)
+    private sealed class WatchedFramework(Judge judge, Recovery recovery)
     {
         public Judge Judge { get; set; } = judge;
 
-        public Deadline Deadline { get; set; } = deadline;
+        public Recovery Recovery { get; set; } = recovery;
 
         /// <summary>What the framework had done when the deadline began.</summary>
         public (long Launches, string? Stream) Progress { get; set; }

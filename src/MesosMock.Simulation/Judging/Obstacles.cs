@@ -1,4 +1,3 @@
-using System.Globalization;
 
 namespace MesosMock.Simulation.Judging;
 
@@ -57,7 +56,8 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         doubt ??= FindUndetectedOutage(problem, tasks);
         var needsOffers = problem.Kind
             is ProblemKind.NoTask or ProblemKind.WorkMissing or ProblemKind.WorkUnfinished;
-        if (needsOffers)
+        var lacksTasks = problem.Found < problem.Expected || problem.Expected == 0;
+        if (needsOffers || (problem.IsOfStatedHealth && lacksTasks))
         {
             doubt ??= FindLackOfOffers(findUnplaced());
         }
@@ -247,8 +247,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
             return null;
         }
 
-        var subject = string.Create(CultureInfo.InvariantCulture, $"at {speed:0.###}x");
-        return new(DoubtKind.ClockChanged, subject, "time speed 1");
+        return Doubt.OfSpeed(speed) with { EndLine = "time speed 1" };
     }
 
     private Doubt? FindSlowStart(Problem problem)
@@ -258,7 +257,8 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
             + ratios.DelayTaskStarting.Sample(Median)
             + ratios.DelayTaskNextState.Sample(Median);
         var isSlow = start > StartTimeMax * simulator.Clock.Speed;
-        return problem.Kind == ProblemKind.TaskStarting && isSlow
+        var awaitsStart = problem.Kind == ProblemKind.TaskStarting || problem.IsOfStatedHealth;
+        return awaitsStart && isSlow
             ? new(DoubtKind.FaultActive, $"a delay of {SpanText.Rough(start)} for each start")
             : null;
     }

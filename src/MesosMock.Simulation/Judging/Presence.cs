@@ -69,6 +69,8 @@ internal sealed class Presence(Framework framework, Simulator simulator)
         return null;
     }
 
+    public bool IsListening() => Stream is not null && !simulator.Faults.Shapes.IsSilent(Stream);
+
     private void Follow(Framework record)
     {
         Framework = record;
@@ -79,8 +81,6 @@ internal sealed class Presence(Framework framework, Simulator simulator)
 
         Stream = IsTakenOver ? null : record.StreamId;
     }
-
-    private bool IsListening() => Stream is not null && !simulator.Faults.Shapes.IsSilent(Stream);
 
     /// <summary>A framework of its name that has subscribed since it went away.</summary>
     private Framework? FindSuccessor() =>

@@ -29,7 +29,8 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
     /// </summary>
     public bool RunsServices()
     {
-        if (judges.All.Any(judge => judge.Framework.Info.Name == Name && HasReplicas(judge)))
+        var all = judges.All.Append(simulator.Observers.Awaited.Judge).OfType<Judge>();
+        if (all.Any(judge => judge.Framework.Info.Name == Name && HasReplicas(judge)))
         {
             return true;
         }

@@ -9,9 +9,6 @@ internal static class Steadiness
     /// cluster.</summary>
     public const int CensusTasksMax = 5_000;
 
-    /// <summary>How long its stream and tasks must stay the same.</summary>
-    public static readonly TimeSpan CalmTime = TimeSpan.FromSeconds(5);
-
     /// <summary>The calm time while the number of replicas is not known yet. A framework that
     /// starts one task for each round of offers pauses for 5 s.</summary>
     public static readonly TimeSpan LearningTime = TimeSpan.FromSeconds(10);
@@ -43,6 +40,10 @@ internal record Expectation
 {
     public FrameworkKind Kind { get; init; }
 
+    /// <summary>Whether it is another framework than the one that the user has described.
+    /// </summary>
+    public bool IsBystander { get; init; }
+
     /// <summary>The tasks that must run before its baseline is learned; null for any.</summary>
     public int? Replicas { get; init; }
 
@@ -55,17 +56,7 @@ internal record Expectation
     /// <summary>Whether it may have a reason to kill a healthy task or to launch it again.
     /// </summary>
     public bool MayReplaceTasks { get; init; }
-}
 
-/// <summary>What a framework is for. That decides what <c>steady</c> means.</summary>
-internal enum FrameworkKind
-{
-    /// <summary>It keeps a number of tasks running.</summary>
-    Service,
-
-    /// <summary>It has work that finishes.</summary>
-    Batch,
-
-    /// <summary>It runs no task.</summary>
-    Idle,
+    /// <summary>Whether the failure is known to give it no such reason.</summary>
+    public bool MustKeepTasks { get; init; }
 }

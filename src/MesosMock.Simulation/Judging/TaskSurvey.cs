@@ -7,8 +7,8 @@ internal sealed class TaskSurvey
 {
     /// <param name="framework">The framework.</param>
     /// <param name="simulator">The cluster.</param>
-    /// <param name="countsJobs">Whether tasks that end by themselves count as services.</param>
-    public TaskSurvey(Framework framework, Simulator simulator, bool countsJobs)
+    /// <param name="isService">Tells services from jobs.</param>
+    public TaskSurvey(Framework framework, Simulator simulator, Func<ClusterTask, bool> isService)
     {
         // The fingerprint is a sum, so that the order of the tasks does not matter.
         Fingerprint = framework.GetHashCode() + framework.UnreachableTasks.Count;
@@ -17,7 +17,7 @@ internal sealed class TaskSurvey
             Fingerprint += (long)task.GetHashCode() * NumberOfState(task);
             if (Steadiness.IsLive(task))
             {
-                Add(task, isService: countsJobs || task.IsService(simulator));
+                Add(task, isService(task));
             }
         }
     }
@@ -37,6 +37,9 @@ internal sealed class TaskSurvey
 
     /// <summary>A task whose agent is away, and not yet given up; null for none.</summary>
     public ClusterTask? Away { get; private set; }
+
+    /// <summary>A task that the mock is killing, as in a drain; null for none.</summary>
+    public ClusterTask? Evicted { get; private set; }
 
     /// <summary>Changes when other services run.</summary>
     public int RunningFingerprint { get; private set; }
@@ -76,6 +79,11 @@ internal sealed class TaskSurvey
         if (!task.Agent.IsReachable)
         {
             Away ??= task;
+        }
+
+        if (task is { Kill: not null, IsKillAsked: false })
+        {
+            Evicted ??= task;
         }
 
         if (!isService)

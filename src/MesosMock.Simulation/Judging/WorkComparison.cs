@@ -3,19 +3,20 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>
-/// Compares the tasks of a framework with those of a time when it was steady. Services must be as
-/// many, and each piece of work must run once. A job, which is a task that ends by itself, is only
-/// missed if it was lost and not launched again.
+/// The baseline of a framework's services, and the guess that it wants them again: as many, under
+/// the same names, and each piece of work once.
 /// </summary>
 internal sealed class WorkComparison
 {
     private readonly Simulator _simulator;
     private readonly Presence _presence;
-    private readonly bool _jobsAreReplicas;
+    private readonly Func<ClusterTask, bool> _isService;
     private readonly HashSet<string>? _steadyPieces;
+    private Dictionary<string, int>? _countsByName;
 
     // The number of agents, if each had one service; else null.
     private readonly int? _agentsCovered;
+    private readonly long _launchesAtBaseline;
     private bool _isDaemon;
     private long _launchesSeen;
     private Instant _steadyAt;
@@ -26,17 +27,22 @@ internal sealed class WorkComparison
     /// <param name="presence">The framework.</param>
     /// <param name="simulator">The cluster.</param>
     /// <param name="tasks">Its tasks.</param>
-    /// <param name="countsJobs">Whether jobs count as services.</param>
+    /// <param name="isService">Tells services from jobs.</param>
     /// <param name="learnsWork">Whether to learn which tasks do the same work.</param>
     public WorkComparison(
-        Presence presence, Simulator simulator, TaskSurvey tasks, bool countsJobs, bool learnsWork)
+        Presence presence,
+        Simulator simulator,
+        TaskSurvey tasks,
+        Func<ClusterTask, bool> isService,
+        bool learnsWork)
     {
         _presence = presence;
         _simulator = simulator;
-        _jobsAreReplicas = countsJobs;
+        _isService = isService;
         _steadyAt = simulator.Now;
         Replicas =
             tasks.Services.Count(task => !task.IsKillAsked && task.State != TaskState.Killing);
+        _launchesAtBaseline = Framework.Launches;
         _launchesSeen = Framework.Launches;
         _agentsCovered = Replicas > 1 && RunsOnEachAgent(tasks) ? Replicas : null;
         if (learnsWork)
@@ -49,11 +55,12 @@ internal sealed class WorkComparison
         if (learnsWork || Replicas <= Steadiness.CensusTasksMax)
         {
             _steadyPieces = [.. tasks.Services.Select(task => WorkCensus.PieceOf(task, Known))];
+            _countsByName = CountByName(tasks);
         }
     }
 
     /// <summary>How many services the framework keeps running.</summary>
-    public int Replicas { get; private set; }
+    public int Replicas { get; set; }
 
     /// <summary>Null if it was not learned.</summary>
     public KnownWork? Known { get; }
@@ -64,9 +71,6 @@ internal sealed class WorkComparison
     /// <summary>Whether the framework may need more services than it had.</summary>
     public bool MayGrow { get; set; }
 
-    /// <summary>Whether pieces of work are compared, and not only numbers.</summary>
-    public bool TakesCensus { get; set; } = true;
-
     /// <summary>Whether the last comparison could not tell that the same work runs.</summary>
     public bool IsByNumber { get; private set; }
 
@@ -75,10 +79,7 @@ internal sealed class WorkComparison
 
     /// <summary>The tasks that have ended against the framework's will since it was steady.
     /// </summary>
-    public IEnumerable<ClusterTask> Lost => Framework.UnreachableTasks
-        .Concat(Framework.CompletedTasks)
-        .Concat(Framework.Tasks)
-        .Where(IsLost);
+    public IEnumerable<ClusterTask> Lost => WorkHistory.TasksOf(Framework).Where(IsLost);
 
     private Framework Framework => _presence.Framework;
 
@@ -93,8 +94,13 @@ internal sealed class WorkComparison
     /// <summary>The framework is steady, so what it has lost before is mended.</summary>
     public void OnSteady() => _steadyAt = _simulator.Now;
 
-    /// <returns>Null if the tasks are as they should be.</returns>
-    public Problem? Compare(TaskSurvey tasks, bool ignoresJobs)
+    /// <summary>The lost jobs after which the framework has launched nothing.</summary>
+    public IReadOnlyList<string> FindMissingJobs() => TakeCensus(ofServices: false).FindMissing();
+
+    /// <param name="tasks">The present tasks.</param>
+    /// <param name="takesCensus">Whether pieces of work are compared, and not only numbers.</param>
+    /// <returns>Null if the services are as they were.</returns>
+    public Problem? Compare(TaskSurvey tasks, bool takesCensus)
     {
         if (tasks.Fingerprint == _comparedFingerprint)
         {
@@ -102,19 +108,19 @@ internal sealed class WorkComparison
         }
 
         _comparedFingerprint = tasks.Fingerprint;
-        IsByNumber = !TakesCensus;
-        _cachedProblem = CompareServices(tasks);
-        if (_cachedProblem is null && TakesCensus && !ignoresJobs && !_jobsAreReplicas)
-        {
-            _cachedProblem = CompareJobs(tasks);
-        }
-
+        IsByNumber = !takesCensus;
+        _cachedProblem = CompareServices(tasks, takesCensus);
         return _cachedProblem;
     }
 
-    private Problem? CompareServices(TaskSurvey tasks)
+    private static Dictionary<string, int> CountByName(TaskSurvey tasks) => tasks.Services
+        .Where(task => !task.IsKillAsked)
+        .CountBy(task => task.Info.Name)
+        .ToDictionary();
+
+    private Problem? CompareServices(TaskSurvey tasks, bool takesCensus)
     {
-        var census = TakesCensus ? TakeCensus(ofServices: true) : null;
+        var census = takesCensus ? TakeCensus(ofServices: true) : null;
         var hasNameless = census is { HasNameless: true };
         LearnDaemon(tasks);
         var followsAgents = _isDaemon && tasks.Running > _agentsCovered && RunsOnEachAgent(tasks);
@@ -128,6 +134,13 @@ internal sealed class WorkComparison
         if (tasks.Running + tasks.Starting < Replicas)
         {
             return problem with { Tasks = NameMissing(tasks, census) };
+        }
+
+        var hasInstances = _countsByName?.Count < Replicas;
+        if (takesCensus && hasInstances && tasks.Busy is null
+            && DescribeOtherTasks(tasks) is { } detail)
+        {
+            return problem with { Kind = ProblemKind.OtherTasks, Detail = detail };
         }
 
         if (Copies is not [])
@@ -150,17 +163,49 @@ internal sealed class WorkComparison
         // While an agent is away, a task beyond the replicas may be a replacement.
         if (tasks.Away is null && !tasks.Services.Exists(task => task.IsKillAsked))
         {
+            if (takesCensus && tasks.Running > Replicas)
+            {
+                _countsByName = CountByName(tasks);
+            }
+
             Replicas = tasks.Running;
         }
 
         var pieces = tasks.Services.Select(task => WorkCensus.PieceOf(task, Known));
         var runsSameWork = _steadyPieces is not null && _steadyPieces.IsSubsetOf(pieces);
-        if (hasNameless || !runsSameWork)
+        var isToldByNames = _countsByName is { Count: > 1 } counts
+            && tasks.Services.TrueForAll(task => counts.ContainsKey(task.Info.Name));
+        var hasSameTasks = Framework.Launches == _launchesAtBaseline;
+        var isSameWork = hasNameless ? isToldByNames || hasSameTasks : runsSameWork;
+        if (!isSameWork)
         {
             IsByNumber = true;
         }
 
         return null;
+    }
+
+    /// <summary>Such as <c>web: 2 running, not 3; api: 3, not 2</c>.</summary>
+    /// <returns>Null unless instances of one app have taken the place of another's.</returns>
+    private string? DescribeOtherTasks(TaskSurvey tasks)
+    {
+        var found = CountByName(tasks);
+
+        // A replacement under a new name may do any work.
+        if (_countsByName is not { } expected || !found.Keys.All(expected.ContainsKey))
+        {
+            return null;
+        }
+
+        var lacking = expected.Keys.Where(name => CountOf(name) < expected[name])
+            .Select(name => $"{name}: {CountOf(name)} running, not {expected[name]}")
+            .FirstOrDefault();
+        var surplus = found.Keys.Where(name => found[name] > expected[name])
+            .Select(name => $"{name}: {found[name]}, not {expected[name]}")
+            .FirstOrDefault();
+        return lacking is null || surplus is null ? null : $"{lacking}; {surplus}";
+
+        int CountOf(string name) => found.GetValueOrDefault(name);
     }
 
     /// <summary>Spread replicas also move to a new agent, but only a daemon launches there while
@@ -210,41 +255,14 @@ internal sealed class WorkComparison
         return absent.Length == lack ? absent : [];
     }
 
-    private Problem? CompareJobs(TaskSurvey tasks)
-    {
-        var lost = Lost.Where(task => !IsService(task)).ToList();
-        if (lost.Count == 0)
-        {
-            return null;
-        }
-
-        var missing = TakeCensus(ofServices: false).FindMissing();
-        if (missing.Count > 0)
-        {
-            return new(ProblemKind.WorkMissing, Framework.Info.Name) { Tasks = missing };
-        }
-
-        var names = lost.Select(task => task.Info.Name).ToHashSet();
-        var launched = Framework.Tasks.Concat(Framework.CompletedTasks)
-            .Where(task => task.LaunchedAt >= _steadyAt)
-            .Except(lost);
-        var areAllRelaunched = names.IsSubsetOf(launched.Select(task => task.Info.Name));
-        if (!areAllRelaunched)
-        {
-            IsByNumber = true;
-        }
-
-        var busy = tasks.Jobs.Find(job => Steadiness.IsBusy(job) && names.Contains(job.Info.Name));
-        return busy is null ? null : Changing(busy);
-    }
-
-    private bool IsService(ClusterTask task) => _jobsAreReplicas || task.IsService(_simulator);
-
     private bool IsLost(ClusterTask task)
     {
         var hasEndedSince = task.OverAt is { } overAt && overAt >= _steadyAt;
         var isWell = task.State is TaskState.Finished or TaskState.Running;
-        return hasEndedSince && !isWell && !task.IsKillAsked;
+
+        // A KILL for a job that has failed already does not make up for its retry.
+        var isKilled = task.IsKillAsked && (task.State == TaskState.Killed || _isService(task));
+        return hasEndedSince && !isWell && !isKilled;
     }
 
     private bool EndedBeforeBaseline(ClusterTask task) =>
@@ -257,7 +275,7 @@ internal sealed class WorkComparison
 
         bool IsIncluded(ClusterTask task) =>
             task.Framework.Id == Framework.Id
-            && IsService(task) == ofServices
+            && _isService(task) == ofServices
             && !EndedBeforeBaseline(task);
     }
 }

@@ -9,8 +9,12 @@ internal sealed class StoryCause(Simulator simulator)
     /// <summary>The ratios that it has set, with their values.</summary>
     public required IReadOnlyList<SettingValue> Ratios { get; init; }
 
-    /// <summary>The agents that it has cut off.</summary>
-    public required IReadOnlyList<Agent> Partitioned { get; init; }
+    /// <summary>The outages that it has begun.</summary>
+    public required IReadOnlyList<(Agent Agent, AgentOutage Outage)> Outages { get; init; }
+
+    /// <summary>When the time that its parameters give is over; null without one, and after a
+    /// repair.</summary>
+    public Instant? EndsAt { get; set; }
 
     /// <summary>The agents that it has scheduled for maintenance.</summary>
     public required IReadOnlyList<Agent> Scheduled { get; init; }
@@ -92,17 +96,58 @@ internal sealed class StoryCause(Simulator simulator)
         return FindLasting() is null ? null : "nothing was hit yet";
     }
 
-    /// <summary>What is still planned to happen after a recovery; null for nothing.</summary>
-    public string? FindPlannedEffect()
+    /// <summary>The next step of the failure; null if it is over, or has no end.</summary>
+    public PlannedStep? FindPlannedStep()
     {
-        var away = Partitioned.Count(agent => agent.IsPartitioned);
-        if (away > 1)
+        var ending = Rules.Where(rule => !rule.IsOver && rule.State != FaultState.Armed);
+        var outagesOfRules =
+            from fault in ending.Select(rule => rule.Fault).OfType<AgentFault>()
+            from agent in fault.Affected
+            where agent.Outage is not null
+            select (agent, agent.Outage);
+        var ofRules =
+            from rule in Rules
+            let at = rule.IsOver ? null : rule.FindLastStep()
+            where at is not null
+            select new PlannedStep($"fault {rule.Number} has yet to end", at);
+        List<(Agent Agent, AgentOutage Outage)> outages = [.. Outages, .. outagesOfRules];
+        return PlannedStep.Earliest(
+            [FindReturn(outages), FindDetection(outages), FindEnd(), .. ofRules]);
+    }
+
+    private static PlannedStep? FindReturn(List<(Agent Agent, AgentOutage Outage)> outages)
+    {
+        var away = outages.FindAll(pair => pair.Outage.ReturnsAt is not null
+            || (pair.Agent.IsPartitioned && pair.Agent.Outage == pair.Outage));
+        if (away is [])
         {
-            return $"{away:N0} agents have yet to return";
+            return null;
         }
 
-        var last = away == 1 ? Partitioned.First(agent => agent.IsPartitioned) : null;
-        return last is null ? null : $"{SelectorMatcher.ShortIdOf(last)} has yet to return";
+        var subject = away is [var only]
+            ? $"{SelectorMatcher.ShortIdOf(only.Agent)} has"
+            : $"{away.Count:N0} agents have";
+        var first = away.Min(pair => pair.Outage.ReturnsAt);
+        return new($"{subject} yet to return", first) { IsReturn = true };
+    }
+
+    private static PlannedStep? FindDetection(List<(Agent Agent, AgentOutage Outage)> outages)
+    {
+        var first = outages.Where(pair => pair.Agent.Tasks.Count > 0)
+            .Select(pair => pair.Outage.Detection)
+            .Min(timer => timer is { IsWaiting: true } ? timer.Due : (Instant?)null);
+        return first is null ? null : new("the master has yet to miss an agent", first);
+    }
+
+    private PlannedStep? FindEnd()
+    {
+        if (Scheduled is not [])
+        {
+            var hasWindow = Scheduled.Any(agent => MaintenanceAction.HasWindow(agent, simulator));
+            return hasWindow ? new("the maintenance window has yet to end", EndsAt) : null;
+        }
+
+        return EndsAt > simulator.Now ? new("its time is not over yet", EndsAt) : null;
     }
 
     private static bool MayHitAgain(FaultRule rule)

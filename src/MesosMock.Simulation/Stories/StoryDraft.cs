@@ -74,6 +74,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     public void OnRepair(long action, string title)
     {
         OnNextAction();
+        cause.EndsAt = null;
         End.OnRepair(action);
         Add(simulator.Now, StepText.OfRepair(title), isCaused: false);
     }
@@ -190,20 +191,20 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     public ActionStory View(string? owed)
     {
         var delay = cause.FindDelay();
-        var planned = cause.FindPlannedEffect();
+        var planned = cause.FindPlannedStep();
         if (!IsFollowed && _view is not null && _view.IsFor(owed, delay, planned))
         {
             return _view.Story;
         }
 
-        var conclusion = End.Conclude(IsFollowed);
+        var conclusion = End.Conclude(IsFollowed, planned);
         var line = WithMistake(conclusion) ?? WithOwed(conclusion, owed);
         var isStillWaiting = delay is not null;
         var knowsNoTask = _states.Count == 0;
         var hasNoEffect = cause.Ratios.Count > 0 ? isStillWaiting : knowsNoTask;
         var story = head with
         {
-            Steps = [.. Steps.ToList(), .. _output],
+            Steps = [.. Steps.ToList(), .. _output, .. NotesOf(conclusion)],
             Outcome = line.Outcome,
             End = StorySteps.Clip(line.Text),
             RecoveredAfter = cause.HasHitNothing ? null : End.RecoveredAfter,
@@ -218,6 +219,27 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         };
         _view = new CachedView(story, owed, delay, planned);
         return story;
+    }
+
+    /// <summary>The probe's output, and the guess on which a bad verdict rests.</summary>
+    private IEnumerable<StoryStep> NotesOf(LastLine line)
+    {
+        var (verdict, problem, doubt) = line.Judgement;
+        var after = End.ProblemSeenAt - head.Time;
+        var isBad = line.Outcome is StoryOutcome.Disturbed or StoryOutcome.Failed;
+        var showsOutput = isBad || doubt is { Kind: DoubtKind.UnhealthyBefore };
+        foreach (var text in showsOutput ? problem?.Output ?? [] : [])
+        {
+            var clipped = StorySteps.Clip($"probe: {text}");
+            yield return new(after, StoryStepKind.Output, clipped, IsCaused: false);
+        }
+
+        var isLasting = End.Unmended?.Length >= LastingProblem.LengthMin;
+        var isBlamed = verdict is Verdict.Fail or Verdict.Weak || (isBad && isLasting);
+        if (isBlamed && JudgementText.GuessOf(problem) is { } guess)
+        {
+            yield return new(after, StoryStepKind.Cluster, guess, IsCaused: false);
+        }
     }
 
     private void KeepLastOutput()
@@ -264,15 +286,11 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             return null;
         }
 
-        var hasFailed = line.Judgement.Verdict == Verdict.Fail
-            || _lapse is not null
-            || _worst is { Severity: Severity.Error };
-        var verdict = hasFailed ? Verdict.Fail : Verdict.Weak;
-        var problem = line.Judgement.Doubt is null ? line.Judgement.Problem : null;
+        var severity = _lapse is null && _worst is not null ? _worst.Severity : Severity.Error;
         var addsNothing = line.Outcome is StoryOutcome.Open or StoryOutcome.Unharmed
             && End.Failures.Count == 0;
         var text = addsNothing ? mistake : $"{mistake}; {line.Text}";
-        return new(StoryOutcome.Failed, text, new Judgement(verdict, problem));
+        return new(StoryOutcome.Failed, text, Verdicts.WithMistake(line.Judgement, severity));
     }
 
     private string? DescribeMistake()
@@ -287,9 +305,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     /// <summary>A view of the story, with the texts that it was made from.</summary>
     private sealed record CachedView(
-        ActionStory Story, string? Owed, string? Delay, string? Planned)
+        ActionStory Story, string? Owed, string? Delay, PlannedStep? Planned)
     {
-        public bool IsFor(string? owed, string? delay, string? planned) =>
+        public bool IsFor(string? owed, string? delay, PlannedStep? planned) =>
             Owed == owed && Delay == delay && Planned == planned;
     }
 }

@@ -11,12 +11,14 @@ internal sealed record LastLine(StoryOutcome Outcome, string Text, Judgement Jud
 /// <param name="simulator">The cluster.</param>
 internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simulator)
 {
+    private const int UnverifiedMax = 3;
+
     // A problem of this age is the framework's usual delay.
     private static readonly TimeSpan UsualDelay = TimeSpan.FromSeconds(3);
 
-    private Instant _problemSeenAt;
     private bool _isHarmed;
     private bool _wasLate;
+    private IReadOnlyList<string> _unverified = [];
     private Instant? _firstRecovery;
     private Instant? _recovery;
     private bool _isRecoveryFirm;
@@ -30,6 +32,9 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     private bool _isRepairNewest;
 
     public Judgement Judgement { get; private set; } = new(Verdict.Open);
+
+    /// <summary>The time of the last look that found a problem.</summary>
+    public Instant ProblemSeenAt { get; private set; }
 
     public FailureCount Failures { get; } = new();
 
@@ -63,12 +68,14 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             return null;
         }
 
+        if (all[0].HasStatedHealth)
+        {
+            return ", healthy as stated";
+        }
+
         var replicas = all.Sum(judge => judge.Steady?.Replicas ?? 0);
         var kind = all.Exists(judge => judge.HasJobs) ? " services" : "";
-        var count = replicas == 0 ? "" : $", {replicas:N0} of {replicas:N0}{kind} running";
-        var isByNumber = all.Exists(judge => judge.Steady is { IsByNumber: true });
-        var method = isByNumber ? $", {JudgementText.ByNumber}" : "";
-        return count + method;
+        return replicas == 0 ? "" : $", {replicas:N0} of {replicas:N0}{kind} running";
     }
 
     /// <summary>Another action begins; it may repair what is wrong now.</summary>
@@ -96,6 +103,11 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         var hadProblem = Problem is not null;
         Judgement = judgement;
         _wasLate |= judgement.Verdict == Verdict.Weak;
+        if (judgement.HasRecovered)
+        {
+            _unverified = [.. _unverified.Union(judgement.Unverified).Take(UnverifiedMax)];
+        }
+
         if (Problem is { } problem)
         {
             OnProblem(problem);
@@ -104,7 +116,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
         if (hadProblem && _isHarmed)
         {
-            _recovery = changedAt > _problemSeenAt ? changedAt : _problemSeenAt;
+            _recovery = changedAt > ProblemSeenAt ? changedAt : ProblemSeenAt;
         }
 
         _isHarmed = false;
@@ -119,7 +131,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     }
 
     /// <param name="isFollowed">Whether more looks will come.</param>
-    public LastLine Conclude(bool isFollowed)
+    /// <param name="planned">The next step of the failure; null for none.</param>
+    public LastLine Conclude(bool isFollowed, PlannedStep? planned)
     {
         // Even the loss of an empty agent may end a framework.
         var isFatal = Problem is { Damage: Damage.Dead } or { IsFinal: true };
@@ -128,7 +141,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         var awaitsWindow = cause.IsWindowAhead && Problem is null;
         if (cause.IsUnfired || wasHarmless || awaitsWindow)
         {
-            var miss = Unclear(new Doubt(DoubtKind.NotInjected));
+            var miss = Unclear(Doubt.NotInjected);
             return miss with { Text = cause.FindDelay() ?? miss.Text };
         }
 
@@ -148,13 +161,31 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
         if (Running is null)
         {
-            return Unclear(new Doubt(DoubtKind.NoFramework));
+            return Unclear(Doubt.NoFramework);
         }
 
         var line = DescribeSteady(isFollowed);
-        return lasting is null
-            ? line
-            : new(StoryOutcome.Open, $"{line.Text}; {lasting.Subject} goes on", new(Verdict.Open));
+        if (lasting is not null)
+        {
+            return Pending(line, $"{lasting.Subject} goes on");
+        }
+
+        return line.Judgement.HasRecovered ? DescribePass(line, planned) : line;
+    }
+
+    private static LastLine Pending(LastLine line, string reason) =>
+        new(StoryOutcome.Open, $"{line.Text}; {reason}", new(Verdict.Open));
+
+    private LastLine DescribePass(LastLine line, PlannedStep? planned)
+    {
+        if (planned is not null && Recovery.IsAwaited(planned, Recovery.HorizonMax, simulator))
+        {
+            return Pending(line, planned.Text);
+        }
+
+        var remark = planned is null ? "" : $"; {planned.Text}";
+        var text = line.Text + remark + JudgementText.NotVerified(_unverified);
+        return new(line.Outcome, text, line.Judgement with { Unverified = _unverified });
     }
 
     private static LastLine Unclear(Doubt doubt, Problem? problem = null) =>
@@ -163,7 +194,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     private void OnProblem(Problem problem)
     {
         var realNow = simulator.Observers.RealTime.Now;
-        _problemSeenAt = simulator.Now;
+        ProblemSeenAt = simulator.Now;
         if (Judgement.Doubt is null)
         {
             _blamedSince ??= (At: simulator.Now, RealTime: realNow);
@@ -227,12 +258,19 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             return Unclear(doubt, problem);
         }
 
-        var hasFailed = Judgement.Verdict == Verdict.Fail;
-        var end = hasFailed ? _problemSeenAt : simulator.Now;
-        var text = JudgementText.Still(problem, $" after {SpanText.Rough(end - start)}");
-        if (hasFailed)
+        var isDecided = Judgement.Verdict is Verdict.Fail or Verdict.Weak;
+        var end = isDecided ? ProblemSeenAt : simulator.Now;
+        var time = $" after {SpanText.Rough(end - start)}";
+        var text = JudgementText.Still(problem, time);
+        if (Judgement.Verdict == Verdict.Fail)
         {
             return new(StoryOutcome.Failed, text, Judgement);
+        }
+
+        if (Judgement.Verdict == Verdict.Weak)
+        {
+            var waits = JudgementText.StillWaits(problem, time);
+            return new(StoryOutcome.Open, $"weak: {waits}", Judgement);
         }
 
         var isUsual = problem.EndsByItself || _blamedFor < UsualDelay;
@@ -264,16 +302,15 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         }
 
         // If a problem had lasted long, the next action may have ended it, and not the framework.
-        var promptLimit = Limits.Usual.Prompt * simulator.Clock.Speed;
+        var promptLimit = Limits.Of(simulator.Options.Design).Prompt * simulator.Clock.Speed;
         LastingProblem?[] problems = [Unmended, Repair?.Unmended];
         if (problems.FirstOrDefault(problem => problem?.Length >= promptLimit) is { } left)
         {
-            var unclear = Unclear(new Doubt(DoubtKind.OtherAction, "the next action"));
+            var unclear = Unclear(Doubt.OfOtherAction("the next action"));
             return unclear with { Text = $"when the next action came, {left.Text}; {end}" };
         }
 
-        var note = showsCount ? Failures.Text : cause.FindPlannedEffect();
-        return new(StoryOutcome.Recovered, note is null ? end : $"{end}; {note}", passed);
+        return new(StoryOutcome.Recovered, showsCount ? $"{end}; {Failures.Text}" : end, passed);
     }
 
     private string After(Instant time) => string.Create(

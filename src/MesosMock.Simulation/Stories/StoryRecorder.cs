@@ -10,9 +10,6 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     /// <summary>Stories that are kept; older ones are dropped.</summary>
     public const int StoriesMax = 200;
 
-    // Entries whose effects can still be traced to an action; older ones are forgotten.
-    private const int CausesMax = 100_000;
-
     // At most so many stories get steps. Older ones only get their verdicts.
     private const int FollowedMax = 8;
 
@@ -23,13 +20,6 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     private readonly List<StoryDraft> _followed = [];
     private readonly List<StoryDraft> _undecided = [];
 
-    // The numbers of actions by the entries that they caused.
-    private readonly Dictionary<long, long> _actionsByEntry = [];
-    private readonly Queue<long> _causeOrder = new();
-    private readonly Dictionary<int, StoryDraft> _storiesByRule = [];
-
-    // The stories by the ids of launched tasks that their faults are going to fail.
-    private readonly Dictionary<string, StoryDraft> _doomed = [];
     private readonly List<ClusterTask> _launches = [];
 
     // The entries of the action that runs now; its story begins when it has succeeded.
@@ -71,12 +61,21 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
             }
 
             var allOwed = simulator.Observers.Linter?.FindOwed() ?? [];
-            var owedByStory = allOwed.ToLookup(owed => FindByEntry(owed.Entry), owed => owed.Text);
+            var owedByStory =
+                allOwed.ToLookup(owed => Causes.FindByEntry(owed.Entry), owed => owed.Text);
             return _stories.ConvertAll(story => story.View(owedByStory[story].FirstOrDefault()));
         }
     }
 
     private TimeSpan Now => simulator.Observers.RealTime.Now;
+
+    private CauseTracer Causes => field ??= new(_stories);
+
+    private FrameworkDesign Design => simulator.Options.Design;
+
+    /// <summary>The next step of any failure that is not over; null for none.</summary>
+    public PlannedStep? FindPlannedStep() =>
+        PlannedStep.Earliest(_stories.Select(story => story.Cause.FindPlannedStep()));
 
     /// <summary>Whether failures were injected after an entry, and none has hit anything.</summary>
     public bool HasOnlyMissed(long entry)
@@ -105,7 +104,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
             .ForEach(StopFollowing);
         if (_followed.TrueForAll(story => story.End.Problem is null))
         {
-            judges.Presume(learnsWork: true);
+            judges.AssumeBaselines(learnsWork: true);
+            judges.All.FirstOrDefault()?.CheckPrecondition();
         }
 
         _entriesOfRunningAction = [];
@@ -167,12 +167,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         }
 
         WatchForLapses(entry);
-        var cause = TakeDoomingStory(entry) ?? FindCause(entry);
-        if (cause is not null && StoryEntries.PassesCauseOn(entry))
-        {
-            Remember(entry.Sequence, cause);
-        }
-
+        var cause = Causes.Trace(entry);
         var isRelevant = cause is not null || MayBeRelevant(entry);
         if (!isRelevant || StepOf(entry) is not { } text)
         {
@@ -193,7 +188,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     {
         if (simulator.Faults.Launches is not null && !task.Framework.IsPhantom)
         {
-            NoteDoomed(task);
+            Causes.OnLaunch(task);
         }
 
         if (_followed.Count > 0 && !task.Framework.IsPhantom)
@@ -209,7 +204,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         if (!finding.IsIgnored)
         {
             var evidence = entry > 0 ? entry : simulator.Journal.Last;
-            FindByEntry(evidence)?.Add(finding, simulator.Now);
+            Causes.FindByEntry(evidence)?.Add(finding, simulator.Now);
         }
     }
 
@@ -241,7 +236,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         else if (_hasChanged)
         {
             // An action may take effect much later, so what it is compared with stays current.
-            judges.Presume(learnsWork: false);
+            judges.AssumeBaselines(learnsWork: false);
             _hasChanged = false;
         }
     }
@@ -255,12 +250,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         FaultRule[] rules = [.. simulator.Faults.Rules.Where(rule => rule.Number > _lastOldRule)];
         var story = new StoryStart(action, result, simulator).Begin(rules);
         Add(story);
-        foreach (var rule in rules)
-        {
-            _storiesByRule[rule.Number] = story;
-        }
-
-        Remember(result.Sequence, story);
+        Causes.Add(story);
         Follow(story);
     }
 
@@ -276,7 +266,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
 
         // An entry has one cause. Most effects of a repair are those of agents that return.
         var ofAgents = repaired.FindLast(story => story.Cause is { NeedsTask: true, Ratios: [] });
-        Remember(result.Sequence, ofAgents ?? repaired[^1]);
+        Causes.Remember(result.Sequence, ofAgents ?? repaired[^1]);
     }
 
     private void AnnounceNextAction()
@@ -309,20 +299,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         _stories.Remove(story);
         _followed.Remove(story);
         _undecided.Remove(story);
-        foreach (var (number, _) in _storiesByRule.Where(rule => rule.Value == story).ToArray())
-        {
-            _storiesByRule.Remove(number);
-        }
-    }
-
-    private void Remember(long entry, StoryDraft story)
-    {
-        _actionsByEntry[entry] = story.Head.Sequence;
-        _causeOrder.Enqueue(entry);
-        if (_causeOrder.Count > CausesMax)
-        {
-            _actionsByEntry.Remove(_causeOrder.Dequeue());
-        }
+        Causes.Forget(story);
     }
 
     private void Follow(StoryDraft story)
@@ -371,66 +348,12 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         foreach (var rule in simulator.Faults.Rules)
         {
             if (Lapses.ForbidsClosing(rule, framework, now)
-                && _storiesByRule.TryGetValue(rule.Number, out var story))
+                && Causes.FindByRule(rule.Number) is { } story)
             {
                 story.Add(Lapses.OfClosing(now - story.Head.Time));
             }
         }
     }
-
-    /// <summary>If a doomed task has failed, forgets it and returns the story behind it.</summary>
-    private StoryDraft? TakeDoomingStory(in JournalEntry entry)
-    {
-        var isFailure = entry.State is "TASK_FAILED" or "TASK_GONE" or "TASK_LOST";
-        if (!isFailure || entry.Task is not { } task)
-        {
-            return null;
-        }
-
-        return _doomed.Remove(task, out var story) ? story : null;
-    }
-
-    /// <summary>The action that the journal gives as an entry's cause; null for none.</summary>
-    private StoryDraft? FindCause(in JournalEntry entry)
-    {
-        if (entry.Kind is JournalKind.Call or JournalKind.Lint)
-        {
-            return null;
-        }
-
-        if (entry.Kind == JournalKind.Fault && !_actionsByEntry.ContainsKey(entry.Cause))
-        {
-            var ruleNumber = entry.Count;
-            return _storiesByRule.GetValueOrDefault(ruleNumber);
-        }
-
-        if (entry.Kind == JournalKind.Draw && entry.State is { } state && state != "TASK_FINISHED")
-        {
-            // A ratio has the name of the state that it draws, such as task_failed.
-            return FindByRatio(key => key.Name.Equals(state, StringComparison.OrdinalIgnoreCase))
-                ?? FindRememberedCause(entry.Cause);
-        }
-
-        if (entry is { Kind: JournalKind.Timer, Type: nameof(AgentEmulation) })
-        {
-            return FindByRatio(key => key.IsOfAgents);
-        }
-
-        return FindRememberedCause(entry.Cause);
-    }
-
-    private StoryDraft? FindRememberedCause(long entry) =>
-        _actionsByEntry.TryGetValue(entry, out var action) ? FindStory(action) : null;
-
-    private StoryDraft? FindStory(long action) =>
-        _stories.FindLast(story => story.Head.Sequence == action);
-
-    private StoryDraft? FindByRatio(Func<EmulationSetting, bool> isMeant) =>
-        _stories.FindLast(story => story.Cause.HasActiveRatio(isMeant));
-
-    /// <summary>The action that caused an entry, else the newest that was followed then.</summary>
-    private StoryDraft? FindByEntry(long entry) => FindRememberedCause(entry)
-        ?? _stories.FindLast(story => story.Head.Sequence <= entry && entry <= story.LastEntry);
 
     /// <summary>Rules out the usual life of tasks early, since that is most of the journal.
     /// </summary>
@@ -483,6 +406,11 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         {
             story.End.Failures.OnEffect(entry);
         }
+        else if (text.Kind == StoryStepKind.Told)
+        {
+            // What the framework did before it heard of this says nothing about its recovery.
+            simulator.Observers.Health?.RestartCounts();
+        }
 
         story.Add(entry.Time, text, isCaused: true);
     }
@@ -522,19 +450,6 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
             {
                 story.Add(update.Time, text, isCaused: false);
             }
-        }
-    }
-
-    private void NoteDoomed(ClusterTask task)
-    {
-        if (_storiesByRule.Values.FirstOrDefault(story => story.Cause.Dooms(task)) is { } cause)
-        {
-            if (_doomed.Count >= CausesMax)
-            {
-                _doomed.Clear();
-            }
-
-            _doomed[task.Id.Value] = cause;
         }
     }
 
@@ -580,7 +495,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         decided.ForEach(StopFollowing);
         if (!IsFollowing)
         {
-            judges.Presume(learnsWork: false);
+            judges.AssumeBaselines(learnsWork: false);
         }
     }
 
@@ -589,9 +504,9 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         var sinceLastEffect = Now - story.LastEffect;
         if (judgement.Verdict is Verdict.Pass or Verdict.Weak or Verdict.Fail)
         {
-            return sinceLastEffect >= Steadiness.CalmTime;
+            return sinceLastEffect >= Design.CalmTime;
         }
 
-        return judgement.Doubt is { IsFinal: true } && sinceLastEffect >= Limits.Usual.Prompt;
+        return judgement.Doubt is { IsFinal: true } && sinceLastEffect >= Limits.Of(Design).Prompt;
     }
 }

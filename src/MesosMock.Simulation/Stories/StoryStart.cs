@@ -20,6 +20,9 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         HealAllAction.Name, HealAllAction.ReleasedName,
     ];
 
+    // The parameters that say how long it takes until an action has done its last step.
+    private static readonly string[] Lengths = ["in", "after", "for"];
+
     /// <summary>Whether an action can disturb a framework, or help it.</summary>
     public static bool HasStory(ActionInfo info) =>
         !info.IsQuestion
@@ -55,7 +58,13 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         {
             Rules = rules,
             Ratios = ratios,
-            Partitioned = name == "agents partition" ? agents : [],
+            Outages =
+            [
+                .. from agent in agents
+                   where agent.Outage is not null && !Repairs.Contains(name)
+                   select (agent, agent.Outage),
+            ],
+            EndsAt = rules is [] ? simulator.Now + FindLength() : null,
             Scheduled = name == MaintenanceAction.Name ? agents : [],
             IsRepair = Repairs.Contains(name) || setsNoRatioAboveZero,
             NeedsTask = ratios is not [] || AgentFailures.Contains(name)
@@ -63,6 +72,15 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             HasReachedTask = rules is [] && agents.Exists(agent => agent.Tasks.Count > 0),
         };
         return new(head, cause, simulator);
+    }
+
+    private TimeSpan FindLength()
+    {
+        var given = action.Action.Info.Parameters
+            .Where(parameter => parameter.Type == ParameterType.Duration)
+            .Select(parameter => parameter.Name)
+            .Where(name => Lengths.Contains(name) && action.Arguments.Text(name) is not null);
+        return given.Aggregate(TimeSpan.Zero, (sum, name) => sum + action.Arguments.Duration(name));
     }
 
     /// <summary>The ratios that the action has set to more than 0.</summary>

@@ -36,7 +36,10 @@ internal static class StoryCopies
     private static Judgement CopyJudgement(ViewCodec codec, Judgement? source) => new(
         codec.Number(source?.Verdict),
         codec.PartOrNull(source?.Problem, CopyProblem),
-        codec.PartOrNull(source?.Doubt, CopyDoubt));
+        codec.PartOrNull(source?.Doubt, CopyDoubt))
+    {
+        Unverified = codec.List(source?.Unverified, (part, item) => part.Text(item, "clause")),
+    };
 
     private static Problem CopyProblem(ViewCodec codec, Problem? source) => new(
         codec.Number(source?.Kind),
@@ -47,6 +50,9 @@ internal static class StoryCopies
         Expected = codec.Real(source?.Expected),
         State = codec.Number(source?.State),
         IsFinal = codec.Flag(source?.IsFinal),
+        Detail = codec.Text(source?.Detail),
+        Guess = codec.Number(source?.Guess),
+        Output = codec.List(source?.Output, (part, item) => part.Text(item, "line")),
     };
 
     private static Doubt CopyDoubt(ViewCodec codec, Doubt? source) => new(

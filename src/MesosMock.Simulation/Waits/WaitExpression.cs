@@ -15,6 +15,10 @@ public sealed class WaitExpression
         _root = root;
         Words = parser.Words;
         Counters = parser.Counters;
+        Steady = parser.Steady;
+
+        // Another condition may be about the time of the failure, so that need not be over.
+        Steady?.Question = new() { HardTimeout = TimeSpan.Zero };
     }
 
     /// <summary>Whether the expression asks for findings, and so needs a linter.</summary>
@@ -31,6 +35,9 @@ public sealed class WaitExpression
 
     /// <summary>Its conditions that count entries.</summary>
     internal IReadOnlyList<EntryCondition> Counters { get; }
+
+    /// <summary>Its condition <c>steady</c>; null without one.</summary>
+    internal SteadyCondition? Steady { get; }
 
     /// <summary>Why nobody is to blame that <c>steady</c> does not hold; null for no such reason.
     /// </summary>
@@ -58,6 +65,17 @@ public sealed class WaitExpression
         error = parser.Error;
         return expression is not null;
     }
+
+    /// <summary>Creates the expression <c>steady</c>.</summary>
+    internal static WaitExpression Of(SteadyQuestion question)
+    {
+        TryParse(SteadyCondition.Word, out var expression, out _);
+        expression!.Ask(question); // the word is valid
+        return expression;
+    }
+
+    /// <summary>Says how a <c>steady</c> that stands alone is judged.</summary>
+    internal void Ask(SteadyQuestion question) => (_root as SteadyCondition)?.Question = question;
 
     /// <summary>Counts an entry of the journal.</summary>
     public void Observe(in JournalEntry entry) => _root.Observe(entry);
@@ -89,7 +107,13 @@ public sealed class WaitExpression
     public IReadOnlyList<string> DescribeUnmet() => [.. FindUnmet().Select(unmet => unmet.Text)];
 
     /// <summary>The conditions that did not hold at the last evaluation.</summary>
-    internal IReadOnlyList<Unmet> FindUnmet() => [.. _root.FindUnmet()];
+    internal IReadOnlyList<Unmet> FindUnmet()
+    {
+        var blamed = Doubt is null or { IsFinal: true } ? Steady?.Judgement.Problem : null;
+        var notes = JudgementText.NotesOf(blamed).Select(note => new Unmet(note));
+        List<Unmet> unmet = [.. _root.FindUnmet()];
+        return unmet is [] ? [] : [.. unmet, .. notes];
+    }
 
     /// <summary>The old, released name of <see cref="DescribeUnmet"/>.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]

@@ -51,6 +51,9 @@ internal sealed class WaitParser(string text, bool isOfScenario)
     /// <summary>The conditions so far that count entries.</summary>
     public List<EntryCondition> Counters { get; } = [];
 
+    /// <summary>Null unless the text has named <c>steady</c>.</summary>
+    public SteadyCondition? Steady { get; private set; }
+
     public WaitNode? Parse()
     {
         if (text.Length > LengthMax)
@@ -142,7 +145,8 @@ internal sealed class WaitParser(string text, bool isOfScenario)
 
         if (name == SteadyCondition.Word)
         {
-            return new SteadyCondition();
+            Steady ??= new SteadyCondition();
+            return Steady;
         }
 
         if (ReadArguments() is not { } arguments)

@@ -49,6 +49,8 @@ internal sealed class FrameworkOptions
 
     public bool HasWork(ParseResult line) => _supervisor.Read(line).Work is not null;
 
+    public bool HasProbe(ParseResult line) => _supervisor.Read(line).Probe is not null;
+
     public bool IsSupervised(ParseResult line) => _supervisor.Read(line).IsSupervised;
 
     public string? ZooKeeperOf(ParseResult line) => line.GetValue(_zk);

@@ -9,9 +9,6 @@ internal sealed class GradeOptions(string name)
 {
     private const int JobsMax = 256;
 
-    private static readonly TimeSpan TimeoutMin = TimeSpan.FromSeconds(4);
-    private static readonly TimeSpan TimeoutMax = TimeSpan.FromHours(1);
-
     private readonly Option<string?> _profile = TextOptions.Create(
         "--profile", "PROFILE", "The set of checks: quick, standard (the default) or full.");
 
@@ -19,7 +16,7 @@ internal sealed class GradeOptions(string name)
     private readonly Option<string[]> _skip = Patterns("--skip", "Leave these checks out.");
 
     private readonly Option<string?> _kind = TextOptions.Create(
-        "--kind", "KIND", "Kind of framework: service, batch or idle. Default: detected.");
+        "--kind", "KIND", "Kind of framework: service, queue, batch or idle. Default: detected.");
 
     private readonly Option<string?> _replicas = TextOptions.Create(
         "--replicas", "N", "How many tasks a service keeps running. Default: detected.",
@@ -142,38 +139,27 @@ internal sealed class GradeOptions(string name)
         var loaded = GradeCluster.Load(
             line.GetValue(_cluster.Config), line.GetValue(_seed), _cluster.Read(line));
         problems.AddRange(loaded.Problems);
-        warnings.AddRange([.. loaded.Warnings, .. GradeCluster.WarnOfIgnored(loaded)]);
+        var design = ReadDesign(line, loaded.Settings?.Cluster.Design ?? new(), problems);
+        var keepsRunTimes = GradeCluster.KeepsRunTimes(design, Framework.HasProbe(line));
+        warnings.AddRange(loaded.Warnings);
+        warnings.AddRange(GradeCluster.WarnOfIgnored(loaded, keepsRunTimes));
         var profile = TextOptions.Read(line, _profile, TextTypes.Choice<Profile>(), problems)
             ?? Profile.Standard;
         var port = TextOptions.Read(line, _port, OptionTypes.Port.Text, problems) ?? 0;
-        var server = Framework.Apply(line, GradeCluster.ServerOf(loaded) with { Port = port });
+        var calm = ScenarioReader.WithDesign(GradeCluster.ServerOf(loaded, keepsRunTimes), design);
+        var server = Framework.Apply(line, calm with { Port = port });
         warnings.AddRange(Framework.Warnings(line));
-        var kind = TextOptions.Read(line, _kind, TextTypes.Choice<FrameworkKind>(), problems);
-        var replicas = TextOptions.Read(line, _replicas, TextTypes.Integer(1, 1_000_000), problems);
         if (line.GetValue(_framework) is "")
         {
             problems.Add($"{_framework.Name}: is empty");
-        }
-
-        if (replicas is not null)
-        {
-            var isOtherKindGiven = kind is not null && kind != FrameworkKind.Service;
-            if (isOtherKindGiven)
-            {
-                problems.Add($"{_replicas.Name}: only a service has replicas");
-            }
-
-            kind = FrameworkKind.Service;
         }
 
         return new GradePlan(server, SelectChecks(line, profile, problems))
         {
             Profile = profile,
             IsSelection = line.GetValue(_only) is { Length: > 0 },
-            Timeout = ReadTimeout(line, problems),
-            Kind = kind,
-            Replicas = replicas,
             Framework = line.GetValue(_framework),
+            IgnoresRunTimes = !keepsRunTimes && GradeCluster.HasJobs(loaded.Settings?.Cluster),
             HasWork = Framework.HasWork(line),
             IsSupervised = Framework.IsSupervised(line),
             Jobs = TextOptions.Read(line, _jobs, TextTypes.Integer(1, JobsMax), problems) ?? 1,
@@ -213,16 +199,32 @@ internal sealed class GradeOptions(string name)
     private bool NeedsOutput(ParseResult line) =>
         name != GradeCommand.Name || line.GetValue(_output) is not null;
 
-    private TimeSpan ReadTimeout(ParseResult line, List<string> problems)
+    /// <summary>The options replace the keys of <c>[framework]</c>.</summary>
+    private FrameworkDesign ReadDesign(
+        ParseResult line, FrameworkDesign stated, List<string> problems)
     {
-        var timeout =
-            TextOptions.Read(line, _timeout, TextTypes.DurationFrom(TimeoutMin), problems);
-        if (timeout is not null && timeout > TimeoutMax)
+        var kind = TextOptions.Read(line, _kind, TextTypes.Choice<FrameworkKind>(), problems);
+        var replicas = TextOptions.Read(line, _replicas, TextTypes.Integer(1, 1_000_000), problems);
+        var isOtherKind = kind is not (null or FrameworkKind.Service);
+        if (replicas is not null && isOtherKind)
         {
-            problems.Add($"{_timeout.Name}: is longer than {DurationText.Format(TimeoutMax)}");
+            problems.Add($"{_replicas.Name}: only a service has replicas");
         }
 
-        return timeout ?? GradePlan.TimeoutDefault;
+        var limit = TextTypes.DurationFrom(FrameworkDesign.TimeoutMin);
+        var timeout = TextOptions.Read(line, _timeout, limit, problems);
+        if (timeout > FrameworkDesign.TimeoutMax)
+        {
+            var longest = DurationText.Format(FrameworkDesign.TimeoutMax);
+            problems.Add($"{_timeout.Name}: is longer than {longest}");
+        }
+
+        return stated with
+        {
+            Kind = replicas is null ? kind ?? stated.Kind : FrameworkKind.Service,
+            Replicas = isOtherKind ? null : replicas ?? stated.Replicas,
+            Timeout = timeout ?? stated.Timeout,
+        };
     }
 
     private Check[] SelectChecks(ParseResult line, Profile profile, List<string> problems)

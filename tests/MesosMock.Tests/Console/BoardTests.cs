@@ -22,7 +22,10 @@ public sealed class BoardTests
             console.Press(keys).Wait(15);
 
             Assert.Equal(line, console.Lines[^1]);
-            Assert.Matches(@"✓ recovered after \d\.\d s, 3 of 3 running", console.Screen);
+
+            // The verdict on a partition comes when the agent is back.
+            var sign = keys == "c" ? "◐" : "✓";
+            Assert.Matches(@$"{sign} recovered after \d\.\d s, 3 of 3 running", console.Screen);
         }
     }
 

@@ -199,7 +199,7 @@ public sealed class CheckTests
         "recovered 41.0 s after the failure; the limit for a pass is 30s")]
     public async Task A_verdict_says_what_happened(Bug bug, string id, string expected)
     {
-        var grade = await RunAsync(new(bug), Only(id) with { Kind = FrameworkKind.Service });
+        var grade = await RunAsync(new(bug), Only(id).As(FrameworkKind.Service));
 
         Assert.Equal(expected, grade.Checks.Single().Sentence);
     }

@@ -143,7 +143,7 @@ public sealed class DesignLimitTests
 
     private static async Task<string> WordAsync(FrameworkTraits traits, Check check)
     {
-        var plan = Quick() with { Checks = [check], Kind = FrameworkKind.Service };
+        var plan = Quick().As(FrameworkKind.Service) with { Checks = [check] };
         return (await RunAsync(traits, plan)).Checks[0].Word;
     }
 }

@@ -49,6 +49,7 @@ internal sealed partial class FlawedFramework(
     protected override void OnTick()
     {
         _warmAt ??= Now + Traits.WarmUp;
+        FollowDemand();
         FillSlots();
         CoverAgents();
         RollUpdate();
@@ -298,6 +299,11 @@ internal sealed partial class FlawedFramework(
     {
         var isRecovering = !slot.IsConfirmed && _ended.ContainsValue(slot);
         _ended[status.TaskId] = slot;
+        if (TryEndChangingWork(slot, status))
+        {
+            return;
+        }
+
         if (Traits.Design == Design.Pod && status.State != TaskState.Unreachable)
         {
             Kill(TaskDesign.SidecarOf(slot));
@@ -314,7 +320,7 @@ internal sealed partial class FlawedFramework(
             Has(Bug.RerunsJobFinishedWhileAway) && status.Reason == TaskStatusReason.Reconciliation;
         var isExpunged = Has(Bug.ExpungesUnknownTasks) && status.State == TaskState.Unknown
             && _unreconciled.Contains(status.TaskId);
-        if (isExpunged || (status.State == TaskState.Finished && Traits.Purpose != Purpose.Service
+        if (isExpunged || (status.State == TaskState.Finished && !KeepsTasksRunning
             && !isTakenAsLost))
         {
             _slots.Remove(slot);
@@ -375,7 +381,8 @@ internal sealed partial class FlawedFramework(
         {
             _ when Traits.Design == Design.Daemon => 0,
             _ when Traits.Design == Design.Gang => SlotsMax,
-            Purpose.Service => SlotsMax,
+            Purpose.Service or Purpose.Periodic => SlotsMax,
+            Purpose.Autoscaler or Purpose.Apps => 0,
             Purpose.Queue => int.MaxValue,
             _ => _hasWork ? JobsOfBatch : 0,
         };

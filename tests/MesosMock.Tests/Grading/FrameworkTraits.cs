@@ -80,25 +80,10 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// <summary>Whether it sends a KILL for a task that has failed.</summary>
     public bool KillsFailedTask { get; init; }
 
+    /// <summary>Stands for <c>--probe</c>; null for none. It returns null while it hangs.</summary>
+    public Func<SimulatedRunner, ProbeState?>? Probe { get; init; }
+
     public double WaitAtStart(FrameworkStore store) => store.Id is null ? Boot : Boot + Lease;
-}
-
-/// <summary>What the framework does with three tasks at a time.</summary>
-public enum Purpose
-{
-    Service,
-
-    /// <summary>Six jobs, and then it exits.</summary>
-    Batch,
-
-    /// <summary>Jobs without an end.</summary>
-    Queue,
-
-    /// <summary>Six jobs when it is asked to, and then it stays.</summary>
-    OnDemand,
-
-    /// <summary>Nobody ever asks it.</summary>
-    Idle,
 }
 
 /// <summary>What every HTTP client meets.</summary>
@@ -169,6 +154,10 @@ public enum Bug
     ExitsAfterItsReturn,
     CrashesAtUnknown,
     LeavesAfterReplacing,
+
+    // These hide in work that flows, or has several instances.
+    DropsFailedWork,
+    ReplacesWithOtherApp,
 
     // These need two things at once, or a crash at one moment.
     SavesLaunchAfterAccept,

@@ -32,7 +32,8 @@ public sealed class GradeReportTests
                 + @"  failed    1 +1 lost work\n  unjudged  1 +1 not applicable\n"
                 + @"\nLOST +agent-gone .*TASK_GONE_BY_OPERATOR.*"
                 + @"again: mesosmock grade --only agent-gone -- ./flawed\n\nweak +agent-dies .*"
-                + @"not judged: kill-lost \(no KILL\)$",
+                + @"not judged: kill-lost \(no KILL\)\n\n# Learned in this run.*\n"
+                + @"\[framework]\nkind = .service.\nreplicas = 3$",
             string.Join('\n', lines));
     }
 

@@ -30,7 +30,8 @@ public sealed class GraderTests
         var plan = Only("baseline", "task-failed");
 
         var grade = await RunAsync(
-            new(Purpose: purpose), plan with { Server = GradeCluster.ForJobs(plan.Server) });
+            new(Purpose: purpose),
+            plan with { Server = GradeCluster.For(FrameworkKind.Batch, plan.Server) });
 
         Assert.Equal(("", FrameworkKind.Batch), (NotPassed(grade), grade.Facts.Kind));
     }
@@ -141,9 +142,9 @@ public sealed class GraderTests
         var plan = Only(id) with
         {
             Profile = Profile.Standard,
-            Kind = FrameworkKind.Service,
-            Timeout = TimeSpan.FromSeconds(patience),
         };
+        plan = plan.Stating(
+            new() { Kind = FrameworkKind.Service, Timeout = TimeSpan.FromSeconds(patience) });
 
         var grade = await RunAsync(new(bug) { Lateness = 120 }, plan);
 
@@ -156,7 +157,7 @@ public sealed class GraderTests
     public async Task The_second_failure_at_the_end_of_a_check_may_be_late_but_not_fatal(
         Bug bug, string id, string expected)
     {
-        var grade = await RunAsync(new(bug), Only(id) with { Kind = FrameworkKind.Service });
+        var grade = await RunAsync(new(bug), Only(id).As(FrameworkKind.Service));
 
         Assert.Equal(expected, NotPassed(grade));
     }
@@ -187,7 +188,7 @@ public sealed class GraderTests
     public async Task A_level_that_is_not_reached_makes_all_unclear()
     {
         var grade = await RunAsync(
-            new(), Only("task-lost") with { Kind = FrameworkKind.Service, Replicas = 5 });
+            new(), Only("task-lost").Stating(new() { Replicas = 5 }));
 
         Assert.Equal("it was never steady: 3 tasks running, not 5", grade.Checks[0].Sentence);
     }

@@ -47,7 +47,7 @@ public sealed class OutsideStateTests
         var traits = new FrameworkTraits(bug, Purpose.Batch) { Checkpoint = ["work-0"] };
         var plan = Only("task-failed", "task-lost", "update-twice");
 
-        var grade = await GradeAsync(traits, plan with { Kind = FrameworkKind.Batch, Jobs = jobs });
+        var grade = await GradeAsync(traits, plan.As(FrameworkKind.Batch) with { Jobs = jobs });
 
         Assert.Equal(expected, NotPassed(grade));
         Assert.Equal(jobs > 1, grade.Facts.SharesCheckpoint);
@@ -56,7 +56,7 @@ public sealed class OutsideStateTests
     [Fact]
     public async Task A_job_without_a_checkpoint_still_runs_side_by_side()
     {
-        var plan = Only("task-failed") with { Kind = FrameworkKind.Batch, Jobs = 3 };
+        var plan = Only("task-failed").As(FrameworkKind.Batch) with { Jobs = 3 };
 
         var grade = await GradeAsync(new(Purpose: Purpose.Batch), plan);
 

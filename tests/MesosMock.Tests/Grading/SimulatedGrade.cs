@@ -112,3 +112,10 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
         return Task.FromResult<IScenarioRunner>(runner);
     }
 }
+
+internal static class GradePlans
+{
+    /// <summary>The same plan with <c>--kind</c>.</summary>
+    public static GradePlan As(this GradePlan plan, FrameworkKind kind) =>
+        plan.Stating(plan.Design with { Kind = kind });
+}

@@ -43,6 +43,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         _linter = _cluster.StartLinter(options.Lint);
         _subject = new(this, _journal);
         _heartbeatInterval = options.Cluster.HeartbeatInterval;
+        _cluster.Simulator.Observers.Probe = traits.Probe is null ? null : ProbeResult.Pending;
     }
 
     public TimeSpan Now { get; private set; }
@@ -236,6 +237,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
             _linter.Now += Stride;
         }
 
+        RunProbe();
         var isStopped = _cluster.Simulator.Breakpoints.IsStopped;
         _cluster.AdvanceTo(isStopped ? _cluster.Now : _cluster.Now + Stride);
         ShowIfUrgent();
@@ -278,6 +280,15 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         {
             Stop(isPause: false);
             _restartAt = Now + Supervisor.RestartDelay;
+        }
+    }
+
+    private void RunProbe()
+    {
+        var observers = _cluster.Simulator.Observers;
+        if (observers.Probe is { } last && _traits.Probe!(this) is { } state)
+        {
+            observers.Probe = new(last.Number + 1, state) { ExitCode = 22, Output = ["degraded"] };
         }
     }
 

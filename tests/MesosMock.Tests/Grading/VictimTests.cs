@@ -11,7 +11,7 @@ public sealed class VictimTests
     [InlineData(Bug.KeepsReplacedTasks, "twice: ")]
     public async Task Half_the_agents_are_taken_from_those_with_tasks(Bug bug, string expected)
     {
-        var plan = Only("half-the-agents") with { Kind = FrameworkKind.Service };
+        var plan = Only("half-the-agents").As(FrameworkKind.Service);
         var cluster = plan.Server.Cluster;
         cluster = cluster with { Agents = [cluster.Agents[0] with { Count = 12 }] };
 

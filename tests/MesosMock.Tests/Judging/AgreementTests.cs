@@ -3,8 +3,9 @@ using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Judging;
 
-/// <summary>A story, its export, a scenario and a check say the same of each failure.</summary>
-public sealed class AgreementTests
+/// <summary>A story, its export, a scenario, a check and a wait say the same of each failure.
+/// </summary>
+public sealed partial class AgreementTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
     private const string Disconnect = "frameworks disconnect all";
@@ -12,6 +13,7 @@ public sealed class AgreementTests
     private const string Loop = "tasks crash-loop task({task}) after=1s";
     private const string Refuse = "fault add call.status-noise call=subscribe";
     private const string Cut = "agents partition agent({agent})";
+    private const string Window = "agents maintenance agent({agent})";
     private const string Unknown =
         "fault add wire.unknown --for 9s kind=event-type;tasks force task({task}) RUNNING";
 
@@ -52,6 +54,13 @@ public sealed class AgreementTests
         ["a failover overtakes a partition"] =
             new(Bug.None, $"{Cut} --return-after 1h;master failover", "Unclear NotDetected"),
 
+        // The verdict comes after the failure's last step.
+        ["an agent returns"] = new(Bug.None, Cut, "Pass") { Lasts = 121 },
+        ["the old copy stays"] = new(Bug.KeepsReplacedTasks, Cut, "Fail WorkTwice") { Lasts = 121 },
+        ["a window ends"] = new(Bug.None, Window, "Pass") { Lasts = 120 },
+        ["its tasks stay lost"] = new(Bug.IgnoresLost, Window, "Fail WorkMissing") { Lasts = 120 },
+        ["a long gap"] = new(Bug.None, "master failover --gap 5m", "Pass") { Lasts = 300 },
+
         // Each doubt, and then a bug that it must not hide.
         ["no room"] = new(Bug.None, "agents gone agent({agent})", "Unclear NoRoom", Full),
         ["room again"] = new(
@@ -79,7 +88,10 @@ public sealed class AgreementTests
         ["not detected"] =
             new(Bug.None, $"{Cut} --detect 1h --return-after 2h", "Unclear NotDetected"),
         ["detected late"] = new(
-            Bug.WaitsForUnreachable, $"{Cut} --detect 40s --return-after 2h", "Fail WorkMissing"),
+            Bug.WaitsForUnreachable,
+            $"{Cut} --detect 40s --return-after 2h",
+            "Fail WorkMissing",
+            $"{Roomy}\nframework.unreachable_wait = '0s'"),
         ["starved"] = new(Bug.None, Fail, "Unclear TooSlow") { StarvedSeconds = 3600 },
         ["starved for a while"] =
             new(Bug.IgnoresFailed, Fail, "Fail WorkMissing") { StarvedSeconds = 9 },
@@ -97,51 +109,71 @@ public sealed class AgreementTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task All_four_agree(string name)
+    public async Task All_five_agree(string name)
     {
         var row = Rows[name];
-        var run = new HandRun(row.Traits, row.Options);
 
+        var (judgements, export) = await JudgeInFiveWaysAsync(row);
+
+        var verdicts = judgements.Select(row.Describe).ToList();
+        Assert.True(
+            verdicts.All(verdict => verdict == row.Expected),
+            $"{string.Join(" | ", verdicts)}\n{export}");
+        if (export != WithoutCure(export))
+        {
+            Assert.Equal("Pass", row.Describe(await PlayAsync(row, export)));
+        }
+    }
+
+    private static async Task<(Judgement[] Judgements, string Export)> JudgeInFiveWaysAsync(Row row)
+    {
+        var run = new HandRun(row.Traits, row.Options);
+        run.AwaitRunningTask();
         Array.ForEach(row.Lines, line => run.Act(line, 0));
-        var story = run.Wait(row.Expected == "Pass" ? 60 : 260);
+        var story = run.Wait(row.Lasts + (row.Expected == "Pass" && row.Design is null ? 60 : 260));
         var export = run.Export();
-        string[] verdicts =
+        Judgement[] judgements =
         [
-            row.Describe(story.Judgement!),
+            story.Judgement!,
             await PlayAsync(row, WithoutCure(export)),
             await PlayAsync(row, row.Scenario),
             await CheckAsync(row),
+            new HandRun(row.Traits, row.Options, seconds: 0).ExpectRecovery(120, row.Lines),
         ];
-
-        Assert.True(
-            verdicts.All(verdict => verdict == row.Expected),
-            $"{string.Join(" | ", verdicts)}\n{story.End}\n{export}");
-        if (export != WithoutCure(export))
-        {
-            Assert.Equal("Pass", await PlayAsync(row, export));
-        }
+        return (judgements, export);
     }
 
     /// <summary>An export ends a doubt before it expects anything, so that it can pass.</summary>
     private static string WithoutCure(string export) =>
         string.Join('\n', export.Split('\n').Where(line => !line.Contains("do = [\"heal\"")));
 
-    private static async Task<string> PlayAsync(Row row, string text)
+    private static async Task<Judgement> PlayAsync(Row row, string text)
     {
         var result = await HandRun.PlayAsync(text, row.Traits);
         var doubt = result.Steps.Select(step => step.Doubt).FirstOrDefault(one => one is not null);
-        return row.Describe(new(result.Verdict, result.Framework.Problem, doubt));
+        return new(result.Verdict, result.Framework.Problem, doubt)
+        {
+            Unverified = result.Unverified,
+        };
     }
 
-    private static async Task<string> CheckAsync(Row row)
+    private static async Task<Judgement> CheckAsync(Row row)
     {
         var check = new Check("row", Profile.Quick, "", [new(row.Step)])
         {
-            KeepsTasks = row.Failure == Disconnect,
+            KeepsTasks = row.Failure is Disconnect or Failover,
+            Lasts = TimeSpan.FromSeconds(row.Lasts),
         };
-        var plan = new GradePlan(row.Options, [check]) { Kind = FrameworkKind.Service };
+        var hasProbe = row.Traits.Probe is not null;
+        var keepsRunTimes = GradeCluster.KeepsRunTimes(row.Options.Cluster.Design, hasProbe);
+        var plan = row.Design is null
+            ? new GradePlan(row.Options, [check]).As(FrameworkKind.Service)
+            : new GradePlan(GradeCluster.Calm(row.Options, keepsRunTimes), [check])
+            {
+                IgnoresRunTimes = !keepsRunTimes && GradeCluster.HasJobs(row.Options.Cluster),
+            };
         var result = (await SimulatedGrade.RunAsync(row.Traits, plan)).Checks[0];
-        return row.Describe(new(result.Verdict, result.Problem, result.Doubt));
+        return new(result.Verdict, result.Problem, result.Doubt) { Unverified = result.Unverified };
     }
 
     /// <param name="Bug">The framework.</param>
@@ -152,8 +184,17 @@ public sealed class AgreementTests
     {
         public int StarvedSeconds { get; init; }
 
-        public FrameworkTraits Traits =>
-            new(Bug) { StarvedFor = TimeSpan.FromSeconds(StarvedSeconds) };
+        /// <summary>The seconds from the actions to the end of the failure.</summary>
+        public int Lasts { get; init; }
+
+        /// <summary>Null for a service with three named tasks.</summary>
+        public FrameworkTraits? Design { get; init; }
+
+        public FrameworkTraits Traits => (Design ?? new()) with
+        {
+            Bug = Bug,
+            StarvedFor = TimeSpan.FromSeconds(StarvedSeconds),
+        };
 
         public string[] Lines => Failure.Split(';');
 
@@ -163,7 +204,7 @@ public sealed class AgreementTests
             seed = 1
             step = [
               { wait = 'steady', within = '60s' },
-              { {{Step}} },
+              { when = 'count(task(state=RUNNING)) > 0', {{Step}} },
               { expect = 'steady', within = '35s', late = '125s' },
             ]
             [cluster]

@@ -12,8 +12,9 @@ public sealed class JudgedJobTests
     public async Task A_job_that_leaves_early_has_not_recovered(Bug bug, string end, string word)
     {
         var traits = new FrameworkTraits(bug, Purpose.Batch);
-        var plan = SimulatedGrade.Only("task-failed") with { Kind = FrameworkKind.Batch };
-        var run = new HandRun(traits, GradeCluster.ForJobs(plan.Server), seconds: 2);
+        var plan = SimulatedGrade.Only("task-failed").As(FrameworkKind.Batch);
+        var run =
+            new HandRun(traits, GradeCluster.For(FrameworkKind.Batch, plan.Server), seconds: 2);
 
         var story = run.Act("tasks force task({task}) FAILED", 60);
         var check = (await SimulatedGrade.RunAsync(traits, plan)).Checks[0];
@@ -27,7 +28,7 @@ public sealed class JudgedJobTests
     [InlineData("['work-0', 'work-1', 'work-2', 'work-3', 'work-4', 'load']",
         "Fail: it can no longer hold; not steady: load did not finish")]
     [InlineData("['load']", "Fail: it can no longer hold; not steady: load did not finish")]
-    [InlineData("6", "Pass: its tasks were compared by number")]
+    [InlineData("6", "Pass: not verified: that the same work runs (compared by number)")]
     [InlineData("7", "Fail: it can no longer hold; not steady: 6 tasks finished, not 7")]
     public async Task Work_that_a_file_names_is_compared_by_name(string finishes, string expected)
     {

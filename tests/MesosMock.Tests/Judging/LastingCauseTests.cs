@@ -35,7 +35,7 @@ public sealed class LastingCauseTests
     [Fact]
     public void A_ratio_is_counted()
     {
-        var options = GradeCluster.ForJobs(SimulatedGrade.Full().Server);
+        var options = GradeCluster.For(FrameworkKind.Batch, SimulatedGrade.Full().Server);
         var run = new HandRun(new(Purpose: Purpose.Queue), options);
         run.Act("ratio set task_failed=0.3", 0);
 

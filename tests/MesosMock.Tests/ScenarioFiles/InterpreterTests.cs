@@ -79,7 +79,8 @@ public sealed class InterpreterTests
         Assert.Equal("2 are to run", step.Because);
         Assert.Equal(
             ["it did not hold within 1m", "not steady: a did not run again: 1 task running, not 2"],
-            step.Details);
+            step.Details.Take(2));
+        Assert.StartsWith("guessed: the framework wants the same tasks", step.Details[2]);
         Assert.StartsWith("do tasks force", step.Evidence[0].Text);
         Assert.Contains(step.Evidence, one => one.Text.StartsWith("<- UPDATE a.1 TASK_FAILED"));
     }

@@ -54,7 +54,7 @@ public sealed class ReportTests
         var scenario = root.GetProperty("scenarios")[0];
         Assert.Equal(1, root.GetProperty("format").GetInt32());
         Assert.Equal(Name, scenario.GetProperty("framework").GetProperty("name").GetString());
-        Assert.Equal("broken", scenario.GetProperty("verdict").GetString());
+        Assert.Equal("fail", scenario.GetProperty("verdict").GetString());
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using MesosMock.Simulation.Waits;
 using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;
@@ -48,6 +49,44 @@ internal sealed class HandRun
     {
         Runner.Wait(seconds);
         return Stories is [.., var newest] ? newest : new(0, default, "", "");
+    }
+
+    /// <summary>Waits for <c>steady</c> until there is a verdict.</summary>
+    public Judgement Ask(SteadyQuestion question)
+    {
+        var steady = WaitExpression.Of(question);
+        while (!steady.IsMet(Cluster) && !steady.HasFailed)
+        {
+            Runner.Wait(0.25);
+            Assert.True(Runner.Now < TimeSpan.FromHours(1), "the wait has no end");
+        }
+
+        return steady.Steady!.Judgement;
+    }
+
+    /// <summary>Does what the route <c>recovery</c> does.</summary>
+    public Judgement ExpectRecovery(double seconds, params string[] lines)
+    {
+        var question =
+            new SteadyQuestion { Timeout = TimeSpan.FromSeconds(seconds), LintAfter = 0 };
+        var before = Ask(question with { PrecedesAction = true });
+        Assert.True(before.HasRecovered, before.Problem?.Text);
+        AwaitRunningTask();
+        var action = Journal.Last + 1;
+        Array.ForEach(lines, line => Act(line, 0));
+        return Ask(question with { Action = action });
+    }
+
+    /// <summary>A framework with jobs has no task between two of them.</summary>
+    public void AwaitRunningTask()
+    {
+        for (var i = 0; i < 200 && !IsRunning(); i++)
+        {
+            Runner.Wait(0.25);
+        }
+
+        bool IsRunning() => Cluster.View.Frameworks.SelectMany(one => one.Tasks).FirstOrDefault()
+            is { State: MesosMock.Protocol.V1.TaskState.Running };
     }
 
     /// <summary>Exports the story that failed, as the key does.</summary>

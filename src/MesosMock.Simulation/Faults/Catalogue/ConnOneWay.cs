@@ -26,6 +26,9 @@ internal sealed class ConnOneWay : Fault, IActiveFault
 
     public override bool MayLinger => _silent.Count > 0;
 
+    public override bool HasStepsLeft =>
+        Simulator.FrameworkTable.Known.Any(framework => !framework.IsConnected);
+
     public override void Heal()
     {
         foreach (var stream in _silent.ToArray())

@@ -36,6 +36,8 @@ internal sealed class ConnSilent : Fault, IActiveFault, ICallFault
     public override bool MayLinger => Simulator.FrameworkTable.Known.Any(
         framework => framework.StreamId is { } stream && _silent.Contains(stream));
 
+    public override bool HasStepsLeft => MayLinger;
+
     public override Blocks BlocksNow(Framework framework) =>
         framework.StreamId is { } stream && _silent.Contains(stream)
             ? Blocks.Events

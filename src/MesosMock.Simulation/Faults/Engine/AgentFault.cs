@@ -5,6 +5,8 @@ internal abstract class AgentFault : Fault, IActiveFault
 {
     private readonly List<Agent> _affected = [];
 
+    public IReadOnlyList<Agent> Affected => _affected;
+
     public override bool MayLinger => _affected.Exists(agent => agent.Outage is not null);
 
     public override void Heal()

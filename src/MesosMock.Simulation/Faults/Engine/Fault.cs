@@ -22,6 +22,9 @@ internal abstract class Fault
     /// <summary>Whether an earlier firing may still have an effect that healing ends.</summary>
     public virtual bool MayLinger => this is not IActiveFault || IsActing;
 
+    /// <summary>Whether its timers still concern a framework, and come to an end.</summary>
+    public virtual bool HasStepsLeft => true;
+
     protected Simulator Simulator => Rule.Simulator;
 
     /// <summary>Called when its rule is armed, to start continuous effects.</summary>

@@ -100,6 +100,26 @@ internal sealed class FaultRule
             : null;
     }
 
+    /// <summary>When the rule does its last planned step; null if it has none, or has no end.
+    /// </summary>
+    public Instant? FindLastStep()
+    {
+        var lastsUntilHealed = GoesOn || (Fault is IActiveFault && Fault.MayLinger);
+        if (lastsUntilHealed && HealsAt is { } end)
+        {
+            return end;
+        }
+
+        if (State == FaultState.Armed)
+        {
+            var awaitsFirstTime = Options.At is { } at && Simulator.Now < Simulator.Started + at;
+            return awaitsFirstTime ? _schedule.NextAt : null;
+        }
+
+        var steps = _timers.Select(timer => (Instant?)timer.Due).Where(due => due != HealsAt);
+        return Fault.HasStepsLeft ? steps.Max() : null;
+    }
+
     public void Arm()
     {
         if (State == FaultState.Armed || Options.Probability <= 0)

@@ -17,6 +17,9 @@ internal sealed class FaultSchedule(FaultRule rule)
     /// <summary>Whether an opportunity may be taken now.</summary>
     public bool IsOpen { get; private set; } = true;
 
+    /// <summary>The next of the rule's times; null for none.</summary>
+    public Instant? NextAt => _timer is { IsWaiting: true } timer ? timer.Due : null;
+
     public void Start()
     {
         Stop();

@@ -4,9 +4,9 @@ namespace MesosMock.Scenarios.Grading;
 
 /// <summary>Gets to know a framework: its kind, its replicas, and the rules that it always breaks.
 /// </summary>
-internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener)
+internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener listener)
 {
-    private const string Given = "as --kind says";
+    private const string Given = "as stated";
     private const string NoEnd = "its work was not over after 2 min";
     private const string RealEnd = "its tasks finished by themselves, and its work came to an end";
     private const int RoundsMax = 8;
@@ -46,6 +46,12 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             Replicas = facts.Seen.Replicas,
         };
         CheckStep[] steps = facts.NeedsWork ? [CheckFile.Work, Steady] : [Steady];
+        if (facts is { Kind: FrameworkKind.Service, Seen.HasStatedHealth: true })
+        {
+            // The stated health may hold before the first task runs.
+            steps = [.. CheckFile.OpeningOfJob(facts.NeedsWork, bed.LearningTime), Steady];
+        }
+
         return await bed.PlayAsync(assumptions, steps);
     }
 
@@ -66,7 +72,7 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
 
         var messages = _results.SelectMany(result => result.Timeline.Messages);
         var findings = CheckVerdict.FindingsOf(Result).Select(proven => proven.Finding);
-        facts = facts with
+        facts = facts.With(plan.Design) with
         {
             Seen = LastRun.Framework,
             Calls = [.. messages.Select(call => call.Text).Distinct()],
@@ -97,7 +103,8 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
 
         var subscriptions = calm.Timeline.Messages
             .Count(call => call.Text == "SUBSCRIBE" && call.At > calm.SubscribeTime.TotalSeconds);
-        return subscriptions + calm.Timeline.WithdrawnCopies.Count();
+        var copies = calm.Framework.HasStatedHealth ? [] : calm.Timeline.WithdrawnCopies;
+        return subscriptions + copies.Count();
     }
 
     /// <summary>The last occurrence of each finding in all scenarios, the oldest first.</summary>
@@ -116,7 +123,11 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             return await RunWholeJobAsync(Given) ?? Aborted(NoEnd);
         }
 
-        await bed.StartAsync(FrameworkKind.Service);
+        // Without a task rule, the key retries_jobs can only be about all tasks.
+        var hasOnlyJobs = plan is { Kind: null, Design.RetriesJobs: not null }
+            && plan.Server.Cluster.TaskRules.Count == 1;
+        var isQueue = plan.Kind == FrameworkKind.Queue || hasOnlyJobs;
+        await bed.StartAsync(isQueue ? FrameworkKind.Queue : FrameworkKind.Service);
         if (plan.Kind == FrameworkKind.Idle)
         {
             return await LearnReplicasAsync(new FrameworkFacts(FrameworkKind.Idle, Given));
@@ -146,14 +157,48 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
             return await ReconsiderAsJobAsync(Aborted());
         }
 
-        var service = await LearnReplicasAsync(new FrameworkFacts(FrameworkKind.Service, Given));
-        var isSteady = service.AbortReason is null;
-        if (isSteady && plan.Kind is null)
+        var kind = isQueue ? FrameworkKind.Queue : FrameworkKind.Service;
+        var facts = await LearnReplicasAsync(new FrameworkFacts(kind, Given));
+        return plan.Kind is null ? await FindKindAsync(facts) : facts;
+    }
+
+    /// <param name="facts">What came of the first guess.</param>
+    private async Task<FrameworkFacts> FindKindAsync(FrameworkFacts facts)
+    {
+        var seen = LastRun.Framework;
+        if (facts.AbortReason is null && !seen.HasExited)
         {
-            return await FindKindByFinishingTaskAsync();
+            var isStated = seen.HasStatedHealth || plan.Design.RetriesJobs is not null;
+            if (seen is { HasJobs: true, Replicas: 0 })
+            {
+                var ending = new FrameworkFacts(FrameworkKind.Queue, "all its tasks end");
+                return isStated ? ending : await ReconsiderAsJobAsync(ending);
+            }
+
+            return isStated
+                ? facts with { How = "no other kind is stated" }
+                : await FindKindByFinishingTaskAsync();
         }
 
-        return await ReconsiderAsJobAsync(service);
+        var asJob = await ReconsiderAsJobAsync(facts);
+        var haveTasksChanged = seen.Problem is { IsOfWorkload: true } or { EndsByItself: true }
+            or { Kind: ProblemKind.NoTask } or { Kind: ProblemKind.Unhealthy };
+        var mayBeQueue = ReferenceEquals(asJob, facts) && haveTasksChanged && !plan.IsByHand
+            && facts.Kind == FrameworkKind.Service;
+        if (!mayBeQueue)
+        {
+            return asJob;
+        }
+
+        const string How = "it kept no set of tasks; for a service that scales, state healthy";
+        var queue = await RestartAsync(new FrameworkFacts(FrameworkKind.Queue, How));
+        return queue.AbortReason is null ? queue : facts;
+    }
+
+    private async Task<FrameworkFacts> RestartAsync(FrameworkFacts facts)
+    {
+        _results.Add(await StartAsync(bed, facts with { NeedsWork = _needsWork }));
+        return LastRun.Verdict == Verdict.Pass ? await LearnReplicasAsync(facts) : Aborted();
     }
 
     /// <summary>Runs the framework as a batch job if a task has finished by itself, as real tasks
@@ -187,7 +232,8 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
                 return facts;
             }
 
-            if (!IsNeedUnmet || LastRun.Framework.HasExited)
+            if (!IsNeedUnmet
+                || LastRun.Framework is { HasExited: true } or { HasStatedHealth: true })
             {
                 break;
             }
@@ -237,10 +283,9 @@ internal sealed class Probe(GradePlan plan, TestBed bed, IGradeListener listener
         var queue = new FrameworkFacts(
             FrameworkKind.Service, "its work did not end in 2 min when tasks took 3 s")
         {
-            NeedsWork = _needsWork,
+            MayBeQueue = true,
         };
-        _results.Add(await StartAsync(bed, queue));
-        return LastRun.Verdict == Verdict.Pass ? await LearnReplicasAsync(queue) : Aborted();
+        return await RestartAsync(queue);
     }
 
     private bool MayHaveCheckpoint(FrameworkFacts? facts) =>

@@ -1,0 +1,125 @@
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>The sentences of a <see cref="CheckVerdict"/>.</summary>
+internal sealed class CheckSentences(
+    Check check, CheckFile file, FrameworkFacts facts, ScenarioResult result)
+{
+    // A shorter time to recover is reported as none.
+    private static readonly TimeSpan RecoveryTimeMin = TimeSpan.FromSeconds(0.5);
+
+    private bool IsJob => facts.Kind == FrameworkKind.Batch;
+
+    private SeenFramework Framework => result.Framework;
+
+    private StepResult Closing => result.Steps[file.OwnSteps.Count - 1];
+
+    public static string? ExitOf(SeenFramework framework) =>
+        framework.HasExited ? $"the process has exited with code {framework.ExitCode}" : null;
+
+    public static string Explain(StepResult step, CheckStep source)
+    {
+        var reason = step.Because ?? "";
+        if (source.BecauseWithCount is { } template)
+        {
+            reason = template.Replace(
+                CheckStep.CountPlaceholder, $"{step.EntryCount}", StringComparison.Ordinal);
+        }
+
+        if (step.Step.Verb == Verb.Never || step.Step.Within == TimeSpan.Zero)
+        {
+            return reason;
+        }
+
+        var time = Watch.Text(step.Duration);
+        var wasLate = step.Verdict == Verdict.Weak && step.Step.Late is not null;
+        return wasLate ? $"{reason}; it took {time}" : $"{reason}; waited for {time}";
+    }
+
+    public string ExplainUnmetNeed(StepResult step)
+    {
+        foreach (var (wait, source) in result.Steps.Zip(file.OwnSteps))
+        {
+            if (source.AwaitsReplacement && wait.Duration >= wait.Step.Within)
+            {
+                var limit = DurationText.Format(wait.Step.Within);
+                return $"it did not replace the unreachable task in {limit}; --timeout allows more";
+            }
+        }
+
+        return step.Because ?? step.Details[0];
+    }
+
+    public string Describe(Problem problem) => problem.IsFinal
+        ? problem.Text
+        : $"{problem.Text}; waited for {DurationText.Format(file.Timeout)}";
+
+    public string DescribeLaunches(Damage damage)
+    {
+        if (damage != Damage.Twice)
+        {
+            return "";
+        }
+
+        var tasks = result.Timeline.Launches.Select(lane => lane.Name).ToList();
+        return tasks.Count > 0 ? $"; new: {JudgementText.List(tasks)}" : "";
+    }
+
+    /// <summary>Tells a framework that has forgotten its work from one that got no offer.</summary>
+    public string DescribeOffers()
+    {
+        var timeline = result.Timeline;
+        return $"meanwhile {timeline.Count(Timeline.Offers)} OFFERS, "
+            + $"{timeline.Count("ACCEPT")} ACCEPT, {timeline.Count("REVIVE")} REVIVE, "
+            + $"{timeline.Count("RECONCILE")} RECONCILE";
+    }
+
+    public string DescribeRecovery()
+    {
+        if (check.Ending == Ending.Open)
+        {
+            var exit = ExitOf(Framework) is { } text ? $"; {text}" : "";
+            return check.PassSentence + exit;
+        }
+
+        if (IsJob)
+        {
+            return DescribeRecoveryTime(Closing);
+        }
+
+        // The liveness probe fails one task, and so causes one launch.
+        var launchesOfProbe = file.Liveness.Count > 0 ? 1 : 0;
+        var hasLaunchedNothing = result.Timeline.Launches.Count() <= launchesOfProbe;
+        if (hasLaunchedNothing && check.PassSentence is { } note)
+        {
+            return note;
+        }
+
+        var subscription =
+            result.Steps.FirstOrDefault(step => step.Step.AwaitedEvent == "SUBSCRIBED");
+        if (subscription is null)
+        {
+            return DescribeRecoveryTime(Closing);
+        }
+
+        var time = subscription.Duration + (subscription.Step.After ?? TimeSpan.Zero);
+        return $"subscribed again {Watch.Text(time)} after the failure began";
+    }
+
+    public string DescribeRecoveryTime(StepResult step)
+    {
+        // The step has also waited for the calm time, unless the process has exited.
+        var calm = Framework.HasExited ? TimeSpan.Zero : file.CalmTime;
+        if (IsJob)
+        {
+            var began = result.Timeline.FirstFailure?.At ?? 0;
+            var secondsOfWork = result.Timeline.Seconds - began - calm.TotalSeconds;
+            var workTime = TimeSpan.FromSeconds(Math.Max(0, secondsOfWork));
+            return $"its work was done {Watch.Text(workTime)} after the failure began";
+        }
+
+        var time = step.Duration - calm;
+        return time < RecoveryTimeMin
+            ? "recovered as soon as the failure was over"
+            : $"recovered {Watch.Text(time)} after the failure";
+    }
+}

@@ -1,0 +1,112 @@
+using System.Text.Json;
+using Microsoft.AspNetCore.Http;
+
+namespace MesosMock.Server.Control;
+
+/// <summary>How the routes <c>wait</c> and <c>recovery</c> end.</summary>
+internal sealed class WaitAnswers(EndpointServices services)
+{
+    // A journal may keep millions, and reading them holds up the cluster.
+    private const int ReportedEntriesMax = 100_000;
+
+    private static readonly TimeSpan ExitInterval = TimeSpan.FromMilliseconds(100);
+
+    public static ControlAnswer TooMany => ControlAnswer.Refuse(
+        StatusCodes.Status503ServiceUnavailable,
+        $"{PendingWaits.WaitsMax} waits are under way already");
+
+    /// <param name="sequence">The newest entry when the expression held.</param>
+    /// <param name="judgement">The judgement of its <c>steady</c>; null without one.</param>
+    public static ControlAnswer Held(long sequence, Judgement? judgement) =>
+        ControlAnswer.Create(json =>
+        {
+            json.WriteNumber("seq"u8, sequence);
+            if (judgement is { HasRecovered: true })
+            {
+                json.WriteString("verdict"u8, JournalJson.NameOf(judgement.Verdict));
+                json.WriteStrings("unverified", judgement.Unverified);
+            }
+        });
+
+    /// <returns>The framework's exit code; null if the wait is over first.</returns>
+    public async Task<int?> WaitForExitAsync(Task over)
+    {
+        if (services.Loop.Scheduler is not { } scheduler)
+        {
+            return null;
+        }
+
+        while (scheduler.ExitCode is null && !over.IsCompleted)
+        {
+            await Task.WhenAny(over, Task.Delay(ExitInterval, services.Streams.Time));
+        }
+
+        return scheduler.ExitCode;
+    }
+
+    public ValueTask<bool> RunsServicesAsync() => services.Loop.ReadAsync(
+        static cluster => cluster.Simulator.Observers.Scheduler.RunsServices());
+
+    public Task<ControlAnswer> MissAsync(
+        HttpContext context, PendingWait wait, FailedExpectation failed)
+    {
+        const string Miss = "the action has hit nothing";
+        var advice = new Unmet(
+            "no task or message was affected; agent(framework=*) selects agents with tasks");
+        var missed = failed with { Time = $"because {Miss}", Unmet = [advice] };
+        return FailAsync(context, wait, Miss, missed);
+    }
+
+    public async Task<ControlAnswer> FailAsync(
+        HttpContext context, PendingWait wait, string error, FailedExpectation failed)
+    {
+        // Without this header OkHttp repeats a request after a 408, which doubles the limit.
+        context.Response.Headers.RetryAfter = "1";
+
+        var report = await ReportAsync(context, failed);
+        return ControlAnswer.Create(
+            json =>
+            {
+                json.WriteString("error"u8, error);
+                json.WriteStrings("nearest", failed.Unmet.Select(condition => condition.Text));
+                json.WriteObjects("unmet", failed.Unmet, condition => Write(condition, json));
+                json.WriteBoolean("forgotten"u8, wait.Expression.IsForgotten);
+                json.WriteBoolean("final"u8, wait.Failed.IsCompleted);
+                json.WriteString("unclear"u8, wait.Expression.Doubt?.Text);
+                json.WriteString("verdict"u8, wait.Expression.Doubt is null ? "fail" : "unclear");
+                json.WriteString("report"u8, report);
+            },
+            StatusCodes.Status408RequestTimeout);
+    }
+
+    private static void Write(Unmet condition, Utf8JsonWriter json)
+    {
+        json.WriteString("seen"u8, condition.Seen);
+        json.WriteString("nearest"u8, condition.Nearest);
+    }
+
+    private async Task<string> ReportAsync(HttpContext context, FailedExpectation failed)
+    {
+        var view = await services.Loop.TakeViewAsync();
+        var journal = services.Journal.Read(
+            services.Journal.Last - ReportedEntriesMax, ReportedEntriesMax, JournalQuery.All);
+        return FailureText.Format(
+            failed with
+            {
+                Repeat = [$"start the mock with --seed {view.Options.Seed}"],
+                Started = view.Scheduler is { } scheduler ? [Describe(scheduler)] : [],
+                Stories = [.. view.Stories],
+                JournalFile = "GET journal of the control API",
+            },
+            ReportedCluster.Of($"{context.Request.Host}", view, journal));
+    }
+
+    private static (string Status, IReadOnlyList<string> Output) Describe(SchedulerView scheduler)
+    {
+        var written = scheduler.Output.Where(line => line.Source != OutputSource.Mock);
+        var output = scheduler.ExitCode is null
+            ? written.Select(line => line.Text)
+            : scheduler.LastLines;
+        return ($"{scheduler.Command} ({JournalJson.NameOf(scheduler.State)})", [.. output]);
+    }
+}

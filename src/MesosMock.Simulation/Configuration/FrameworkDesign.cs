@@ -1,0 +1,64 @@
+namespace MesosMock.Simulation.Configuration;
+
+/// <summary>What the user has stated about the framework under test: the table
+/// <c>[framework]</c>. Null means that a key is not stated. Only observers read it.</summary>
+internal sealed record FrameworkDesign
+{
+    public const string Table = "framework";
+    public const string HealthyKey = "healthy";
+    public const string KindKey = "kind";
+    public const string ReplicasKey = "replicas";
+    public const string GangSizeKey = "gang_size";
+    public const string ReplacesHealthyTasksKey = "replaces_healthy_tasks";
+    public const string RetriesJobsKey = "retries_jobs";
+    public const string UnreachableWaitKey = "unreachable_wait";
+    public const string CalmTimeKey = "calm_time";
+    public const string TimeoutKey = "timeout";
+
+    public static readonly TimeSpan CalmTimeDefault = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan TimeoutMin = TimeSpan.FromSeconds(4);
+    public static readonly TimeSpan TimeoutMax = TimeSpan.FromHours(1);
+
+    /// <summary>A valid expression of waits, which replaces the comparison of tasks.</summary>
+    public string? Healthy { get; init; }
+
+    public FrameworkKind? Kind { get; init; }
+
+    /// <summary>How many tasks a service keeps running.</summary>
+    public int? Replicas { get; init; }
+
+    /// <summary>Tasks restarted for each failure, including the failed task.</summary>
+    public int? GangSize { get; init; }
+
+    /// <summary>Whether the framework kills running tasks, or launches their work again, without
+    /// any failure.</summary>
+    public bool? ReplacesHealthyTasks { get; init; }
+
+    /// <summary>Whether a job that has failed or was lost runs again.</summary>
+    public bool? RetriesJobs { get; init; }
+
+    /// <summary>How long the framework waits before it replaces an unreachable task.</summary>
+    public TimeSpan? UnreachableWait { get; init; }
+
+    /// <summary>How long the framework must stay healthy before it has recovered.</summary>
+    public TimeSpan CalmTime { get; init; } = CalmTimeDefault;
+
+    /// <summary>How long a recovery may take, without the calm time.</summary>
+    public TimeSpan? Timeout { get; init; }
+}
+
+/// <summary>What a framework is for. That decides what <c>steady</c> means.</summary>
+internal enum FrameworkKind
+{
+    /// <summary>It keeps a number of tasks running.</summary>
+    Service,
+
+    /// <summary>It has work that finishes.</summary>
+    Batch,
+
+    /// <summary>It runs no task.</summary>
+    Idle,
+
+    /// <summary>It runs jobs without an end, from a queue or by a schedule.</summary>
+    Queue,
+}

@@ -1,0 +1,222 @@
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>
+/// The framework that waits for <c>steady</c> are about: the oldest one. It has a judge of its own,
+/// so asking changes no story. The baseline follows the workload while nothing is broken, and
+/// stays from a failure until the recovery.
+/// </summary>
+internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
+{
+    // Between two waits, nobody needs an answer for each turn.
+    private static readonly TimeSpan IdlePause = TimeSpan.FromMilliseconds(100);
+
+    private bool _hasBaseline;
+    private bool _isDisturbed;
+    private bool _hasHadBaseline;
+    private TimeSpan _lookedAt = TimeSpan.MinValue;
+    private TimeSpan _pause;
+
+    // If the first wait comes after an action, only the story has seen the state before it.
+    private IReadOnlyList<string> _unverifiedByStory = [];
+
+    // Set if a framework has answered an action with a TEARDOWN.
+    private (Problem Problem, TimeSpan SeenAt)? _teardown;
+
+    /// <summary>Null before the first wait, and without a framework.</summary>
+    public Judge? Judge { get; private set; }
+
+    private TimeSpan Now => simulator.Observers.RealTime.Now;
+
+    private bool AreStoriesOpen => simulator.Observers.Stories.IsFollowing;
+
+    public void BeforeAction()
+    {
+        LookBetweenWaits(pause: TimeSpan.Zero);
+        if (!_hasBaseline)
+        {
+            // The stories take the baseline of this action.
+            Judge = null;
+        }
+        else if (HasNewWorkload())
+        {
+            Judge?.AssumeBaseline(judges.IsSmallEnoughForCensus, earlierReplicas: 0);
+        }
+    }
+
+    public void AfterAction()
+    {
+        _isDisturbed = true;
+        _unverifiedByStory = [];
+        Judge?.OnAction();
+        LookBetweenWaits(pause: TimeSpan.Zero);
+    }
+
+    public void OnTurnEnded() => LookBetweenWaits(IdlePause + _pause);
+
+    /// <param name="began">The real time at which the wait began.</param>
+    public Observation Observe(TimeSpan began)
+    {
+        // The stories first catch up with what has happened in this turn.
+        simulator.Observers.Stories.EndTurn();
+        if (!_hasBaseline && !_hasHadBaseline && judges.FirstFailed is { } failed)
+        {
+            Judge = failed;
+            _hasBaseline = true;
+            _isDisturbed = true;
+        }
+
+        _hasHadBaseline |= _hasBaseline;
+        if (!_hasBaseline && AreStoriesOpen && judges.All.Any())
+        {
+            return FindUnsteady(judges.All) ?? Unsettled(judges.All.First());
+        }
+
+        if (Now >= _lookedAt + _pause || Judge is null)
+        {
+            Look();
+        }
+
+        // A TEARDOWN during this wait fails it, even if the next test's framework is steady by now.
+        if (_teardown is var (teardown, seenAt) && began <= seenAt)
+        {
+            return new(Holds: false, teardown);
+        }
+
+        return Judge is { } judge
+            ? Observe(judge)
+            : new(Holds: false, new Problem(ProblemKind.NotSubscribed, "the framework"));
+    }
+
+    private static Observation? FindUnsteady(IEnumerable<Judge> candidates)
+    {
+        var unsteady = candidates.FirstOrDefault(judge => judge.Problem is not null);
+        return unsteady?.Problem is { } problem
+            ? new(Holds: false, problem with { IsFinal = false }, unsteady.Doubt)
+            : null;
+    }
+
+    private static Observation Unsettled(Judge judge, TimeSpan? time = null)
+    {
+        var change = new Problem(ProblemKind.RecentChange, judge.Framework.Info.Name);
+        var seconds = (time ?? judge.Design.CalmTime).TotalSeconds;
+        return new(Holds: false, change with { Expected = seconds });
+    }
+
+    private Observation Observe(Judge judge)
+    {
+        if (judge.Problem is { } problem)
+        {
+            // The process may be started again, or the next test's framework may subscribe.
+            var mayBeReplaced = problem.Kind is ProblemKind.ProcessEnded or ProblemKind.Left;
+            var isFinal = problem.IsFinal && _hasBaseline && !mayBeReplaced;
+            return new(Holds: false, problem with { IsFinal = isFinal }, judge.Doubt);
+        }
+
+        var others = judges.All.Where(other => other.Framework != judge.Framework);
+        if (AreStoriesOpen && FindUnsteady(others) is { } unsteady)
+        {
+            return unsteady;
+        }
+
+        if (judges.BystanderFailure is { } failure)
+        {
+            return new(Holds: false, failure with { IsFinal = false });
+        }
+
+        var baseline = judge.Steady ?? judge.LearnBaseline();
+        if (baseline.MayGrow && judge.UnchangedFor < Steadiness.LearningTime)
+        {
+            return Unsettled(judge, Steadiness.LearningTime);
+        }
+
+        if (!_hasBaseline && _isDisturbed && simulator.Observers.Stories.Drafts is [.., var story])
+        {
+            _unverifiedByStory = story.End.Judgement.Unverified;
+        }
+
+        _hasBaseline = true;
+        baseline.MayGrow = false;
+        var seen = judge.Observation;
+        return seen with { Unverified = [.. seen.Unverified.Union(_unverifiedByStory)] };
+    }
+
+    private void LookBetweenWaits(TimeSpan pause)
+    {
+        if (_hasBaseline && Now >= _lookedAt + pause)
+        {
+            Look();
+        }
+    }
+
+    private void Look()
+    {
+        _lookedAt = Now;
+        _pause = judges.Pause;
+        ChooseFramework();
+        if (Judge is not { } judge)
+        {
+            return;
+        }
+
+        var hadLeft = judge.Problem is { Kind: ProblemKind.Left };
+        judge.TakesCensus = judges.IsSmallEnoughForCensus;
+        judge.Look(simulator.Observers.Scheduler.FactsFor(judge));
+        if (!_hasBaseline)
+        {
+            return;
+        }
+
+        if (judge.Problem is { Kind: ProblemKind.Left } left && AreStoriesOpen && !hadLeft)
+        {
+            _teardown = (left with { IsFinal = true }, Now);
+        }
+
+        if (judge.Problem is null || AreStoriesOpen)
+        {
+            _isDisturbed = AreStoriesOpen;
+        }
+        else if (judge.Problem.Damage == Damage.Dead || judge.HasMetFailure)
+        {
+            // The test may restart its framework, and the configuration may have faults.
+            _isDisturbed = true;
+        }
+        else if (HasNewWorkload() && judge.UnchangedFor >= Steadiness.LearningTime)
+        {
+            judge.LearnBaseline();
+        }
+    }
+
+    private bool HasNewWorkload() => !_isDisturbed && Judge?.Problem is { Guess: Guess.SameTasks };
+
+    /// <summary>A mock may serve one test after the other, each with a framework of its own.
+    /// </summary>
+    private void ChooseFramework()
+    {
+        var candidates = simulator.FrameworkTable.Known.Where(known => known.CanAnswer);
+        if (Judge?.Framework is { } current)
+        {
+            var isReplaceable = _hasBaseline ? IsTornDown(current) : !current.CanAnswer;
+            if (!isReplaceable)
+            {
+                return;
+            }
+
+            if (_hasBaseline)
+            {
+                candidates = candidates.Where(next => next.RegisteredAt >= current.UnregisteredAt);
+            }
+        }
+
+        if (candidates.FirstOrDefault() is { } framework)
+        {
+            Judge = new Judge(framework, new Expectation(), simulator);
+            Judge.BackdateLastChange();
+            _hasBaseline = false;
+        }
+    }
+
+    /// <summary>A framework that an action has removed may yet come back under a new id.</summary>
+    private bool IsTornDown(Framework framework) =>
+        framework.HasLeft
+        || (framework is { UnregisteredAt: not null, HasTimedOut: false } && !AreStoriesOpen);
+}

@@ -1,0 +1,65 @@
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>A batch job is steady when it is over, and has done what it does without faults.
+/// </summary>
+/// <param name="presence">The framework.</param>
+/// <param name="usual">What it does without faults; null while that is learned.</param>
+internal sealed class BatchJob(Presence presence, JobOutcome? usual)
+{
+    private Framework Framework => presence.Framework;
+
+    private string Name => Framework.Info.Name;
+
+    /// <returns>Null if its work is done.</returns>
+    public Problem? Examine(Problem? absence, HostFacts host)
+    {
+        var job = new JobOutcome(host.Finished, host.ExitCode)
+        {
+            RepeatsAllowed = host.RepeatsAllowed,
+        };
+        var difference = usual is null ? null : job.CompareWith(usual, Name);
+        if (absence is { Kind: ProblemKind.ProcessEnded })
+        {
+            var hasOtherExitCode = usual is not null && usual.ExitCode != job.ExitCode;
+            if (hasOtherExitCode)
+            {
+                return absence;
+            }
+
+            return difference is null ? null : difference with { IsFinal = true };
+        }
+
+        // A job that has left can do no more work, but its process may yet report that.
+        var mayYetReport = host.HasProcess && presence.AbsentFor <= Steadiness.JobEndTime;
+        var isOver = absence is { Kind: ProblemKind.Left } && !mayYetReport;
+        if (isOver && difference is not null)
+        {
+            return difference with { IsFinal = true };
+        }
+
+        // A job may leave before its process exits.
+        var isAbsentWithoutTeardown = absence is not null && !Framework.HasLeft;
+        if (isAbsentWithoutTeardown)
+        {
+            return absence;
+        }
+
+        if (difference is not null)
+        {
+            return difference;
+        }
+
+        var shouldExit = usual?.ExitCode is not null;
+        if (shouldExit)
+        {
+            return new(ProblemKind.NoExit, Name);
+        }
+
+        if (Framework.TaskCounts.Living > 0 || job.Finished.Count == 0)
+        {
+            return new(ProblemKind.JobNotOver, Name);
+        }
+
+        return null;
+    }
+}

@@ -1,0 +1,98 @@
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>Finds why one framework is not to blame for a problem: the mock is in its way, or the
+/// framework has the right to wait.</summary>
+internal sealed class Excuses(Presence presence, Simulator simulator)
+{
+    // docs/scheduler-http-api.md, Network partitions: five heartbeats may be missed.
+    public const int HeartbeatsMissed = 5;
+
+    private long _launchesWhenSteady;
+
+    // When the framework could last have started its timer for unreachable tasks.
+    private TimeSpan _waitsSince;
+    private int _unreachable;
+    private string? _stream;
+
+    /// <summary>When the framework was last steady.</summary>
+    public Instant SteadyAt { get; private set; }
+
+    /// <summary>Why it was not healthy before the failure; null if it was.</summary>
+    public Problem? ProblemBefore { get; set; }
+
+    private Framework Framework => presence.Framework;
+
+    private string Name => Framework.Info.Name;
+
+    private TimeSpan Now => simulator.Observers.RealTime.Now;
+
+    public void OnSteady()
+    {
+        SteadyAt = simulator.Now;
+        _launchesWhenSteady = Framework.Launches;
+    }
+
+    /// <summary>Follows the unreachable tasks; call it at each look.</summary>
+    public void Update()
+    {
+        var unreachable = Framework.UnreachableTasks.Count;
+        if (unreachable > _unreachable || presence.Stream != _stream)
+        {
+            _waitsSince = Now;
+        }
+
+        _unreachable = unreachable;
+        _stream = presence.Stream;
+    }
+
+    /// <inheritdoc cref="Obstacles.Find"/>
+    public Doubt? Find(
+        Problem problem, HostFacts host, TaskSurvey tasks, Func<List<ClusterTask>> findUnplaced)
+    {
+        if (Framework.HasLeft || problem.Kind is ProblemKind.Removed or ProblemKind.NewId)
+        {
+            return null;
+        }
+
+        if (host.IsStopped)
+        {
+            return new(DoubtKind.FaultActive, "a restart or pause of its process");
+        }
+
+        if (presence.IsTakenOver)
+        {
+            return new(DoubtKind.TakenOver, Name);
+        }
+
+        if (problem.IsOfStatedHealth && ProblemBefore is { } before)
+        {
+            return new(DoubtKind.UnhealthyBefore, before.Detail);
+        }
+
+        var noticeTime = HeartbeatsMissed * simulator.Options.HeartbeatInterval;
+        if (problem.Kind == ProblemKind.StreamSilent && presence.AbsentFor < noticeTime)
+        {
+            return new(DoubtKind.SilenceUnnoticed, SpanText.Rough(noticeTime));
+        }
+
+        var obstacles = new Obstacles(Framework, simulator)
+        {
+            Since = SteadyAt,
+            HasLaunched = Framework.Launches != _launchesWhenSteady,
+        };
+        return obstacles.Find(problem, tasks, findUnplaced);
+    }
+
+    /// <returns>Null unless the framework may still wait for unreachable tasks.</returns>
+    public Doubt? FindWait(Problem problem, FrameworkDesign design, IEnumerable<ClusterTask> tasks)
+    {
+        if (design.UnreachableWait is not { } wait || problem.Damage != Damage.Lost)
+        {
+            return null;
+        }
+
+        var isWaiting = Now - _waitsSince < wait
+            && tasks.Any(task => task.Agent.Status == AgentStatus.Unreachable);
+        return isWaiting ? new(DoubtKind.MayWait, $"for {SpanText.Rough(wait)}") : null;
+    }
+}

@@ -1,0 +1,223 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>Says whether a framework runs the work that it should. What the user has stated comes
+/// first; for the rest, the framework is compared with its baseline.</summary>
+/// <param name="baseline">Its services when it was steady.</param>
+/// <param name="design">What is stated.</param>
+/// <param name="health">The condition and the probe; null without either.</param>
+/// <param name="isService">Tells services from jobs.</param>
+/// <param name="since">The time of the baseline.</param>
+internal sealed class ExpectedWork(
+    WorkComparison baseline,
+    FrameworkDesign design,
+    StatedHealth? health,
+    Func<ClusterTask, bool> isService,
+    Instant since)
+{
+    private readonly JobWatch _jobs = new();
+    private Instant _steadyAt = since;
+    private long? _examinedFingerprint;
+    private Problem? _historyProblem;
+    private ClusterTask? _returned;
+
+    public WorkComparison Baseline => baseline;
+
+    /// <summary>Whether pieces of work are compared, and not only numbers.</summary>
+    public bool TakesCensus { get; set; } = true;
+
+    public IEnumerable<ClusterTask> Lost => baseline.Lost.Union(_jobs.NotRetried);
+
+    /// <summary>Compares the running services with a number.</summary>
+    /// <returns>Null if so many run.</returns>
+    public static Problem? CompareCount(TaskSurvey tasks, int replicas, string framework)
+    {
+        if (tasks.Running == replicas)
+        {
+            return null;
+        }
+
+        var kind = tasks.Running < replicas ? ProblemKind.WorkMissing : ProblemKind.TooManyTasks;
+        return new(kind, framework) { Found = tasks.Running, Expected = replicas };
+    }
+
+    public void OnAction() => _jobs.OnAction();
+
+    /// <summary>A new test begins, which does not inherit a job that ran twice.</summary>
+    public void ForgetCopies() => _historyProblem = null;
+
+    public void OnSteady(Instant now)
+    {
+        _steadyAt = now;
+        baseline.OnSteady();
+        _jobs.OnSteady();
+    }
+
+    /// <returns>Null if the framework runs what it should.</returns>
+    public Problem? Examine(Framework framework, TaskSurvey tasks, bool ignoresJobs)
+    {
+        var ofServices = health is null
+            ? CompareWithBaseline(tasks)
+            : ExamineStated(health, tasks, framework.Info.Name);
+        var isFinal = _historyProblem is { IsFinal: true };
+
+        // A stated retry is checked in a cluster of any size.
+        var readsHistory = TakesCensus || design.RetriesJobs is true;
+        if (readsHistory && !isFinal && tasks.Fingerprint != _examinedFingerprint)
+        {
+            _examinedFingerprint = tasks.Fingerprint;
+            var ofJobs = ignoresJobs ? null : FindLostJobs(framework, tasks);
+            _historyProblem = FindCopies(framework, tasks) ?? ofJobs;
+        }
+
+        if (_historyProblem is { IsFinal: true })
+        {
+            return _historyProblem;
+        }
+
+        var ofHistory = readsHistory ? _historyProblem : null;
+        var eviction = tasks.Evicted is { } task ? WorkComparison.Changing(task) : null;
+        var problem = ofServices ?? ofHistory ?? eviction;
+        if (problem is { Kind: ProblemKind.WorkMissing } && MayWaitForUnreachable(problem))
+        {
+            return problem with { Guess = Guess.ReplacesUnreachable };
+        }
+
+        return problem;
+    }
+
+    /// <summary>What a look without a problem could not verify.</summary>
+    /// <param name="hasOnlyJobs">Whether the framework has jobs, and no service.</param>
+    /// <param name="hasLaunched">Whether it has launched a task since the failure.</param>
+    public IEnumerable<string> FindUnverified(bool hasOnlyJobs, bool hasLaunched)
+    {
+        if (health is null && baseline is { IsByNumber: true, Replicas: > 0 })
+        {
+            yield return JudgementText.SameWork;
+        }
+
+        var isCounted = design is { Healthy: not null } or { Replicas: not null };
+        if (_returned is not null && !isCounted)
+        {
+            yield return $"that {_returned.Id.Value}, which came back, is no second copy";
+        }
+
+        var followsJobs = design.RetriesJobs is true;
+        var areJobsVerified = health is not null || (followsJobs && hasLaunched);
+        if (_jobs.Unverified.Count > 0 && (health is null || followsJobs))
+        {
+            yield return $"that {JudgementText.List([.. _jobs.Unverified], countMax: 3)} ran again";
+        }
+        else if (hasOnlyJobs && !areJobsVerified)
+        {
+            yield return JudgementText.AllJobs;
+        }
+    }
+
+    private Problem? CompareWithBaseline(TaskSurvey tasks)
+    {
+        var problem = baseline.Compare(tasks, TakesCensus);
+        if (problem is not { IsOfWorkload: true })
+        {
+            return problem;
+        }
+
+        var isStated = design.Replicas is not null && problem.Found != problem.Expected;
+        return isStated ? problem : problem with { Guess = Guess.SameTasks };
+    }
+
+    private Problem? ExamineStated(StatedHealth stated, TaskSurvey tasks, string name)
+    {
+        var hasSurplus = tasks.Running > baseline.Replicas;
+        _returned = hasSurplus ? tasks.Services.Find(task => task.OverAt is not null) : null;
+        if (stated.FindProblem(name) is { } problem)
+        {
+            return problem with { Found = tasks.Running, Expected = baseline.Replicas };
+        }
+
+        return design.Replicas is { } replicas ? CompareCount(tasks, replicas, name) : null;
+    }
+
+    /// <summary>Looks among the tasks that are not compared with the baseline.</summary>
+    private Problem? FindCopies(Framework framework, TaskSurvey tasks)
+    {
+        var live = health is null ? tasks.Jobs : [.. tasks.Jobs, .. tasks.Services];
+        var hasResubscribed = framework.ReregisteredAt >= _steadyAt;
+        var hasReason = hasResubscribed || live.Exists(task => task.OverAt is not null);
+        if (live.Count < 2 || !hasReason)
+        {
+            return null;
+        }
+
+        var history = new WorkHistory(framework, remembered: live);
+        if (history.FindCopies(live.ToHashSet().Contains) is not [var older, var newer])
+        {
+            return null;
+        }
+
+        string[] ids = [older.Id.Value, newer.Id.Value];
+        var twice = new Problem(ProblemKind.WorkTwice, framework.Info.Name) { Tasks = ids };
+        if (older.OverAt is not null)
+        {
+            return twice;
+        }
+
+        if (design.ReplacesHealthyTasks is true || older.IsKillAsked)
+        {
+            return null;
+        }
+
+        if (design.ReplacesHealthyTasks is null)
+        {
+            twice = twice with { Guess = Guess.KeepsHealthyTasks };
+        }
+
+        // The copy of a job ends by itself, and its work is done twice all the same.
+        return isService(older) && design.ReplacesHealthyTasks is null
+            ? twice
+            : twice with { Kind = ProblemKind.HealthyTaskCopied, IsFinal = true };
+    }
+
+    private Problem? FindLostJobs(Framework framework, TaskSurvey tasks)
+    {
+        if (design.RetriesJobs is false)
+        {
+            return null;
+        }
+
+        var lost = baseline.Lost.Where(task => !isService(task)).ToList();
+        _jobs.Update(framework, lost);
+        var missing = new Problem(ProblemKind.WorkMissing, framework.Info.Name);
+        if (design.RetriesJobs is true && _jobs.NotRetried is not [])
+        {
+            return missing with { Tasks = [.. _jobs.NotRetried.Select(job => job.Info.Name)] };
+        }
+
+        var isGuessed = design.RetriesJobs is null && health is null;
+        if (isGuessed && lost is not [] && baseline.FindMissingJobs() is [_, ..] names)
+        {
+            return missing with { Tasks = names, Guess = Guess.RetriesJobs };
+        }
+
+        // A retry that is still starting may fail again.
+        var lostNames = lost.Select(task => task.Info.Name).Except(_jobs.Unverified).ToHashSet();
+        var retry = tasks.Jobs.Find(
+            job => Steadiness.IsBusy(job) && lostNames.Contains(job.Info.Name));
+        var hasRunBefore = retry is not null && framework.CompletedTasks.Any(
+            job => job.Info.Name == retry.Info.Name && job.State == TaskState.Finished);
+        return retry is null || hasRunBefore ? null : WorkComparison.Changing(retry);
+    }
+
+    /// <summary>Whether all missing work may still run on agents that are unreachable.</summary>
+    private bool MayWaitForUnreachable(Problem missing)
+    {
+        if (design.UnreachableWait is not null)
+        {
+            return false;
+        }
+
+        var lost = Lost.ToLookup(task => task.State == TaskState.Unreachable);
+        return !lost[false].Any() && lost[true].Count() >= missing.Lack;
+    }
+}

@@ -1,0 +1,58 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>Follows the jobs that a framework has lost since its baseline, until they run again.
+/// </summary>
+internal sealed class JobWatch
+{
+    // The master forgets old tasks, and a busy queue soon has enough new ones.
+    private readonly List<ClusterTask> _notRetried = [];
+    private HashSet<ClusterTask> _seen = [];
+    private bool _wasSteady;
+
+    /// <summary>The names of lost jobs that may or may not have run again.</summary>
+    public SortedSet<string> Unverified { get; } = new(StringComparer.Ordinal);
+
+    public IReadOnlyList<ClusterTask> NotRetried => _notRetried;
+
+    /// <summary>The framework is steady, so it may have meant to drop the jobs so far.</summary>
+    public void OnSteady()
+    {
+        Unverified.UnionWith(_notRetried.Select(job => job.Info.Name));
+        _notRetried.Clear();
+        _wasSteady = true;
+    }
+
+    public void OnAction()
+    {
+        if (_wasSteady)
+        {
+            Unverified.Clear();
+        }
+
+        _wasSteady = false;
+    }
+
+    /// <param name="framework">The framework.</param>
+    /// <param name="lost">The jobs that it has lost since it was last steady.</param>
+    public void Update(Framework framework, List<ClusterTask> lost)
+    {
+        _notRetried.AddRange(lost.Except(_seen));
+        _seen = [.. lost];
+        _notRetried.RemoveAll(HasSurvived);
+        if (_notRetried is [])
+        {
+            return;
+        }
+
+        var history = new WorkHistory(framework, _notRetried);
+        var byOutcome = _notRetried.ToLookup(history.IsLaunchedAgain);
+        Unverified.UnionWith(byOutcome[null].Select(job => job.Info.Name));
+        _notRetried.Clear();
+        _notRetried.AddRange(byOutcome[false].Take(Steadiness.CensusTasksMax));
+    }
+
+    private static bool HasSurvived(ClusterTask job) =>
+        job.State == TaskState.Finished || Steadiness.IsLive(job) || job.HasFinishedAnyway;
+}

@@ -1,0 +1,164 @@
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>
+/// One question: has the framework recovered? Stories, waits, scenarios and checks each hold one,
+/// show it what their <see cref="Judge"/> has observed, and take its verdict.
+/// </summary>
+/// <param name="limits">The framework's time. It begins anew after each step of the failure.
+/// </param>
+/// <param name="simulator">The cluster.</param>
+internal sealed class Recovery(Limits limits, Simulator simulator)
+{
+    /// <summary>No verdict waits longer for a failure to end.</summary>
+    public static readonly TimeSpan HorizonMax = TimeSpan.FromMinutes(10);
+
+    // A search reads every story, and a wait asks after every turn.
+    private static readonly TimeSpan SearchInterval = TimeSpan.FromMilliseconds(200);
+
+    private readonly TimeSpan _start = simulator.Observers.RealTime.Now;
+    private Deadline _deadline = StartDeadline(limits, simulator);
+    private PlannedStep? _planned;
+    private TimeSpan _nextSearchAt;
+    private TimeSpan? _plannedSeenAt;
+    private bool _wasLate;
+
+    /// <summary>How long the verdict may wait for the planned steps of a failure.</summary>
+    public TimeSpan Horizon { get; init; } = HorizonMax;
+
+    /// <summary>Whether a pass waits for those steps. If not, they only prolong a doubt.</summary>
+    public bool AwaitsEnd { get; init; }
+
+    /// <summary>Whether it may be the framework's policy to wait for an unreachable task.</summary>
+    public bool AllowsWaiting { get; init; }
+
+    /// <summary>Whether the failure has hit nothing, which makes a pass unclear.</summary>
+    public Func<bool> HasHitNothing { get; init; } = () => false;
+
+    /// <summary>Whether the last judgement is final.</summary>
+    public bool IsOver { get; private set; }
+
+    public TimeSpan Elapsed => Now - _start;
+
+    private TimeSpan Now => simulator.Observers.RealTime.Now;
+
+    /// <summary>Whether a verdict waits for a step of a failure.</summary>
+    public static bool IsAwaited(PlannedStep? step, TimeSpan horizon, Simulator simulator)
+    {
+        if (step?.At is not { } at || simulator.Clock.IsPaused)
+        {
+            return false;
+        }
+
+        return (at - simulator.Now).TotalSeconds / simulator.Clock.Speed <= horizon.TotalSeconds;
+    }
+
+    public Judgement Decide(Observation seen)
+    {
+        var awaited = FindAwaitedStep();
+        var judgement = seen.Holds ? DecideMet(seen, awaited) : DecideUnmet(seen, awaited);
+        var isDoubtPending = judgement.Verdict == Verdict.Unclear && !seen.Holds
+            && !_deadline.IsOverdue;
+        IsOver = judgement.Verdict != Verdict.Open && !isDoubtPending;
+        return judgement;
+    }
+
+    /// <summary>Why the framework is not to blame if a timeout that counts all time ends the
+    /// question now; null if it is.</summary>
+    public Doubt? FindExcuseAtTimeout(Judgement last)
+    {
+        var excused = _deadline.Excused;
+        var wasNearlySteady = excused > TimeSpan.Zero && last.Problem is { EndsByItself: true };
+        var isUsedUp = excused > Elapsed / 2 || wasNearlySteady;
+        return last.Verdict == Verdict.Open && isUsedUp
+            ? new Doubt(DoubtKind.TimeUsedUp, SpanText.Rough(excused))
+            : last.Doubt;
+    }
+
+    private static Deadline StartDeadline(Limits limits, Simulator simulator) =>
+        new(limits, simulator.Options.Design.CalmTime, simulator.Observers.RealTime);
+
+    private PlannedStep? FindAwaitedStep()
+    {
+        if (Now >= _nextSearchAt)
+        {
+            _planned = simulator.Observers.Stories.FindPlannedStep();
+            _nextSearchAt = Now + SearchInterval;
+        }
+
+        if (!IsAwaited(_planned, Horizon - Elapsed, simulator))
+        {
+            return null;
+        }
+
+        _plannedSeenAt = Now;
+        return _planned;
+    }
+
+    private Judgement DecideMet(Observation seen, PlannedStep? awaited)
+    {
+        _wasLate |= _deadline.DecideMet().Verdict == Verdict.Weak;
+        var hasJustEnded = Now - _plannedSeenAt < simulator.Options.Design.CalmTime;
+        if (AwaitsEnd && hasJustEnded)
+        {
+            _deadline = StartDeadline(limits, simulator);
+            var detail = awaited?.Text ?? "the calm time after its last step has not passed";
+            return new(Verdict.Open, new(ProblemKind.FailureNotOver, "") { Detail = detail });
+        }
+
+        if (!_wasLate && HasHitNothing())
+        {
+            return new(Verdict.Unclear, Doubt: Doubt.NotInjected);
+        }
+
+        var passed = new Judgement(_wasLate ? Verdict.Weak : Verdict.Pass);
+        return AwaitsEnd && _planned is { At: not null } tooLate
+            ? passed with { Unverified = [.. seen.Unverified, tooLate.Unverified] }
+            : passed with { Unverified = seen.Unverified };
+    }
+
+    private Judgement DecideUnmet(Observation seen, PlannedStep? awaited)
+    {
+        var mayWait = AllowsWaiting && seen.Problem is { Guess: Guess.ReplacesUnreachable };
+        var awaitsReturn = mayWait && awaited is { IsReturn: true } && seen.Doubt is null;
+        var doubt = awaitsReturn ? new Doubt(DoubtKind.MayWait, "until they return") : seen.Doubt;
+        if (doubt is not null && (doubt.EndsByItself || awaited is not null))
+        {
+            _deadline.OnPlannedDelay();
+        }
+
+        var judgement = _deadline.DecideUnmet(seen.Problem, doubt);
+        if (awaitsReturn)
+        {
+            // Most frameworks are about to replace the tasks, so nothing is unclear yet.
+            return new(Verdict.Open, seen.Problem);
+        }
+
+        var isStillWaiting = mayWait && judgement.Verdict == Verdict.Fail;
+        return isStillWaiting ? judgement with { Verdict = Verdict.Weak } : judgement;
+    }
+}
+
+/// <summary>What one look at the cluster has found.</summary>
+/// <param name="Holds">Whether the framework is steady, or another expectation is met.</param>
+/// <param name="Problem">Why the framework is not steady; null if that is not the question.</param>
+/// <param name="Doubt">Why it is not to blame for that; null if it is.</param>
+internal sealed record Observation(bool Holds, Problem? Problem = null, Doubt? Doubt = null)
+{
+    /// <inheritdoc cref="Judgement.Unverified"/>
+    public IReadOnlyList<string> Unverified { get; init; } = [];
+}
+
+/// <summary>The next step of a failure that is not over.</summary>
+/// <param name="Text">Such as <c>S0 has yet to return</c>.</param>
+/// <param name="At">When it comes; null if it needs another action.</param>
+internal sealed record PlannedStep(string Text, Instant? At)
+{
+    /// <summary>Whether an agent comes back.</summary>
+    public bool IsReturn { get; init; }
+
+    public string Unverified => $"that it survives the end of the failure ({Text})";
+
+    /// <returns>Null without a step.</returns>
+    public static PlannedStep? Earliest(IEnumerable<PlannedStep?> steps) =>
+        steps.OfType<PlannedStep>().MinBy(step => step.At?.Ticks ?? long.MaxValue);
+}

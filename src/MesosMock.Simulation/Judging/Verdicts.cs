@@ -1,0 +1,51 @@
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>How verdicts combine with each other, with the linter, and with outside causes.
+/// </summary>
+internal static class Verdicts
+{
+    // A failure outranks even a verdict that has ended the test.
+    private static readonly Verdict[] BestFirst =
+    [
+        Verdict.Skipped, Verdict.Pass, Verdict.Weak, Verdict.Open, Verdict.Unclear,
+        Verdict.NotApplicable, Verdict.Fail,
+    ];
+
+    /// <summary>A worse verdict has a higher rank.</summary>
+    public static int RankOf(Verdict verdict) => Array.IndexOf(BestFirst, verdict);
+
+    public static Verdict Worst(params IEnumerable<Verdict> verdicts) => verdicts.MaxBy(RankOf);
+
+    /// <summary>The judgement on the framework that does worst; a pass without any.</summary>
+    public static Judgement Worst(IReadOnlyList<Judgement> judgements)
+    {
+        var worst = judgements.MaxBy(RankOf) ?? new(Verdict.Pass);
+        var unverified = judgements.SelectMany(judgement => judgement.Unverified);
+        return worst with { Unverified = [.. unverified.Distinct()] };
+    }
+
+    /// <summary>The verdict that a warning or an error of the linter gives.</summary>
+    public static Verdict Of(Severity severity) =>
+        severity == Severity.Error ? Verdict.Fail : Verdict.Weak;
+
+    /// <summary>Adds a mistake in the protocol, which neither a recovery nor a doubt hides.
+    /// </summary>
+    public static Judgement WithMistake(Judgement judgement, Severity severity)
+    {
+        var verdict = judgement.Verdict == Verdict.Fail ? Verdict.Fail : Of(severity);
+        return new(verdict, judgement.Doubt is null ? judgement.Problem : null);
+    }
+
+    /// <summary>Whether a cause outside the test, such as a stall of the mock or an action of the
+    /// user, makes a verdict unclear. Such a doubt hides no crash and no lint error.</summary>
+    public static bool IsExcusable(Verdict verdict, bool hasCrashed, bool hasLintError) =>
+        verdict is not (Verdict.Pass or Verdict.Skipped) && !hasCrashed && !hasLintError;
+
+    private static (int Verdict, bool IsHarmed) RankOf(Judgement judgement)
+    {
+        // Another framework's doubt must not hide a problem that is about to become a failure.
+        var isFailing = judgement is { Verdict: Verdict.Open, Problem.EndsByItself: false };
+        var rank = isFailing ? RankOf(Verdict.Unclear) + 1 : RankOf(judgement.Verdict);
+        return (rank, judgement.Problem is { Kind: not ProblemKind.RecentChange });
+    }
+}

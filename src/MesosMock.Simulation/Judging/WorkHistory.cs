@@ -1,0 +1,108 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>
+/// Finds the tasks that do the same work where no baseline names it: among jobs, and in a workload
+/// that changes. A name, an id or a command stands for one piece of work only if some task has
+/// another one, and no two tasks with it have run side by side without a failure.
+/// </summary>
+internal sealed class WorkHistory
+{
+    private readonly List<ClusterTask> _tasks;
+    private readonly ILookup<string, ClusterTask> _byName;
+    private readonly ILookup<string, ClusterTask> _byStem;
+    private readonly ILookup<string, ClusterTask> _byCommand;
+    private readonly Dictionary<IEnumerable<ClusterTask>, bool> _isOnePiece = [];
+
+    /// <param name="framework">The framework.</param>
+    /// <param name="remembered">Tasks that the master may have forgotten.</param>
+    public WorkHistory(Framework framework, IEnumerable<ClusterTask> remembered)
+    {
+        _tasks = [.. TasksOf(framework).Union(remembered).OrderBy(task => task.LaunchedAt)];
+        _byName = _tasks.ToLookup(task => task.Info.Name);
+        _byStem = _tasks.ToLookup(StemOf);
+        _byCommand = _tasks.ToLookup(CommandOf);
+    }
+
+    public static IEnumerable<ClusterTask> TasksOf(Framework framework) =>
+        framework.UnreachableTasks.Concat(framework.CompletedTasks).Concat(framework.Tasks);
+
+    /// <summary>Whether the work of a task was launched again; null if that cannot be told.
+    /// </summary>
+    public bool? IsLaunchedAgain(ClusterTask lost)
+    {
+        var ofName = FindPiece(_byName, lost.Info.Name);
+        var stem = StemOf(lost);
+
+        // An id of unknown form may be new at each launch.
+        var ofStem = stem == lost.Id.Value ? [] : FindPiece(_byStem, stem);
+        var sameWork = ofName.Concat(ofStem).ToList();
+        if (sameWork is [])
+        {
+            sameWork.AddRange(FindPiece(_byCommand, CommandOf(lost)));
+        }
+
+        if (sameWork is [])
+        {
+            return _tasks[^1].LaunchedAt >= lost.OverAt ? null : false;
+        }
+
+        var renamed = _tasks.Where(task => HasSuffixOn(task.Info.Name, lost.Info.Name));
+        return sameWork.Concat(renamed).Any(task => task.LaunchedAt > lost.LaunchedAt);
+    }
+
+    /// <summary>Two running tasks with the same name, command and stem of their ids, the older
+    /// one first; none if all work runs once.</summary>
+    public ClusterTask[] FindCopies(Func<ClusterTask, bool> isMeant)
+    {
+        var pieces = _tasks.ToLookup(task => (task.Info.Name, KnownStemOf(task), CommandOf(task)));
+        if (pieces.Count < 2)
+        {
+            return [];
+        }
+
+        foreach (var piece in pieces)
+        {
+            var running = piece.Where(task => Runs(task) && isMeant(task)).Take(2).ToArray();
+            if (running.Length == 2 && IsOnePiece(piece))
+            {
+                return running;
+            }
+        }
+
+        return [];
+    }
+
+    private static bool Runs(ClusterTask task) =>
+        task is { State: TaskState.Running, AgentState: TaskState.Running, Kill: null };
+
+    private static string StemOf(ClusterTask task) => WorkKey.StemOf(task.Id.Value).ToString();
+
+    private static string KnownStemOf(ClusterTask task) => WorkKey.OfLaunch(name: "", task.Id);
+
+    private static string CommandOf(ClusterTask task) => task.Info.Command is { } command
+        ? string.Join('\n', command.Arguments.Prepend(command.Value))
+        : "";
+
+    /// <summary>As <c>job-12-retry</c> has on <c>job-12</c>.</summary>
+    private static bool HasSuffixOn(string name, string start) =>
+        name.Length > start.Length
+        && name.StartsWith(start, StringComparison.Ordinal)
+        && !char.IsLetterOrDigit(name[start.Length]);
+
+    /// <returns>None if the key stands for more than one piece of work.</returns>
+    private IEnumerable<ClusterTask> FindPiece(ILookup<string, ClusterTask> byKey, string key) =>
+        byKey.Count > 1 && IsOnePiece(byKey[key]) ? byKey[key] : [];
+
+    private bool IsOnePiece(IEnumerable<ClusterTask> tasks)
+    {
+        if (!_isOnePiece.TryGetValue(tasks, out var isOnePiece))
+        {
+            isOnePiece = !WorkCensus.RunConcurrently(tasks);
+            _isOnePiece[tasks] = isOnePiece;
+        }
+
+        return isOnePiece;
+    }
+}

@@ -1,0 +1,127 @@
+namespace MesosMock.Simulation.Stories;
+
+/// <summary>Traces the entries of the journal back to the actions that have caused them.</summary>
+/// <param name="stories">The stories, the oldest first.</param>
+internal sealed class CauseTracer(List<StoryDraft> stories)
+{
+    // Entries whose effects can still be traced to an action; older ones are forgotten.
+    private const int CausesMax = 100_000;
+
+    // The numbers of actions by the entries that they caused.
+    private readonly Dictionary<long, long> _actionsByEntry = [];
+    private readonly Queue<long> _causeOrder = new();
+    private readonly Dictionary<int, StoryDraft> _storiesByRule = [];
+
+    // The stories by the ids of launched tasks that their faults are going to fail.
+    private readonly Dictionary<string, StoryDraft> _doomed = [];
+
+    public void Add(StoryDraft story)
+    {
+        foreach (var rule in story.Cause.Rules)
+        {
+            _storiesByRule[rule.Number] = story;
+        }
+
+        Remember(story.Head.Sequence, story);
+    }
+
+    public void Forget(StoryDraft story)
+    {
+        foreach (var (number, _) in _storiesByRule.Where(rule => rule.Value == story).ToArray())
+        {
+            _storiesByRule.Remove(number);
+        }
+    }
+
+    public void Remember(long entry, StoryDraft story)
+    {
+        _actionsByEntry[entry] = story.Head.Sequence;
+        _causeOrder.Enqueue(entry);
+        if (_causeOrder.Count > CausesMax)
+        {
+            _actionsByEntry.Remove(_causeOrder.Dequeue());
+        }
+    }
+
+    public void OnLaunch(ClusterTask task)
+    {
+        if (_storiesByRule.Values.FirstOrDefault(story => story.Cause.Dooms(task)) is { } cause)
+        {
+            if (_doomed.Count >= CausesMax)
+            {
+                _doomed.Clear();
+            }
+
+            _doomed[task.Id.Value] = cause;
+        }
+    }
+
+    /// <summary>Takes a new entry.</summary>
+    /// <returns>The story of its cause; null for none.</returns>
+    public StoryDraft? Trace(in JournalEntry entry)
+    {
+        var cause = TakeStoryOfFailedLaunch(entry) ?? FindCause(entry);
+        if (cause is not null && StoryEntries.PassesCauseOn(entry))
+        {
+            Remember(entry.Sequence, cause);
+        }
+
+        return cause;
+    }
+
+    public StoryDraft? FindByRule(int number) => _storiesByRule.GetValueOrDefault(number);
+
+    /// <summary>The action that caused an entry, else the newest that was followed then.</summary>
+    public StoryDraft? FindByEntry(long entry) => FindRememberedCause(entry)
+        ?? stories.FindLast(story => story.Head.Sequence <= entry && entry <= story.LastEntry);
+
+    /// <summary>If a doomed task has failed, forgets it and returns the story behind it.</summary>
+    private StoryDraft? TakeStoryOfFailedLaunch(in JournalEntry entry)
+    {
+        var isFailure = entry.State is "TASK_FAILED" or "TASK_GONE" or "TASK_LOST";
+        if (!isFailure || entry.Task is not { } task)
+        {
+            return null;
+        }
+
+        return _doomed.Remove(task, out var story) ? story : null;
+    }
+
+    /// <summary>The action that the journal gives as an entry's cause; null for none.</summary>
+    private StoryDraft? FindCause(in JournalEntry entry)
+    {
+        if (entry.Kind is JournalKind.Call or JournalKind.Lint)
+        {
+            return null;
+        }
+
+        if (entry.Kind == JournalKind.Fault && !_actionsByEntry.ContainsKey(entry.Cause))
+        {
+            var ruleNumber = entry.Count;
+            return _storiesByRule.GetValueOrDefault(ruleNumber);
+        }
+
+        if (entry.Kind == JournalKind.Draw && entry.State is { } state && state != "TASK_FINISHED")
+        {
+            // A ratio has the name of the state that it draws, such as task_failed.
+            return FindByRatio(key => key.Name.Equals(state, StringComparison.OrdinalIgnoreCase))
+                ?? FindRememberedCause(entry.Cause);
+        }
+
+        if (entry is { Kind: JournalKind.Timer, Type: nameof(AgentEmulation) })
+        {
+            return FindByRatio(key => key.IsOfAgents);
+        }
+
+        return FindRememberedCause(entry.Cause);
+    }
+
+    private StoryDraft? FindRememberedCause(long entry) =>
+        _actionsByEntry.TryGetValue(entry, out var action) ? FindStory(action) : null;
+
+    private StoryDraft? FindStory(long action) =>
+        stories.FindLast(story => story.Head.Sequence == action);
+
+    private StoryDraft? FindByRatio(Func<EmulationSetting, bool> isMeant) =>
+        stories.FindLast(story => story.Cause.HasActiveRatio(isMeant));
+}

@@ -1,0 +1,80 @@
+namespace MesosMock.Simulation.Waits;
+
+/// <summary>The key <c>healthy</c> of <c>[framework]</c> in a run. Its events and calls count from
+/// the newest failure.</summary>
+internal sealed class HealthCondition
+{
+    private readonly WaitExpression _expression;
+    private readonly WaitFacts _facts;
+
+    // The live tasks that were launched after the failure, with their last reported states.
+    private readonly Dictionary<string, string?> _newTasks = [];
+
+    /// <param name="text">An expression without a problem.</param>
+    /// <param name="simulator">The cluster.</param>
+    public HealthCondition(string text, Simulator simulator)
+    {
+        var isValid = WaitExpression.TryParse(text, out var expression, out _);
+        Invariant.Holds(isValid);
+        _expression = expression!; // valid, so parsed
+        _facts = new(selector => simulator.Targets.Find(selector.Kind, selector).Count, simulator);
+    }
+
+    /// <returns>Why a text cannot say what healthy means; null if it can.</returns>
+    public static string? FindProblem(string text)
+    {
+        if (!WaitExpression.TryParse(text, isOfScenario: true, out var expression, out var error))
+        {
+            return error;
+        }
+
+        string[] forbidden = [SteadyCondition.Word, ProcessCondition.Word];
+        var word = Array.Find(forbidden, expression!.Words.Contains); // valid, so parsed
+        return word is null ? null : $"{word} cannot be part of the condition";
+    }
+
+    public void OnLaunch(ClusterTask task) => _newTasks[task.Id.Value] = null;
+
+    public void Observe(in JournalEntry entry)
+    {
+        if (entry is not { Kind: JournalKind.Event, Task: { } task, State: { } state }
+            || TryCountUpdate(task, state))
+        {
+            _expression.Observe(entry);
+        }
+    }
+
+    public void RestartCounts()
+    {
+        _newTasks.Clear();
+        foreach (var counter in _expression.Counters)
+        {
+            counter.Reset();
+        }
+    }
+
+    /// <returns>What does not hold; null if the framework is healthy.</returns>
+    public string? FindUnmet() => _expression.IsMet(_facts)
+        ? null
+        : string.Join("; ", _expression.FindUnmet().Select(unmet => unmet.Seen));
+
+    /// <summary>An older task also finishes if its framework hangs, so its progress does not count.
+    /// Nor does a repeated update.</summary>
+    private bool TryCountUpdate(string task, string state)
+    {
+        var isNews = _newTasks.TryGetValue(task, out var before) && before != state;
+        var isLive = state is "TASK_STAGING" or "TASK_STARTING" or "TASK_RUNNING";
+        if (!isLive)
+        {
+            _newTasks.Remove(task);
+            return isNews || state != "TASK_FINISHED";
+        }
+
+        if (isNews)
+        {
+            _newTasks[task] = state;
+        }
+
+        return isNews;
+    }
+}

@@ -1,0 +1,158 @@
+namespace MesosMock.Simulation.Waits;
+
+/// <summary><c>steady</c>. Outside a scenario, it holds the <see cref="Recovery"/> of its wait.
+/// </summary>
+internal sealed class SteadyCondition : StateCondition
+{
+    public const string Word = "steady";
+
+    // The delay lets the story and the linter see the consequences of a failure, for the report.
+    private static readonly TimeSpan ReportDelay = TimeSpan.FromSeconds(2);
+
+    private Recovery? _recovery;
+    private TimeSpan _began;
+    private TimeSpan? _overAt;
+
+    public SteadyQuestion Question { get; set; } = new();
+
+    /// <summary>The judgement of the last evaluation. Not set in a scenario.</summary>
+    public Judgement Judgement { get; private set; } = new(Verdict.Open);
+
+    /// <summary>The error of the linter that has decided the verdict; null for none.</summary>
+    public Finding? Mistake { get; private set; }
+
+    public override Doubt? Doubt => _recovery?.FindExcuseAtTimeout(Judgement);
+
+    /// <summary>Whether the verdict is final, and no recovery. Not set in a scenario.</summary>
+    public bool HasFailed { get; private set; }
+
+    public override Truth Evaluate(in WaitFacts facts)
+    {
+        if (facts.Scenario is { } scenario)
+        {
+            var truth = scenario.EvaluateSteady(out var whyNot);
+            WhyNot = truth == Truth.True ? null : $"not steady: {whyNot}";
+            return truth;
+        }
+
+        if (facts.Simulator is not { } simulator)
+        {
+            WhyNot = "steady is not known without a cluster";
+            return Truth.Unknown;
+        }
+
+        return Evaluate(simulator);
+    }
+
+    private Truth Evaluate(Simulator simulator)
+    {
+        var now = simulator.Observers.RealTime.Now;
+        if (_recovery is null)
+        {
+            _began = now;
+            _recovery = Question.Start(simulator);
+        }
+
+        Judgement = _recovery.Decide(simulator.Observers.Awaited.Observe(_began));
+        Mistake = Question.FindMistake(simulator);
+        if (Mistake is not null)
+        {
+            Judgement = Verdicts.WithMistake(Judgement, Mistake.Severity);
+        }
+
+        var isOver = (_recovery.IsOver || Mistake is not null) && !Judgement.HasRecovered;
+        _overAt = isOver ? _overAt ?? now : null;
+        HasFailed = now - _overAt >= ReportDelay;
+        if (!Judgement.HasRecovered)
+        {
+            WhyNot = DescribeFailure();
+            return Truth.False;
+        }
+
+        // The client may just have done something to the framework that has not shown yet.
+        var calmTime = simulator.Options.Design.CalmTime;
+        var isKnownHealthy = Question.PrecedesAction
+            && simulator.Options.Design is { Healthy: not null } or { Replicas: not null };
+        if (now - _began < calmTime && !isKnownHealthy)
+        {
+            WhyNot = $"steady needs a wait of {SpanText.Rough(calmTime)}";
+            return Truth.Unknown;
+        }
+
+        WhyNot = null;
+        return Truth.True;
+    }
+
+    private string DescribeFailure()
+    {
+        string?[] parts =
+        [
+            Judgement.Problem is { } problem ? $"not steady: {problem.Text}" : null,
+            Doubt is { } doubt ? $"unclear: {doubt.Text}" : null,
+            Mistake is { } finding ? $"lint error {finding.Rule}: {finding.Message}" : null,
+        ];
+        return string.Join("; ", parts.OfType<string>());
+    }
+}
+
+/// <summary>How a wait asks for <c>steady</c>.</summary>
+internal sealed record SteadyQuestion
+{
+    // Longer than any wait.
+    private static readonly TimeSpan Unlimited = TimeSpan.FromDays(365);
+
+    /// <summary>The time after which the caller gives up, whatever has delayed the framework; null
+    /// if it waits for the verdict.</summary>
+    public TimeSpan? HardTimeout { get; init; }
+
+    /// <summary>The framework's own time, without the calm time; null for no limit.</summary>
+    public TimeSpan? Timeout { get; init; }
+
+    /// <summary>Whether an action follows, so that earlier failures need not be over.</summary>
+    public bool PrecedesAction { get; init; }
+
+    /// <summary>The number of the action that must hit something; null for none.</summary>
+    public long? Action { get; init; }
+
+    /// <summary>The entry after which an error of the linter is a failure; null if none is.
+    /// </summary>
+    public long? LintAfter { get; init; }
+
+    public Recovery Start(Simulator simulator)
+    {
+        var design = simulator.Options.Design;
+        var limits = Limits.Of(design with { Timeout = Timeout ?? Unlimited });
+        if (Action is null)
+        {
+            var limit = limits.Timeout + Steadiness.LearningTime;
+            limits = new(Prompt: limit, Timeout: limit);
+        }
+
+        return new Recovery(limits, simulator)
+        {
+            AwaitsEnd = !PrecedesAction,
+            Horizon = HardTimeout is { } hard ? FindHorizon(hard, design) : Recovery.HorizonMax,
+            AllowsWaiting = Action is not null,
+            HasHitNothing = () =>
+                Action is { } action && simulator.Observers.Stories.HasOnlyMissed(action - 1),
+        };
+    }
+
+    public Finding? FindMistake(Simulator simulator)
+    {
+        if (LintAfter is not { } after || simulator.Observers.Linter is not { } linter)
+        {
+            return null;
+        }
+
+        return linter.View.From(Severity.Error).FirstOrDefault(found => found.LastEntry > after);
+    }
+
+    /// <summary>The end of the failure must leave the framework time to react.</summary>
+    private static TimeSpan FindHorizon(TimeSpan timeout, FrameworkDesign design)
+    {
+        var half = (timeout - design.CalmTime) / 2;
+        var allButPrompt = timeout - Limits.Of(design).Prompt;
+        return half > allButPrompt ? half : allButPrompt;
+    }
+}

@@ -1,0 +1,94 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Tests.Grading;
+
+/// <summary>What the framework does with three tasks at a time.</summary>
+public enum Purpose
+{
+    Service,
+
+    /// <summary>Six jobs, and then it exits.</summary>
+    Batch,
+
+    /// <summary>Jobs without an end.</summary>
+    Queue,
+
+    /// <summary>Six jobs when it is asked to, and then it stays.</summary>
+    OnDemand,
+
+    /// <summary>Nobody ever asks it.</summary>
+    Idle,
+
+    /// <summary>The same three jobs every 20 s, without retries.</summary>
+    Periodic,
+
+    /// <summary>Three or four executors; the demand changes every 30 s.</summary>
+    Autoscaler,
+
+    /// <summary>Three instances of web, two of api, and one of db.</summary>
+    Apps,
+}
+
+/// <summary>The designs whose work flows, scales or has several instances.</summary>
+internal sealed partial class FlawedFramework
+{
+    private const double Period = 20;
+    private const double DemandStep = 30;
+
+    private static readonly string[] Apps = ["web", "web", "web", "api", "api", "db"];
+
+    private bool KeepsTasksRunning =>
+        Traits.Purpose is Purpose.Service or Purpose.Autoscaler or Purpose.Apps;
+
+    public static int DemandAt(double seconds) => SlotsMax + ((int)(seconds / DemandStep) % 2);
+
+    private void FollowDemand()
+    {
+        for (; Traits.Purpose == Purpose.Apps && _jobs < Apps.Length; _jobs++)
+        {
+            // Slots are compared by value, so each needs another time.
+            _slots.Add(new WorkSlot(Apps[_jobs]) { LaunchedAt = -_jobs });
+        }
+
+        if (Traits.Purpose != Purpose.Autoscaler)
+        {
+            return;
+        }
+
+        for (; _slots.Count < DemandAt(Now); _jobs++)
+        {
+            _slots.Add(new WorkSlot($"executor-{_jobs}"));
+        }
+
+        if (_slots.Count > DemandAt(Now))
+        {
+            if (_slots[^1].Task is { } task)
+            {
+                _strays.TryAdd(task, Now);
+            }
+
+            _slots.RemoveAt(_slots.Count - 1);
+        }
+    }
+
+    private bool TryEndChangingWork(WorkSlot slot, TaskStatusInfo status)
+    {
+        if (Has(Bug.DropsFailedWork) && status.State == TaskState.Failed)
+        {
+            return _slots.Remove(slot);
+        }
+
+        if (Has(Bug.ReplacesWithOtherApp))
+        {
+            _slots.Add(new WorkSlot(slot.Name == "api" ? "web" : "api"));
+            return _slots.Remove(slot);
+        }
+
+        if (Traits.Purpose == Purpose.Periodic)
+        {
+            Free(slot, Period - (Now % Period));
+        }
+
+        return Traits.Purpose == Purpose.Periodic;
+    }
+}
