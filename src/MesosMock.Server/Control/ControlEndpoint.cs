@@ -31,6 +31,7 @@ internal sealed class ControlEndpoint(EndpointServices services)
         new("/stories", HttpMethods.Get, services => new StoryHandlers(services).ListAsync),
         new("/output", HttpMethods.Get, services => new OutputHandler(services).ReadAsync),
         new("/wait", HttpMethods.Post, services => new WaitHandler(services).WaitAsync),
+        new("/recovery", HttpMethods.Post, services => new RecoveryHandler(services).JudgeAsync),
         new("/openapi.json", HttpMethods.Get, _ => OpenApiDocument.SendAsync),
     ];
 

@@ -1,0 +1,201 @@
+using System.Text.Json;
+using MesosMock.Simulation.Waits;
+using Microsoft.AspNetCore.Http;
+
+namespace MesosMock.Server.Control;
+
+/// <summary><c>recovery</c>: waits until the framework is steady, runs an action, and answers with
+/// the final verdict. Without an action it only waits.</summary>
+internal sealed class RecoveryHandler(EndpointServices services)
+{
+    private static readonly TimeSpan TimeoutDefault = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(200);
+
+    private readonly WaitAnswers _answers = new(services);
+    private readonly ActionHandlers _actions = new(services);
+
+    public async Task<ControlAnswer?> JudgeAsync(HttpContext context)
+    {
+        var (request, unreadable) =
+            await ControlBody.ReadAsync(context, services.Bodies, "action", "timeout", "after");
+        if (unreadable is not null)
+        {
+            return unreadable;
+        }
+
+        var timeout = services.Options.Cluster.Design.Timeout ?? TimeoutDefault;
+        if (WaitHandler.ReadTimeout(request, ref timeout) is { } problem)
+        {
+            return ControlAnswer.BadRequest(problem);
+        }
+
+        long after = 0;
+        if (request.Find("after") is { } entry
+            && (entry.ValueKind != JsonValueKind.Number || !entry.TryGetInt64(out after)))
+        {
+            return ControlAnswer.BadRequest("\"after\" must be the number of a journal entry");
+        }
+
+        var action = request.Find("action");
+        if (action is { } given && Refuse(given.Text()) is { } refusal)
+        {
+            return refusal;
+        }
+
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(
+            context.RequestAborted, services.Stopping);
+        try
+        {
+            var question = new SteadyQuestion { Timeout = timeout };
+            return action?.Text() is { } line
+                ? await TestAsync(context, line, question with { LintAfter = after }, stop.Token)
+                : (await AskAsync(context, question, stop.Token)).Answer;
+        }
+        catch (OperationCanceledException)
+        {
+            // The client is gone, or the server stops.
+            context.Abort();
+            return null;
+        }
+    }
+
+    /// <summary>A mistyped action is refused before the first wait.</summary>
+    private ControlAnswer? Refuse(string? line)
+    {
+        if (line is null)
+        {
+            return ControlAnswer.BadRequest(
+                "\"action\" must be a text such as \"agents kill agent(S2)\"");
+        }
+
+        if (services.ForbidAction(line) is { } forbidden)
+        {
+            return ControlAnswer.Refuse(StatusCodes.Status403Forbidden, forbidden);
+        }
+
+        return ActionLineParser.Parse(line, out _) is { } refusal
+            ? ControlAnswer.Refuse(refusal.Status, refusal.Message, refusal.Nearest)
+            : null;
+    }
+
+    private async Task<ControlAnswer> TestAsync(
+        HttpContext context,
+        string line,
+        SteadyQuestion question,
+        CancellationToken cancellationToken)
+    {
+        // A short limit for the recovery must not hurry the framework's start.
+        var startTime = question.Timeout > TimeoutDefault ? question.Timeout.Value : TimeoutDefault;
+        var start = question with { Timeout = startTime, PrecedesAction = true };
+        var before = await AskAsync(context, start, cancellationToken);
+        if (!before.HasRecovered)
+        {
+            return before.Answer;
+        }
+
+        await AwaitTargetAsync(line, startTime, cancellationToken);
+        var reply = await _actions.RunAsync(line);
+        if (reply.Content is not ReplyContent.Action { Result.Sequence: var action })
+        {
+            return ActionHandlers.AnswerOf(reply);
+        }
+
+        var after = await AskAsync(context, question with { Action = action }, cancellationToken);
+        return after.Answer;
+    }
+
+    /// <summary>A framework with jobs is also steady between two of them.</summary>
+    private async Task AwaitTargetAsync(
+        string line, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        var time = services.Streams.Time;
+        var start = time.GetTimestamp();
+        while (time.GetElapsedTime(start) < limit && await services.Loop.ReadAsync(LacksTarget))
+        {
+            await Task.Delay(RetryInterval, time, cancellationToken);
+        }
+
+        bool LacksTarget(Cluster cluster) =>
+            cluster.Simulator.Observers.Awaited.Judge is { HasJobs: true } or { Steady.Replicas: 0 }
+            && cluster.FindRefusals([line])[0] is { Status: StatusCodes.Status404NotFound };
+    }
+
+    private async Task<(bool HasRecovered, ControlAnswer Answer)> AskAsync(
+        HttpContext context, SteadyQuestion question, CancellationToken cancellationToken)
+    {
+        if (services.Waits.Add(WaitExpression.Of(question), after: null) is not { } wait)
+        {
+            return (HasRecovered: false, WaitAnswers.TooMany);
+        }
+
+        int? exitCode;
+        try
+        {
+            exitCode = await AwaitVerdictAsync(wait, cancellationToken);
+        }
+        finally
+        {
+            services.Waits.Remove(wait);
+        }
+
+        var steady = wait.Expression.Steady!; // it is the whole expression
+        if (wait.Met.IsCompleted && exitCode is null)
+        {
+            return (HasRecovered: true, WaitAnswers.Held(await wait.Met, steady.Judgement));
+        }
+
+        var expected = question.PrecedesAction ? "steady before the action" : SteadyCondition.Word;
+        var failed = new FailedExpectation(
+            $"within {question.Timeout?.TotalSeconds:0.###} s",
+            expected,
+            wait.Expression.FindUnmet(),
+            After: null);
+        if (exitCode is null && steady.Judgement.Doubt == Doubt.NotInjected)
+        {
+            return (HasRecovered: false, await _answers.MissAsync(context, wait, failed));
+        }
+
+        var reason = FindEarlyEnd(steady, exitCode);
+        if (reason is not null)
+        {
+            failed = failed with { Time = $"because {reason}" };
+        }
+
+        var error = reason ?? "it did not hold in time";
+        return (HasRecovered: false, await _answers.FailAsync(context, wait, error, failed));
+    }
+
+    /// <returns>The exit code of a framework that has ended too early; else null.</returns>
+    private async Task<int?> AwaitVerdictAsync(
+        PendingWait wait, CancellationToken cancellationToken)
+    {
+        // This empty turn makes the loop look at the wait.
+        await services.Loop.ReadAsync(static _ => true);
+        var decided = Task.WhenAny(wait.Met, wait.Failed).WaitAsync(cancellationToken);
+        var exitCode = await _answers.WaitForExitAsync(decided);
+
+        // A batch job exits with 0 when it is done. The judge finds out whether it was.
+        if (exitCode is null || (exitCode == 0 && !await _answers.RunsServicesAsync()))
+        {
+            await decided;
+            return null;
+        }
+
+        return exitCode;
+    }
+
+    private static string? FindEarlyEnd(SteadyCondition steady, int? exitCode)
+    {
+        if (exitCode is not null)
+        {
+            return $"the framework exited with code {exitCode}";
+        }
+
+        if (steady.Judgement.Problem is { IsFinal: true } or { Kind: ProblemKind.NewId })
+        {
+            return FailureText.CannotRecover;
+        }
+
+        return steady.Mistake is null ? null : "the linter has found an error";
+    }
+}
