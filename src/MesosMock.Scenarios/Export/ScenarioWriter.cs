@@ -254,7 +254,7 @@ internal static class ScenarioWriter
         yield return Table(
             ("after", PauseOf(bugs.FirstPause)),
             (verb, HealthyExpressionOf(run, view)),
-            ("within", Within));
+            ("within", bugs.IsFoundAtStart ? Within : LimitOf(view)));
     }
 
     private static IEnumerable<string> StepsOf(

@@ -14,6 +14,9 @@ internal sealed partial class StepReader(
     private const string CountStart = "count(";
     private const double Median = 0.5;
 
+    // A short limit for a recovery must not hurry the framework's start.
+    private static readonly TimeSpan StartTime = TimeSpan.FromMinutes(1);
+
     private static readonly string[] ForAll = ["after", "at", "id"];
     private static readonly string[] ForExpressions = ["since", "because"];
 
@@ -132,9 +135,7 @@ internal sealed partial class StepReader(
         var hasOwnLimit = table.Find("within") is not null || step.Late is not null;
         if (step.IsOnlySteady && !hasOwnLimit && design.Timeout is { } timeout)
         {
-            var rest = step.Verb == Verb.Expect
-                ? FrameworkDesign.CalmTimeDefault
-                : Steadiness.LearningTime;
+            var rest = step.Verb == Verb.Expect ? FrameworkDesign.CalmTimeDefault : StartTime;
             step = step with { Within = timeout + rest };
         }
 

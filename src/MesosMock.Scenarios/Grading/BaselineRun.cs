@@ -123,10 +123,7 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
             return await RunWholeJobAsync(Given) ?? Aborted(NoEnd);
         }
 
-        // Without a task rule, the key retries_jobs can only be about all tasks.
-        var hasOnlyJobs = plan is { Kind: null, Design.RetriesJobs: not null }
-            && plan.Server.Cluster.TaskRules.Count == 1;
-        var isQueue = plan.Kind == FrameworkKind.Queue || hasOnlyJobs;
+        var isQueue = plan.Server.Cluster.StatesQueue;
         await bed.StartAsync(isQueue ? FrameworkKind.Queue : FrameworkKind.Service);
         if (plan.Kind == FrameworkKind.Idle)
         {

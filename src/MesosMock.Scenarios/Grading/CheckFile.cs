@@ -118,7 +118,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
 
     /// <summary>Whether it is only weak to be still waiting at the end.</summary>
     public bool MayWait => IsTimeoutTooShort || LosesData
-        || (check.Ending == Ending.SteadyOrWaiting && plan.Design.UnreachableWait is null);
+        || (check.Ending == Ending.SteadyOrWaiting && !IsWaitStated);
 
     /// <summary>Whether the framework may have jobs, and the mock lets none of them end.</summary>
     public bool HoldsJobs => facts.Kind == FrameworkKind.Service
@@ -140,6 +140,10 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     private TimeSpan FirstTaskTimeout => TimeSpan.FromMinutes(1) + (2 * facts.FirstTaskTime);
 
     private TimeSpan UnreachableWait => plan.Design.UnreachableWait ?? TimeSpan.Zero;
+
+    private bool IsWaitStated => plan.Design.UnreachableWait is not null && check.Steps
+        .SelectMany(step => step.Actions)
+        .Any(parsed => parsed.Action.Info.Targets == TargetKind.Agent);
 
     private bool LosesData => check.LosesVolumes && facts.Seen.HasVolumes;
 

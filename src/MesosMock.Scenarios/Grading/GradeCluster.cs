@@ -55,10 +55,6 @@ internal static class GradeCluster
         || design is { Healthy: not null } or { RetriesJobs: not null }
             or { Kind: FrameworkKind.Queue };
 
-    /// <summary>Whether a task rule makes jobs: tasks that end within an hour.</summary>
-    public static bool HasJobs(ClusterOptions? cluster) =>
-        cluster is not null && cluster.TaskRules.Any(rule => rule.RunFor?.Sample(0).TotalHours < 1);
-
     /// <summary>One line for each kind of key in the file that is left out.</summary>
     public static IEnumerable<string> WarnOfIgnored(
         LoadedConfiguration loaded, bool keepsRunTimes = false)

@@ -33,6 +33,14 @@ public sealed record ClusterOptions
     /// <summary>What healthy means for the framework under test.</summary>
     internal FrameworkDesign Design { get; init; } = new();
 
+    /// <summary>Whether a task rule makes jobs: tasks that end within an hour.</summary>
+    internal bool HasJobRule => TaskRules.Any(rule => rule.RunFor?.Sample(0).TotalHours < 1);
+
+    /// <summary>Whether the design says that all tasks are jobs. Without a rule that makes some of
+    /// them jobs, <c>retries_jobs</c> can only be about all.</summary>
+    internal bool StatesQueue => Design.Kind == FrameworkKind.Queue
+        || (Design is { RetriesJobs: not null, Kind: null, Replicas: null } && !HasJobRule);
+
     /// <summary>Host name that the master advertises. Mesos flag <c>--hostname</c>.</summary>
     /// <value>Not empty. Default <c>localhost</c>.</value>
     public string Hostname { get; init; } = "localhost";

@@ -72,9 +72,12 @@ internal sealed class HealthyTasks(Simulator simulator)
 
         var framework = presence.Framework;
         var hasLostStream = presence.Stream != _stream || !presence.IsListening();
-        if (hasLostStream || simulator.Faults.Rules.Any(HasDuplicatedUpdate))
+        var hasDuplicate = simulator.Faults.Rules.Any(HasDuplicatedUpdate);
+        _isInterrupted |= hasLostStream || hasDuplicate;
+        if (hasDuplicate && !hasLostStream)
         {
-            _isInterrupted = true;
+            // A repeated failure is no reason to kill the task's replacement.
+            Tasks = [.. Tasks.Union(tasks.Services.Where(task => task.State == TaskState.Running))];
         }
 
         foreach (var task in Tasks)

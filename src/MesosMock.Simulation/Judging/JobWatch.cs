@@ -6,6 +6,8 @@ namespace MesosMock.Simulation.Judging;
 /// </summary>
 internal sealed class JobWatch
 {
+    private const int UnverifiedMax = 1000;
+
     // The master forgets old tasks, and a busy queue soon has enough new ones.
     private readonly List<ClusterTask> _notRetried = [];
     private HashSet<ClusterTask> _seen = [];
@@ -19,7 +21,7 @@ internal sealed class JobWatch
     /// <summary>The framework is steady, so it may have meant to drop the jobs so far.</summary>
     public void OnSteady()
     {
-        Unverified.UnionWith(_notRetried.Select(job => job.Info.Name));
+        NoteUnverified(_notRetried);
         _notRetried.Clear();
         _wasSteady = true;
     }
@@ -48,10 +50,13 @@ internal sealed class JobWatch
 
         var history = new WorkHistory(framework, _notRetried);
         var byOutcome = _notRetried.ToLookup(history.IsLaunchedAgain);
-        Unverified.UnionWith(byOutcome[null].Select(job => job.Info.Name));
+        NoteUnverified(byOutcome[null]);
         _notRetried.Clear();
         _notRetried.AddRange(byOutcome[false].Take(Steadiness.CensusTasksMax));
     }
+
+    private void NoteUnverified(IEnumerable<ClusterTask> jobs) => Unverified.UnionWith(
+        jobs.Select(job => job.Info.Name).Take(UnverifiedMax - Unverified.Count));
 
     private static bool HasSurvived(ClusterTask job) =>
         job.State == TaskState.Finished || Steadiness.IsLive(job) || job.HasFinishedAnyway;

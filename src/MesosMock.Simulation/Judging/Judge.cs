@@ -88,8 +88,7 @@ internal sealed class Judge
     /// <summary>How long its stream and services have stayed the same.</summary>
     public TimeSpan UnchangedFor => Now - _changedAt;
 
-    private bool IsQueue =>
-        Expected.Kind == FrameworkKind.Queue || Design.Kind == FrameworkKind.Queue;
+    private bool IsQueue { get; set; }
 
     private bool IsIdle => Expected.Kind == FrameworkKind.Idle || Design.Kind == FrameworkKind.Idle;
 
@@ -109,6 +108,9 @@ internal sealed class Judge
     {
         Expected = expected;
         Design = expected.IsBystander ? new() : _simulator.Options.Design;
+        IsQueue = expected.Kind == FrameworkKind.Queue
+            || (expected is { IsBystander: false, Kind: FrameworkKind.Service }
+                && _simulator.Options.StatesQueue);
         _healthy.Design = Design;
         _healthy.MustKeepTasks = expected.MustKeepTasks;
         if (learnsAnew)
@@ -482,15 +484,14 @@ internal sealed class Judge
         var change = new Problem(ProblemKind.RecentChange, Name) { Expected = calm.TotalSeconds };
         if (Now - _calmSince < calm)
         {
-            _health.OnCalmTimeLeft();
+            _health.OnCalmTimeLeft(_tasks);
             return HasStatedHealth
                 ? change with { Detail = $"it has not stayed healthy for {SpanText.Rough(calm)}" }
                 : change;
         }
 
-        return HasStatedHealth && _health.AwaitsProbe
-            ? change with { Detail = "the probe has not answered yet" }
-            : null;
+        var pending = HasStatedHealth ? _health.FindPending() : null;
+        return pending is null ? null : change with { Detail = pending };
     }
 
     private Problem? FindLateAcknowledgement()

@@ -23,34 +23,34 @@ internal static class JudgementText
     public static string NotVerified(IReadOnlyList<string> unverified, string separator = "; ") =>
         unverified is [] ? "" : $"{separator}not verified: {string.Join(", and ", unverified)}";
 
-    /// <summary>The guess behind a problem, and the line that overrides it; null for none.
+    /// <summary>The guess behind a problem, and the line that overrides it; empty for none.
     /// </summary>
-    public static string? GuessOf(Problem? problem)
+    public static string[] GuessOf(Problem? problem)
     {
         return problem?.Guess switch
         {
             Guess.SameTasks => Advise(
-                "wants the same tasks as before",
+                "wants the same tasks again",
                 $"{FrameworkDesign.HealthyKey} = \"count(task(state=RUNNING)) >= "
-                    + $"{Math.Min(problem.Found, problem.Expected)}\""),
+                    + $"{Math.Max(1, Math.Min(problem.Found, problem.Expected))}\""),
             Guess.KeepsHealthyTasks => Advise(
                 "keeps its healthy tasks", $"{FrameworkDesign.ReplacesHealthyTasksKey} = true"),
             Guess.RetriesJobs => Advise(
                 "retries failed jobs", $"{FrameworkDesign.RetriesJobsKey} = false"),
             Guess.ReplacesUnreachable => Advise(
                 "replaces unreachable tasks", $"{FrameworkDesign.UnreachableWaitKey} = \"5m\""),
-            _ => null,
+            _ => [],
         };
 
-        static string Advise(string guess, string line) =>
-            $"guessed: the framework {guess}; if not, state in [framework]: {line}";
+        static string[] Advise(string guess, string line) =>
+            [$"guessed: it {guess}; if not, state in [framework]:", line];
     }
 
     /// <summary>The lines that follow a failure: the probe's output, and the guess.</summary>
     public static IEnumerable<string> NotesOf(Problem? problem)
     {
         var output = (problem?.Output ?? []).Select(line => $"probe: {line}");
-        return GuessOf(problem) is { } guess ? output.Append(guess) : output;
+        return output.Concat(GuessOf(problem));
     }
 
     /// <summary>A problem as the reason of a verdict.</summary>

@@ -6,19 +6,41 @@ internal sealed class StatedHealth(Simulator simulator)
     // The run that is under way at a change may have asked the framework before it.
     private const int RunsUntilFresh = 2;
 
+    // A task that is stuck must not keep a healthy framework from passing.
+    private static readonly TimeSpan StartTimeMax = TimeSpan.FromSeconds(15);
+
     private long _runNeeded;
+    private List<ClusterTask> _starting = [];
+    private TimeSpan _calmTimeLeftAt;
 
     public bool IsGiven => simulator.Options.Design.Healthy is not null || Probe is not null;
-
-    /// <summary>Whether the probe has yet to answer for the end of the calm time.</summary>
-    public bool AwaitsProbe => Probe is { } probe && probe.Number < Math.Max(1, _runNeeded);
 
     private ProbeResult? Probe => simulator.Observers.Probe;
 
     public void OnChange() => RequireRuns(RunsUntilFresh);
 
     /// <summary>The calm time is not over. A probe that hangs from now on must not pass.</summary>
-    public void OnCalmTimeLeft() => RequireRuns(1);
+    public void OnCalmTimeLeft(TaskSurvey tasks)
+    {
+        RequireRuns(1);
+        _starting = tasks.Services.FindAll(Steadiness.IsBusy);
+        _calmTimeLeftAt = simulator.Observers.RealTime.Now;
+    }
+
+    /// <summary>What has yet to show after the calm time; null for nothing.</summary>
+    public string? FindPending()
+    {
+        // A task that was launched in the calm time may be one too many once it runs.
+        var mayStillStart = simulator.Observers.RealTime.Now - _calmTimeLeftAt < StartTimeMax;
+        if (mayStillStart && _starting.Find(Steadiness.IsBusy) is { } task)
+        {
+            OnChange();
+            return $"{task.Id.Value} is still starting or ending";
+        }
+
+        var awaitsProbe = Probe is { } probe && probe.Number < Math.Max(1, _runNeeded);
+        return awaitsProbe ? "the probe has not answered yet" : null;
+    }
 
     /// <returns>Null if the framework is healthy, as far as is known.</returns>
     public Problem? FindProblem(string framework)

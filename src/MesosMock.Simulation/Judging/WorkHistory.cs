@@ -9,6 +9,8 @@ namespace MesosMock.Simulation.Judging;
 /// </summary>
 internal sealed class WorkHistory
 {
+    private const int SuffixesMax = 3;
+
     private readonly List<ClusterTask> _tasks;
     private readonly ILookup<string, ClusterTask> _byName;
     private readonly ILookup<string, ClusterTask> _byStem;
@@ -24,6 +26,10 @@ internal sealed class WorkHistory
         _byStem = _tasks.ToLookup(StemOf);
         _byCommand = _tasks.ToLookup(CommandOf);
     }
+
+    private ILookup<string, ClusterTask> ByShorterName => field ??= _tasks
+        .SelectMany(task => WithoutSuffixes(task.Info.Name), (task, name) => (name, task))
+        .ToLookup(pair => pair.name, pair => pair.task);
 
     public static IEnumerable<ClusterTask> TasksOf(Framework framework) =>
         framework.UnreachableTasks.Concat(framework.CompletedTasks).Concat(framework.Tasks);
@@ -48,11 +54,11 @@ internal sealed class WorkHistory
             return _tasks[^1].LaunchedAt >= lost.OverAt ? null : false;
         }
 
-        var renamed = _tasks.Where(task => HasSuffixOn(task.Info.Name, lost.Info.Name));
+        var renamed = ByShorterName[lost.Info.Name];
         return sameWork.Concat(renamed).Any(task => task.LaunchedAt > lost.LaunchedAt);
     }
 
-    /// <summary>Two running tasks with the same name, command and stem of their ids, the older
+    /// <summary>Two live tasks with the same name, command and stem of their ids, the older
     /// one first; none if all work runs once.</summary>
     public ClusterTask[] FindCopies(Func<ClusterTask, bool> isMeant)
     {
@@ -65,7 +71,7 @@ internal sealed class WorkHistory
         foreach (var piece in pieces)
         {
             var running = piece.Where(task => Runs(task) && isMeant(task)).Take(2).ToArray();
-            if (running.Length == 2 && IsOnePiece(piece))
+            if (running is [{ State: TaskState.Running }, _] && IsOnePiece(piece))
             {
                 return running;
             }
@@ -75,7 +81,7 @@ internal sealed class WorkHistory
     }
 
     private static bool Runs(ClusterTask task) =>
-        task is { State: TaskState.Running, AgentState: TaskState.Running, Kill: null };
+        Steadiness.IsLive(task) && !task.AgentState.IsTerminal() && task.Kill is null;
 
     private static string StemOf(ClusterTask task) => WorkKey.StemOf(task.Id.Value).ToString();
 
@@ -85,11 +91,12 @@ internal sealed class WorkHistory
         ? string.Join('\n', command.Arguments.Prepend(command.Value))
         : "";
 
-    /// <summary>As <c>job-12-retry</c> has on <c>job-12</c>.</summary>
-    private static bool HasSuffixOn(string name, string start) =>
-        name.Length > start.Length
-        && name.StartsWith(start, StringComparison.Ordinal)
-        && !char.IsLetterOrDigit(name[start.Length]);
+    /// <summary>Such as <c>job-12</c> and <c>job</c> of <c>job-12-retry</c>.</summary>
+    private static IEnumerable<string> WithoutSuffixes(string name) =>
+        Enumerable.Range(0, name.Length)
+            .Where(end => !char.IsLetterOrDigit(name[end]))
+            .TakeLast(SuffixesMax)
+            .Select(end => name[..end]);
 
     /// <returns>None if the key stands for more than one piece of work.</returns>
     private IEnumerable<ClusterTask> FindPiece(ILookup<string, ClusterTask> byKey, string key) =>

@@ -236,7 +236,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
         var isLasting = End.Unmended?.Length >= LastingProblem.LengthMin;
         var isBlamed = verdict is Verdict.Fail or Verdict.Weak || (isBad && isLasting);
-        if (isBlamed && JudgementText.GuessOf(problem) is { } guess)
+        foreach (var guess in JudgementText.GuessOf(isBlamed ? problem : null))
         {
             yield return new(after, StoryStepKind.Cluster, guess, IsCaused: false);
         }

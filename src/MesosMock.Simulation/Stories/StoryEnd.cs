@@ -41,7 +41,9 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// <summary>What was wrong at the last look; null if at most the calm time was lacking.
     /// </summary>
     public Problem? Problem =>
-        Judgement.Problem is { Kind: not ProblemKind.RecentChange } problem ? problem : null;
+        Judgement is { Problem.Kind: ProblemKind.RecentChange, Verdict: not Verdict.Fail }
+            ? null
+            : Judgement.Problem;
 
     /// <summary>The end of a sentence that counts the tasks; null without a framework.</summary>
     public string? Running { get; private set; }

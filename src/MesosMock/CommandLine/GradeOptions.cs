@@ -159,7 +159,7 @@ internal sealed class GradeOptions(string name)
             Profile = profile,
             IsSelection = line.GetValue(_only) is { Length: > 0 },
             Framework = line.GetValue(_framework),
-            IgnoresRunTimes = !keepsRunTimes && GradeCluster.HasJobs(loaded.Settings?.Cluster),
+            IgnoresRunTimes = !keepsRunTimes && loaded.Settings is { Cluster.HasJobRule: true },
             HasWork = Framework.HasWork(line),
             IsSupervised = Framework.IsSupervised(line),
             Jobs = TextOptions.Read(line, _jobs, TextTypes.Integer(1, JobsMax), problems) ?? 1,

@@ -170,7 +170,7 @@ public sealed partial class AgreementTests
             ? new GradePlan(row.Options, [check]).As(FrameworkKind.Service)
             : new GradePlan(GradeCluster.Calm(row.Options, keepsRunTimes), [check])
             {
-                IgnoresRunTimes = !keepsRunTimes && GradeCluster.HasJobs(row.Options.Cluster),
+                IgnoresRunTimes = !keepsRunTimes && row.Options.Cluster.HasJobRule,
             };
         var result = (await SimulatedGrade.RunAsync(row.Traits, plan)).Checks[0];
         return new(result.Verdict, result.Problem, result.Doubt) { Unverified = result.Unverified };

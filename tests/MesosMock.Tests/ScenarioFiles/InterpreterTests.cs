@@ -80,7 +80,7 @@ public sealed class InterpreterTests
         Assert.Equal(
             ["it did not hold within 1m", "not steady: a did not run again: 1 task running, not 2"],
             step.Details.Take(2));
-        Assert.StartsWith("guessed: the framework wants the same tasks", step.Details[2]);
+        Assert.StartsWith("guessed: it wants the same tasks", step.Details[2]);
         Assert.StartsWith("do tasks force", step.Evidence[0].Text);
         Assert.Contains(step.Evidence, one => one.Text.StartsWith("<- UPDATE a.1 TASK_FAILED"));
     }

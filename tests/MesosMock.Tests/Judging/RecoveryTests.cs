@@ -1,0 +1,100 @@
+using MesosMock.Tests.Stories;
+
+namespace MesosMock.Tests.Judging;
+
+/// <summary>The verdict as a function of what was seen.</summary>
+public sealed class RecoveryTests
+{
+    private static readonly Problem Missing = new(ProblemKind.WorkMissing, "a");
+
+    // Each letter is a look, and ten seconds follow it.
+    private static readonly Dictionary<char, Observation> Looks = new()
+    {
+        ['h'] = new(Holds: true),
+        ['p'] = new(Holds: false, Missing),
+        ['f'] = new(Holds: false, Missing with { IsFinal = true }),
+        ['s'] = new(Holds: false, new Problem(ProblemKind.RecentChange, "a")),
+        ['d'] = new(Holds: false, Missing, new Doubt(DoubtKind.NoRoom)),
+        ['w'] = new(Holds: false, Missing, new Doubt(DoubtKind.MayWait)),
+    };
+
+    public static TheoryData<string> Faults => [.. FaultCatalogue.All.Select(fault => fault.Id)];
+
+    [Theory]
+    [InlineData("ph", "Pass", true)]
+    [InlineData("pph", "Weak", true)]
+    [InlineData("ppp", "Open", false)]
+    [InlineData("pppp", "Fail", true)]
+    [InlineData("f", "Fail", true)]
+    [InlineData("ppps", "Open", false)]
+    [InlineData("pppss", "Fail", true)]
+    [InlineData("ddddph", "Pass", true)]
+    [InlineData("dddddd", "Unclear", false)]
+    [InlineData("ddddddd", "Unclear", true)]
+    [InlineData("wwwwwwwwww", "Unclear", false)]
+    [InlineData("wwwwwwwwwwpppp", "Fail", true)]
+    public void Only_time_without_a_doubt_counts(string looks, string verdict, bool isOver)
+    {
+        var simulator = new Cluster(new ClusterOptions(), Instant.Epoch).Simulator;
+        var step = TimeSpan.FromSeconds(10);
+        var recovery = new Recovery(new Limits(Prompt: step, Timeout: 3 * step), simulator);
+
+        Judgement? last = null;
+        foreach (var look in looks)
+        {
+            last = recovery.Decide(Looks[look]);
+            simulator.Observers.RealTime.Now += step;
+        }
+
+        Assert.Equal((verdict, isOver), ($"{last!.Verdict}", recovery.IsOver));
+    }
+
+    [Theory]
+    [InlineData("Skipped Pass", "Pass")]
+    [InlineData("Pass Weak", "Weak")]
+    [InlineData("Weak Unclear", "Unclear")]
+    [InlineData("Unclear Fail NotApplicable", "Fail")]
+    public void A_failure_outranks_every_other_verdict(string verdicts, string worst) =>
+        Assert.Equal(worst, $"{Verdicts.Worst(verdicts.Split(' ').Select(Enum.Parse<Verdict>))}");
+
+    [Theory]
+    [InlineData(false, false, true)]
+    [InlineData(true, false, false)]
+    [InlineData(false, true, false)]
+    public void A_doubt_hides_no_crash_and_no_lint_error(bool crash, bool lint, bool isExcusable) =>
+        Assert.Equal(isExcusable, Verdicts.IsExcusable(Verdict.Fail, crash, lint));
+
+    [Theory]
+    [InlineData("agents partition agent({agent}) --return-after 100s")]
+    [InlineData("agents kill agent({agent}) --detect 100s")]
+    [InlineData("agents restart agent({agent}) --down 100s")]
+    [InlineData("agents new-id agent({agent}) --down 100s")]
+    [InlineData("agents maintenance agent({agent}) --in 50s --for 50s")]
+    [InlineData("frameworks no-offers all --for 100s")]
+    [InlineData("master failover --gap 100s")]
+    [InlineData("tasks crash-loop task({task}) --for 100s after=1s")]
+    [InlineData("fault add agent.partition-return --target agent({agent}) return_after=100s")]
+    [InlineData("fault add conn.reset flap=2 flap_every=100s")]
+    public void A_pass_comes_after_the_last_step_of_the_failure(string line)
+    {
+        var run = new HandRun();
+
+        var judgement = run.ExpectRecovery(30, line);
+
+        Assert.True(judgement.HasRecovered, $"{judgement.Problem?.Text} {judgement.Doubt?.Text}");
+        Assert.InRange((run.Cluster.Now - run.Stories[0].Time).TotalSeconds, 104, 135);
+    }
+
+    [Theory]
+    [MemberData(nameof(Faults))]
+    [Trait(Tier.Name, Tier.Verdicts)]
+    public void No_fault_is_charged_to_a_correct_framework(string fault)
+    {
+        var run = new HandRun();
+
+        var judgement =
+            run.ExpectRecovery(60, "tasks force task({task}) FAILED", $"fault add {fault}");
+
+        Assert.True(judgement.Verdict != Verdict.Fail, run.Stories[^1].End);
+    }
+}

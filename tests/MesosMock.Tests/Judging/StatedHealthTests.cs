@@ -1,0 +1,211 @@
+using MesosMock.Simulation.Waits;
+using MesosMock.Tests.Grading;
+using MesosMock.Tests.Stories;
+
+namespace MesosMock.Tests.Judging;
+
+/// <summary>The table <c>[framework]</c>, the probe, and the guesses that they replace.</summary>
+public sealed class StatedHealthTests
+{
+    private const string Fail = "tasks force task({task}) FAILED";
+    private const string Jobs = "[[cluster.task_rule]]\nmatch = 'task(*)'\nrun_for = '6s'";
+
+    [Theory]
+    [InlineData("replica = 3", "did you mean \"replicas\"")]
+    [InlineData("kind = 'queu'", "did you mean \"queue\"")]
+    [InlineData("healthy = 'cuont(task(*)) > 1'", "did you mean \"count\"")]
+    [InlineData("healthy = 'steady'", "steady cannot be part of the condition")]
+    [InlineData("probe = 'curl'", "give --probe")]
+    [InlineData("calm_time = '1h'", "is longer than 2m")]
+    [InlineData("retries_jobs = 1", "retries_jobs")]
+    public void A_mistake_gets_file_line_and_nearest_name(string line, string advice)
+    {
+        var problem = Assert.Single(Read(line).Problems);
+
+        Assert.StartsWith("a.toml:4:", problem);
+        Assert.Contains(advice, problem);
+    }
+
+    [Theory]
+    [InlineData("Healthy", "Pass")]
+    [InlineData("Unhealthy", "Fail")]
+    [InlineData("TimedOut", "Fail")]
+    [InlineData("NotStarted", "Fail")]
+    [InlineData(null, "Fail")]
+    public void Only_a_probe_that_answers_healthy_after_the_calm_time_is_a_pass(
+        string? later, string expected)
+    {
+        ProbeState? state = ProbeState.Healthy;
+        var run = new HandRun(new FrameworkTraits { Probe = _ => state });
+        run.Act(Fail, 3);
+
+        state = later is null ? null : Enum.Parse<ProbeState>(later);
+        var story = run.Wait(200);
+
+        Assert.Equal(expected, $"{story.Judgement!.Verdict}");
+    }
+
+    [Fact]
+    public void A_probe_must_hold_before_the_failure_and_its_output_stays_out_of_the_export()
+    {
+        var run = new HandRun(new FrameworkTraits { Probe = _ => ProbeState.Unhealthy });
+
+        var story = run.Act(Fail, 200);
+
+        Assert.Equal(DoubtKind.UnhealthyBefore, story.Judgement!.Doubt?.Kind);
+        Assert.Equal("probe: degraded", story.Steps[^1].Text);
+        Assert.DoesNotContain("degraded", run.Export());
+    }
+
+    [Theory]
+    [InlineData(Bug.NeverResubscribes, "master failover", "NotSubscribed")]
+    [InlineData(Bug.DropsIdAtSilence, "frameworks silence all", "NewId")]
+    [InlineData(Bug.RelaunchesWhenSubscribed, "frameworks disconnect all", "WorkTwice")]
+    [InlineData(Bug.KeepsReplacedTasks, "agents partition agent({agent})", "WorkTwice")]
+    public void The_rules_of_the_protocol_hold_whatever_the_probe_says(
+        Bug bug, string line, string problem)
+    {
+        var run = new HandRun(new FrameworkTraits(bug) { Probe = _ => ProbeState.Healthy });
+
+        var judgement = run.ExpectRecovery(60, line);
+
+        Assert.Equal($"Fail {problem}", $"{judgement.Verdict} {judgement.Problem?.Kind}");
+    }
+
+    [Fact]
+    public void Apps_are_compared_by_name()
+    {
+        var story = Start(new(Bug.ReplacesWithOtherApp, Purpose.Apps), "").Act(Fail, 130);
+
+        Assert.EndsWith("web: 2 running, not 3; api: 3, not 2", story.End);
+    }
+
+    [Theory]
+    [InlineData(Bug.IgnoresFailed, Purpose.Service, Fail)]
+    [InlineData(Bug.KillsTasksWhenSubscribed, Purpose.Service, "frameworks disconnect all")]
+    [InlineData(Bug.IgnoresFailed, Purpose.Periodic, "tasks force task(state=RUNNING) FAILED")]
+    [InlineData(Bug.None, Purpose.Service, "agents kill agent({agent})")]
+    public void The_line_of_a_failure_overrides_its_guess(Bug bug, Purpose purpose, string action)
+    {
+        var traits = new FrameworkTraits(bug, purpose) { Patience = 280 };
+        var rules = purpose == Purpose.Periodic ? Jobs : "";
+
+        var guessed = Start(traits, rules).Act(action, 200);
+        var stated = Start(traits, $"{guessed.Steps[^1].Text}\n{rules}").Act(action, 320);
+
+        Assert.False(guessed.Judgement!.HasRecovered);
+        Assert.StartsWith("guessed:", guessed.Steps[^2].Text);
+        Assert.True(stated.Judgement!.HasRecovered, stated.End);
+    }
+
+    [Fact]
+    public void A_wait_for_unreachable_tasks_is_weak_in_a_story()
+    {
+        var story = Start(new() { Patience = 300 }, "").Act("agents kill agent({agent})", 200);
+
+        Assert.Equal(Verdict.Weak, story.Judgement!.Verdict);
+        Assert.StartsWith("weak: still waits for 1 unreachable task", story.End);
+    }
+
+    [Fact]
+    public void A_pass_names_the_job_that_may_be_lost()
+    {
+        var run = Start(new(Bug.DropsFailedWork, Purpose.Queue), Jobs);
+        run.AwaitRunningTask();
+
+        Assert.Matches("not verified: that work-[0-9]+ ran again$", run.Act(Fail, 30).End);
+    }
+
+    [Theory]
+    [InlineData(Bug.None, true)]
+    [InlineData(Bug.IgnoresFailed, false)]
+    public void The_workload_may_change_between_two_failures(Bug bug, bool recovers)
+    {
+        var run = new HandRun(new(bug) { Ramp = 100 }, seconds: 0);
+        Assert.True(run.ExpectRecovery(30, "frameworks disconnect all").HasRecovered);
+        run.Wait(102 - run.Runner.Now.TotalSeconds);
+
+        var second = run.ExpectRecovery(30, Fail);
+
+        Assert.Equal(recovers, second.HasRecovered);
+        Assert.Equal(2, run.Cluster.Simulator.Observers.Awaited.Judge!.Steady!.Replicas);
+    }
+
+    [Theory]
+    [InlineData(Bug.None, "master failover --gap 57s", true)]
+    [InlineData(Bug.NeverResubscribes, "master failover --gap 5s", false)]
+    public void A_hard_timeout_is_unclear_if_the_mock_has_used_it_up(
+        Bug bug, string line, bool isUnclear)
+    {
+        var run = new HandRun(bug);
+        run.Act(line, 0);
+        var steady =
+            WaitExpression.Of(new SteadyQuestion { HardTimeout = TimeSpan.FromMinutes(1) });
+
+        for (var second = 0; second <= 60; second++)
+        {
+            Assert.False(steady.IsMet(run.Cluster));
+            run.Wait(1);
+        }
+
+        Assert.Equal(isUnclear, steady.Doubt is not null);
+    }
+
+    [Fact]
+    public void The_stated_times_replace_the_usual_ones()
+    {
+        const string Times = "replicas = 3\ncalm_time = '1s'\ntimeout = '20s'";
+
+        Assert.Equal(Verdict.Pass, Start(new(), Times).Act(Fail, 4).Judgement!.Verdict);
+        Assert.Equal(
+            Verdict.Fail, Start(new(Bug.IgnoresFailed), Times).Act(Fail, 22).Judgement!.Verdict);
+    }
+
+    [Fact]
+    public async Task The_table_that_grade_prints_leaves_nothing_to_learn()
+    {
+        var gang = new FrameworkTraits { Design = Design.Gang };
+        var plan = SimulatedGrade.Only("task-failed", "update-twice");
+        var table = GradeText.LearnedTable(await SimulatedGrade.RunAsync(gang, plan)).Skip(3);
+
+        var design = Read(string.Join('\n', table)).Scenario!.Server.Cluster.Design;
+        var again = await SimulatedGrade.RunAsync(gang, plan.Stating(design));
+
+        Assert.Equal(["kind = \"service\"", "replicas = 3", "gang_size = 3"], table);
+        Assert.Equal(2, again.Count(Verdict.Pass));
+        Assert.Empty(GradeText.LearnedTable(again));
+    }
+
+    [Fact]
+    public async Task The_summary_counts_unverified_passes_apart()
+    {
+        var queue = new FrameworkTraits(Bug.DropsFailedWork, Purpose.Queue);
+
+        var grade = await SimulatedGrade.RunAsync(queue, SimulatedGrade.Quick());
+
+        Assert.Equal(0, grade.ExitCode);
+        Assert.Equal("1 passed, 10 not fully verified", GradeText.Tally(grade).Single().Parts);
+    }
+
+    [Theory]
+    [InlineData(Design.Pod, Bug.None, "Pass")]
+    [InlineData(Design.Gang, Bug.None, "Pass")]
+    [InlineData(Design.Task, Bug.CountsEachFailedUpdate, "Fail")]
+    public async Task The_file_of_a_check_gives_its_verdict(Design design, Bug bug, string expected)
+    {
+        var check = CheckCatalogue.Find("update-twice");
+        var file = new CheckFile(check, FrameworkFacts.Typical, SimulatedGrade.Quick()).Show();
+
+        var result = await HandRun.PlayAsync(file, new FrameworkTraits(bug) { Design = design });
+
+        Assert.Equal(expected, $"{result.Verdict}");
+    }
+
+    private static HandRun Start(FrameworkTraits traits, string keys) =>
+        new(traits, Read(keys).Scenario!.Server);
+
+    private static LoadedScenario Read(string keys) => ScenarioReader.Read(
+        "a.toml",
+        "step = [{ wait = 'steady' }]\ncluster.like_mesos = true\n" + $"[framework]\n{keys}",
+        ScenarioOverrides.None with { Flags = [new("mesos.agent_count", "", "4", true)] });
+}
