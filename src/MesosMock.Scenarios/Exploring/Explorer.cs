@@ -42,7 +42,7 @@ internal sealed class Explorer(
                 _facts = await new BaselineRun(plan, bed, listener).RunAsync();
             }
 
-            listener.OnProbed(_facts);
+            listener.OnLearned(_facts);
             if (_facts is { AbortReason: null, Kind: not FrameworkKind.Idle })
             {
                 await SearchAsync(plan, isOver);

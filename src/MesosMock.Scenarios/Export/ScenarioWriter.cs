@@ -12,6 +12,7 @@ internal static class ScenarioWriter
 
     private const string DemoName = "demo";
     private const string Within = "60s";
+    private const string JobWithin = "5m";
     private const int SeenMax = 8;
     private const string Connected = "count(framework(state=connected)) > 0";
     private const string Duel = "framework.duel";
@@ -389,7 +390,7 @@ internal static class ScenarioWriter
         yield return Table(
             ("after", PauseOf(step.After - waited)),
             ("when", step.When),
-            ("within", step is { AwaitsJob: true, When: not null } ? "2m" : null),
+            ("within", step is { AwaitsJob: true, When: not null } ? JobWithin : null),
             ("do", line),
             ("down", PauseOf(step.Down)),
             ("id", id));

@@ -86,7 +86,7 @@ internal sealed class CheckSentences(
             return DescribeRecoveryTime(Closing);
         }
 
-        // The liveness probe fails one task, and so causes one launch.
+        // The liveness test fails one task, and so causes one launch.
         var launchesOfProbe = file.Liveness.Count > 0 ? 1 : 0;
         var hasLaunchedNothing = result.Timeline.Launches.Count() <= launchesOfProbe;
         if (hasLaunchedNothing && check.PassSentence is { } note)

@@ -19,7 +19,7 @@ internal sealed class CheckVerdict(
 
     private SeenFramework Framework => result.Framework;
 
-    /// <summary>The last step before those of the liveness probe.</summary>
+    /// <summary>The last step before those of the liveness test.</summary>
     private StepResult Closing => result.Steps[file.OwnSteps.Count - 1];
 
     private bool HasDied => Framework.HasExited && !check.MayExit && !HasExitedAsUsual;
@@ -144,7 +144,8 @@ internal sealed class CheckVerdict(
             return judged;
         }
 
-        var unverified = file.HoldsJobs ? [JudgementText.AllJobs] : result.Unverified;
+        var unverified =
+            file.HoldsJobs ? [JudgementText.AllJobs, .. result.Unverified] : result.Unverified;
         return judged with
         {
             Unverified = unverified,
@@ -226,7 +227,7 @@ internal sealed class CheckVerdict(
             return null;
         }
 
-        // The liveness probe fails one more task.
+        // The liveness test fails one more task.
         var failures = file.Liveness.Count > 0 ? 2 : 1;
         var launches = result.Timeline.Launches.Count();
         if (launches <= failures * facts.GangSize)

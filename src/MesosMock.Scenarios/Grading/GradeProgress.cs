@@ -68,7 +68,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     public void OnStart() => OnNote(
         $"{Counts.Of(_plan.Checks.Count, "check")} will take {DescribeTime(ObservingTime)}");
 
-    public void OnProbed(FrameworkFacts facts)
+    public void OnLearned(FrameworkFacts facts)
     {
         OnNote(GradeText.DescribeFramework(facts));
         _jobTime = facts.JobTime;

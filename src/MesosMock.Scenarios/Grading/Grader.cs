@@ -37,7 +37,7 @@ internal sealed class Grader(
             var baselineRun = new BaselineRun(plan, bed, listener);
             _facts = await baselineRun.RunAsync();
             _baseline = CheckVerdict.JudgeBaseline(_facts, baselineRun.Result);
-            listener.OnProbed(_facts);
+            listener.OnLearned(_facts);
             ProvenFinding[] baselineFindings = [.. bed.Findings];
             if (plan.IsByHand && _facts.Kind != FrameworkKind.Batch)
             {
@@ -200,7 +200,7 @@ internal sealed class Grader(
         return JudgeAsync(check, player, earlier, LearnFactsAsync(check, player));
     }
 
-    /// <summary>Runs the checks that show which liveness probes the framework can pass.</summary>
+    /// <summary>Runs the checks that show which liveness tests the framework can pass.</summary>
     private async Task<FrameworkFacts> LearnFactsAsync(Check check, ICheckPlayer player)
     {
         var mayProbeLiveness = plan.Profile == Profile.Full
@@ -371,7 +371,7 @@ internal interface IGradeListener
     /// <summary>Something that the user should know, such as why the run takes longer.</summary>
     void OnNote(string text);
 
-    void OnProbed(FrameworkFacts facts);
+    void OnLearned(FrameworkFacts facts);
 
     /// <summary>A mock is started for a check.</summary>
     void OnBegin(Check check);

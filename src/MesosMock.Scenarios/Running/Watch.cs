@@ -167,10 +167,15 @@ internal sealed class Watch(
     {
         var unverified = step.Verb == Verb.Expect && AsksJudge ? subject.Unverified : [];
         var judgement = recovery.Decide(new Observation(Holds: true) { Unverified = unverified });
+        if (!recovery.IsOver)
+        {
+            return Verdict.Open;
+        }
+
         _heldFrom ??= recovery.Elapsed;
         var from = _heldFrom.Value;
         var heldFor = recovery.Elapsed - from;
-        if (!recovery.IsOver || heldFor < step.Hold)
+        if (heldFor < step.Hold)
         {
             return Verdict.Open;
         }

@@ -15,9 +15,10 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     private bool _hasHadBaseline;
     private TimeSpan _lookedAt = TimeSpan.MinValue;
     private TimeSpan _pause;
+    private TimeSpan _idlePause;
 
-    // If the first wait comes after an action, only the story has seen the state before it.
-    private IReadOnlyList<string> _unverifiedByStory = [];
+    // What is in doubt about the baseline itself, until the next action.
+    private IReadOnlyList<string> _unverified = [];
 
     // Set if a framework has answered an action with a TEARDOWN.
     private (Problem Problem, TimeSpan SeenAt)? _teardown;
@@ -31,7 +32,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
 
     public void BeforeAction()
     {
-        LookBetweenWaits(pause: TimeSpan.Zero);
+        LookBetweenWaits(judges.IsSmallEnoughForCensus ? TimeSpan.Zero : _idlePause);
         if (!_hasBaseline)
         {
             // The stories take the baseline of this action.
@@ -46,12 +47,14 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     public void AfterAction()
     {
         _isDisturbed = true;
-        _unverifiedByStory = [];
+        _unverified = [];
         Judge?.OnAction();
-        LookBetweenWaits(pause: TimeSpan.Zero);
+
+        // The next wait must not get the answer from before the action.
+        _pause = TimeSpan.Zero;
     }
 
-    public void OnTurnEnded() => LookBetweenWaits(IdlePause + _pause);
+    public void OnTurnEnded() => LookBetweenWaits(_idlePause);
 
     /// <param name="began">The real time at which the wait began.</param>
     public Observation Observe(TimeSpan began)
@@ -131,13 +134,13 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
 
         if (!_hasBaseline && _isDisturbed && simulator.Observers.Stories.Drafts is [.., var story])
         {
-            _unverifiedByStory = story.End.Judgement.Unverified;
+            _unverified = story.End.Judgement.Unverified;
         }
 
         _hasBaseline = true;
         baseline.MayGrow = false;
         var seen = judge.Observation;
-        return seen with { Unverified = [.. seen.Unverified.Union(_unverifiedByStory)] };
+        return seen with { Unverified = [.. seen.Unverified.Union(_unverified)] };
     }
 
     private void LookBetweenWaits(TimeSpan pause)
@@ -152,6 +155,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     {
         _lookedAt = Now;
         _pause = judges.Pause;
+        _idlePause = IdlePause + judges.FullPause;
         ChooseFramework();
         if (Judge is not { } judge)
         {
@@ -182,11 +186,13 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
         }
         else if (HasNewWorkload() && judge.UnchangedFor >= Steadiness.LearningTime)
         {
-            judge.LearnBaseline();
+            var tasks = Counts.Of(judge.LearnBaseline().Replicas, "task");
+            _unverified = [$"that it meant to change its workload to {tasks}"];
         }
     }
 
-    private bool HasNewWorkload() => !_isDisturbed && Judge?.Problem is { Guess: Guess.SameTasks };
+    private bool HasNewWorkload() =>
+        !_isDisturbed && Judge?.Problem is { Guess: Guess.SameTasks, Found: > 0 };
 
     /// <summary>A mock may serve one test after the other, each with a framework of its own.
     /// </summary>
@@ -209,6 +215,13 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
 
         if (candidates.FirstOrDefault() is { } framework)
         {
+            if (_hasBaseline)
+            {
+                // Another test begins.
+                judges.BystanderFailure = null;
+                _isDisturbed = false;
+            }
+
             Judge = new Judge(framework, new Expectation(), simulator);
             Judge.BackdateLastChange();
             _hasBaseline = false;

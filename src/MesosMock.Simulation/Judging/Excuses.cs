@@ -13,6 +13,7 @@ internal sealed class Excuses(Presence presence, Simulator simulator)
     private TimeSpan _waitsSince;
     private int _unreachable;
     private string? _stream;
+    private bool _mayRestartWait;
 
     /// <summary>When the framework was last steady.</summary>
     public Instant SteadyAt { get; private set; }
@@ -26,6 +27,8 @@ internal sealed class Excuses(Presence presence, Simulator simulator)
 
     private TimeSpan Now => simulator.Observers.RealTime.Now;
 
+    public void OnAction() => _mayRestartWait = true;
+
     public void OnSteady()
     {
         SteadyAt = simulator.Now;
@@ -36,9 +39,13 @@ internal sealed class Excuses(Presence presence, Simulator simulator)
     public void Update()
     {
         var unreachable = Framework.UnreachableTasks.Count;
-        if (unreachable > _unreachable || presence.Stream != _stream)
+        
+        // A restart may lose the timer, but subscribing again and again must not gain time.
+        var isBack = _mayRestartWait && presence.Stream is { } stream && stream != _stream;
+        if (unreachable > _unreachable || isBack)
         {
             _waitsSince = Now;
+            _mayRestartWait = !isBack;
         }
 
         _unreachable = unreachable;

@@ -22,6 +22,9 @@ internal sealed class ExpectedWork(
     private Problem? _historyProblem;
     private ClusterTask? _returned;
 
+    // A task that came back, and its replacement.
+    private ClusterTask[] _doubled = [];
+
     public WorkComparison Baseline => baseline;
 
     /// <summary>Whether pieces of work are compared, and not only numbers.</summary>
@@ -42,7 +45,11 @@ internal sealed class ExpectedWork(
         return new(kind, framework) { Found = tasks.Running, Expected = replicas };
     }
 
-    public void OnAction() => _jobs.OnAction();
+    public void OnAction()
+    {
+        _doubled = [];
+        _jobs.OnAction();
+    }
 
     /// <summary>A new test begins, which does not inherit a job that ran twice.</summary>
     public void ForgetCopies() => _historyProblem = null;
@@ -97,8 +104,17 @@ internal sealed class ExpectedWork(
             yield return JudgementText.SameWork;
         }
 
-        var isCounted = design is { Healthy: not null } or { Replicas: not null };
-        if (_returned is not null && !isCounted)
+        if (health is not null && !TakesCensus)
+        {
+            yield return "that no work runs twice (too many tasks)";
+        }
+
+        if (_doubled is [var job, _] && _doubled.All(task => task.State == TaskState.Finished))
+        {
+            yield return $"that {job.Info.Name} may finish twice";
+        }
+
+        if (_returned is not null)
         {
             yield return $"that {_returned.Id.Value}, which came back, is no second copy";
         }
@@ -124,7 +140,10 @@ internal sealed class ExpectedWork(
         }
 
         var isStated = design.Replicas is not null && problem.Found != problem.Expected;
-        return isStated ? problem : problem with { Guess = Guess.SameTasks };
+        var isReturnedCopy = problem.Kind == ProblemKind.WorkTwice
+            && baseline.Known is { Nameless: 0 }
+            && tasks.Services.Exists(task => task.OverAt is not null);
+        return isStated || isReturnedCopy ? problem : problem with { Guess = Guess.SameTasks };
     }
 
     private Problem? ExamineStated(StatedHealth stated, TaskSurvey tasks, string name)
@@ -160,6 +179,7 @@ internal sealed class ExpectedWork(
         var twice = new Problem(ProblemKind.WorkTwice, framework.Info.Name) { Tasks = ids };
         if (older.OverAt is not null)
         {
+            _doubled = [older, newer];
             return twice;
         }
 

@@ -134,6 +134,7 @@ internal sealed class Judge
         _launchesAtAction = Framework.Launches;
         _toleratedKills = [];
         _healthy.OnAction();
+        _excuses.OnAction();
         _workload?.OnAction();
         if (givesWork && Problem is not { IsOfHealthyTask: true })
         {
@@ -264,6 +265,7 @@ internal sealed class Judge
 
         _tasks = new TaskSurvey(Framework, _simulator, IsService);
         HasJobs = HasJobs || _tasks.Jobs.Count > 0 || (_tasks.Services is [] && HasFinishedJob());
+        _health.Update();
         _calls.Sample(Now, Framework.Metrics.AllCalls);
 
         // Tasks may come and go for as long as the stated health holds.
@@ -326,7 +328,7 @@ internal sealed class Judge
         var shouldRunWork = absence is null && (!IsIdle || HasStatedHealth);
         var workProblem =
             shouldRunWork ? workload.Examine(Framework, _tasks, Expected.IgnoresJobs) : null;
-        var harm = FindHarm(workload.Baseline, workProblem);
+        var harm = TrackHarm(workload.Baseline, workProblem);
         var hasOnlyJobs = (HasJobs || !IsIdle) && workload.Baseline.Replicas == 0;
         if (hasOnlyJobs && !IsQueue && absence is { Kind: ProblemKind.Left })
         {
@@ -351,7 +353,7 @@ internal sealed class Judge
     }
 
     /// <summary>What the framework has done to tasks that no failure had touched.</summary>
-    private Problem? FindHarm(WorkComparison baseline, Problem? workProblem)
+    private Problem? TrackHarm(WorkComparison baseline, Problem? workProblem)
     {
         if (Expected.MayReplaceTasks)
         {
@@ -367,7 +369,7 @@ internal sealed class Judge
         // A step down launches nothing, and a careful rollout stays healthy.
         _wasUnhealthyAfterKill |= workProblem is { IsOfStatedHealth: true };
         var hasLaunched = Framework.Launches != _launchesWhenSteady;
-        _toleratedKills = hasLaunched ? harm.Tasks : [];
+        _toleratedKills = harm.Tasks;
         return hasLaunched && _wasUnhealthyAfterKill ? harm : null;
     }
 
@@ -459,11 +461,13 @@ internal sealed class Judge
         return unhealthy ?? FindRecentChange(quietTime);
     }
 
-    /// <summary>The condition of a framework that has left. No probe can ask it any more.</summary>
-    private Problem? FindUnmetCondition() =>
-        HasStatedHealth && _health.FindProblem(Name) is { Kind: ProblemKind.Unhealthy } unmet
-            ? unmet with { IsFinal = true }
-            : null;
+    /// <summary>The health of a framework that has left. No probe can ask it any more, so one
+    /// that has held before is enough.</summary>
+    private Problem? FindUnmetCondition()
+    {
+        var unmet = HasStatedHealth ? _health.FindProblem(Name) : null;
+        return unmet is { Kind: ProblemKind.ProbeFailed } && _health.HasProbeHeld ? null : unmet;
+    }
 
     private IEnumerable<string> FindUnverified()
     {
@@ -472,7 +476,7 @@ internal sealed class Judge
         var ofWork = _workload?.FindUnverified(hasOnlyJobs, hasLaunched) ?? [];
         return _toleratedKills is []
             ? ofWork
-            : ofWork.Append($"that it meant to replace {JudgementText.List(_toleratedKills)}");
+            : ofWork.Append($"that it meant to kill {JudgementText.List(_toleratedKills)}");
     }
 
     private Problem? FindAgentAway() => _tasks.Away is { } task
@@ -490,7 +494,7 @@ internal sealed class Judge
                 : change;
         }
 
-        var pending = HasStatedHealth ? _health.FindPending() : null;
+        var pending = HasStatedHealth ? _health.TrackPending() : null;
         return pending is null ? null : change with { Detail = pending };
     }
 

@@ -179,7 +179,7 @@ internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLin
 
     public static Doubt NoFramework { get; } = new(DoubtKind.NoFramework);
 
-    /// <summary>Whether waiting is of no use, as when the framework has rightly left.</summary>
+    /// <summary>Whether it may last for good, as when the framework has rightly left.</summary>
     public bool IsFinal =>
         Kind is DoubtKind.TakenOver or DoubtKind.MayBeDone or DoubtKind.UnhealthyBefore;
 

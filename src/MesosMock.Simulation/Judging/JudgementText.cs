@@ -29,6 +29,8 @@ internal static class JudgementText
     {
         return problem?.Guess switch
         {
+            Guess.SameTasks when problem.Found == 0 => Advise(
+                "keeps tasks running", $"{FrameworkDesign.KindKey} = \"queue\""),
             Guess.SameTasks => Advise(
                 "wants the same tasks again",
                 $"{FrameworkDesign.HealthyKey} = \"count(task(state=RUNNING)) >= "

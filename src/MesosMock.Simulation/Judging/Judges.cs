@@ -9,7 +9,7 @@ internal sealed class Judges(Simulator simulator)
     // With more, only the numbers of tasks are compared.
     private const int CensusFrameworksMax = 8;
 
-    // A look costs about two microseconds for each task, so that this pause limits it to 1 %.
+    // A look costs about two microseconds for each task, which is 1 % of this pause.
     private static readonly TimeSpan PausePerTask = TimeSpan.FromMicroseconds(200);
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(1);
 
@@ -21,11 +21,13 @@ internal sealed class Judges(Simulator simulator)
     public Judge? FirstFailed { get; private set; }
 
     /// <summary>How a bystander has failed since the last action; null if none has.</summary>
-    public Problem? BystanderFailure { get; private set; }
+    public Problem? BystanderFailure { get; set; }
 
     /// <summary>The more tasks there are, the longer is the pause until the next look.</summary>
-    public TimeSpan Pause =>
-        TimeSpan.FromTicks(Math.Min(PausePerTask.Ticks * CostOfLook(), PauseMax.Ticks));
+    public TimeSpan FullPause => PausePerTask * CostOfLook();
+
+    /// <summary>The same while somebody waits for a verdict.</summary>
+    public TimeSpan Pause => TimeSpan.FromTicks(Math.Min(FullPause.Ticks, PauseMax.Ticks));
 
     public bool IsSmallEnoughForCensus =>
         simulator.FrameworkTable.Known.Count <= CensusFrameworksMax

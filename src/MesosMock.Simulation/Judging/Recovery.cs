@@ -21,6 +21,8 @@ internal sealed class Recovery(Limits limits, Simulator simulator)
     private TimeSpan _nextSearchAt;
     private TimeSpan? _plannedSeenAt;
     private bool _wasLate;
+    private TimeSpan? _waitsSince;
+    private bool _hasWaitedLong;
 
     /// <summary>How long the verdict may wait for the planned steps of a failure.</summary>
     public TimeSpan Horizon { get; init; } = HorizonMax;
@@ -54,7 +56,7 @@ internal sealed class Recovery(Limits limits, Simulator simulator)
 
     public Judgement Decide(Observation seen)
     {
-        var awaited = FindAwaitedStep();
+        var awaited = TrackPlannedStep();
         var judgement = seen.Holds ? DecideMet(seen, awaited) : DecideUnmet(seen, awaited);
         var isDoubtPending = judgement.Verdict == Verdict.Unclear && !seen.Holds
             && !_deadline.IsOverdue;
@@ -69,7 +71,8 @@ internal sealed class Recovery(Limits limits, Simulator simulator)
         var excused = _deadline.Excused;
         var wasNearlySteady = excused > TimeSpan.Zero && last.Problem is { EndsByItself: true };
         var isUsedUp = excused > Elapsed / 2 || wasNearlySteady;
-        return last.Verdict == Verdict.Open && isUsedUp
+        var hasEnded = last.Problem is { Kind: ProblemKind.ProcessEnded or ProblemKind.Left };
+        return last.Verdict == Verdict.Open && isUsedUp && !hasEnded
             ? new Doubt(DoubtKind.TimeUsedUp, SpanText.Rough(excused))
             : last.Doubt;
     }
@@ -77,7 +80,7 @@ internal sealed class Recovery(Limits limits, Simulator simulator)
     private static Deadline StartDeadline(Limits limits, Simulator simulator) =>
         new(limits, simulator.Options.Design.CalmTime, simulator.Observers.RealTime);
 
-    private PlannedStep? FindAwaitedStep()
+    private PlannedStep? TrackPlannedStep()
     {
         if (Now >= _nextSearchAt)
         {
@@ -85,7 +88,8 @@ internal sealed class Recovery(Limits limits, Simulator simulator)
             _nextSearchAt = Now + SearchInterval;
         }
 
-        if (!IsAwaited(_planned, Horizon - Elapsed, simulator))
+        var timeLeft = (Horizon < HorizonMax ? Horizon : HorizonMax) - Elapsed;
+        if (timeLeft < TimeSpan.Zero || !IsAwaited(_planned, timeLeft, simulator))
         {
             return null;
         }
@@ -110,10 +114,19 @@ internal sealed class Recovery(Limits limits, Simulator simulator)
             return new(Verdict.Unclear, Doubt: Doubt.NotInjected);
         }
 
-        var passed = new Judgement(_wasLate ? Verdict.Weak : Verdict.Pass);
-        return AwaitsEnd && _planned is { At: not null } tooLate
-            ? passed with { Unverified = [.. seen.Unverified, tooLate.Unverified] }
-            : passed with { Unverified = seen.Unverified };
+        List<string> unverified = [.. seen.Unverified];
+        if (_hasWaitedLong)
+        {
+            unverified.Add("that it replaces tasks which stay unreachable");
+        }
+
+        if (AwaitsEnd && _planned is { At: not null } tooLate)
+        {
+            unverified.Add(tooLate.Unverified);
+        }
+
+        var isWeak = _wasLate || _hasWaitedLong;
+        return new(isWeak ? Verdict.Weak : Verdict.Pass) { Unverified = unverified };
     }
 
     private Judgement DecideUnmet(Observation seen, PlannedStep? awaited)
@@ -129,6 +142,9 @@ internal sealed class Recovery(Limits limits, Simulator simulator)
         var judgement = _deadline.DecideUnmet(seen.Problem, doubt);
         if (awaitsReturn)
         {
+            _waitsSince ??= Now;
+            _hasWaitedLong = Now - _waitsSince >= limits.Prompt;
+
             // Most frameworks are about to replace the tasks, so nothing is unclear yet.
             return new(Verdict.Open, seen.Problem);
         }

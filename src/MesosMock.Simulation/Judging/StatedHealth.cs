@@ -17,6 +17,11 @@ internal sealed class StatedHealth(Simulator simulator)
 
     private ProbeResult? Probe => simulator.Observers.Probe;
 
+    /// <summary>Whether the probe has ever found the framework healthy.</summary>
+    public bool HasProbeHeld { get; private set; }
+
+    public void Update() => HasProbeHeld |= Probe is { State: ProbeState.Healthy };
+
     public void OnChange() => RequireRuns(RunsUntilFresh);
 
     /// <summary>The calm time is not over. A probe that hangs from now on must not pass.</summary>
@@ -28,7 +33,7 @@ internal sealed class StatedHealth(Simulator simulator)
     }
 
     /// <summary>What has yet to show after the calm time; null for nothing.</summary>
-    public string? FindPending()
+    public string? TrackPending()
     {
         // A task that was launched in the calm time may be one too many once it runs.
         var mayStillStart = simulator.Observers.RealTime.Now - _calmTimeLeftAt < StartTimeMax;

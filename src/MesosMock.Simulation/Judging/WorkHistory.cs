@@ -38,24 +38,37 @@ internal sealed class WorkHistory
     /// </summary>
     public bool? IsLaunchedAgain(ClusterTask lost)
     {
-        var ofName = FindPiece(_byName, lost.Info.Name);
-        var stem = StemOf(lost);
+        var name = lost.Info.Name;
+        var ofName = FindPiece(_byName, name);
+        var ofCommand = FindPiece(_byCommand, CommandOf(lost));
 
         // An id of unknown form may be new at each launch.
+        var stem = StemOf(lost);
         var ofStem = stem == lost.Id.Value ? [] : FindPiece(_byStem, stem);
-        var sameWork = ofName.Concat(ofStem).ToList();
-        if (sameWork is [])
-        {
-            sameWork.AddRange(FindPiece(_byCommand, CommandOf(lost)));
-        }
-
-        if (sameWork is [])
+        if (!ofName.Any() && !ofCommand.Any() && !ofStem.Any())
         {
             return _tasks[^1].LaunchedAt >= lost.OverAt ? null : false;
         }
 
-        var renamed = ByShorterName[lost.Info.Name];
-        return sameWork.Concat(renamed).Any(task => task.LaunchedAt > lost.LaunchedAt);
+        var renamed = ByShorterName[name].Where(task => IsLater(_byName[task.Info.Name].First()));
+        if (ofName.Any(IsLater) || renamed.Any() || HasRetry(ofCommand))
+        {
+            return true;
+        }
+
+        if (!HasRetry(ofStem))
+        {
+            return false;
+        }
+
+        // Under a new name, the same stem may also be that of the next job.
+        return ofName.Any() ? null : true;
+
+        bool IsLater(ClusterTask task) => task.LaunchedAt > lost.LaunchedAt;
+
+        // A key that an earlier job of another name has had stands for a sort of jobs.
+        bool HasRetry(IEnumerable<ClusterTask> tasks) => tasks.Any(IsLater) && !tasks.Any(
+            task => task.State == TaskState.Finished && task.Info.Name != name && !IsLater(task));
     }
 
     /// <summary>Two live tasks with the same name, command and stem of their ids, the older

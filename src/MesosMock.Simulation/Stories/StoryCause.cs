@@ -30,6 +30,11 @@ internal sealed class StoryCause(Simulator simulator)
     /// <summary>Whether it can fail something more than once.</summary>
     public bool MayRepeat => Ratios.Count > 0 || Rules.Any(MayHitAgain);
 
+    /// <summary>Whether a hit may be the last one, after which the framework must work again.
+    /// </summary>
+    public bool MayBeLastHit =>
+        FindLasting() is null || Rules.Any(rule => rule.Options.Max is not null);
+
     public bool IsUnfired =>
         Rules.Count > 0 && Rules.All(rule => rule.Fired == 0 || rule.Options.DryRun);
 
@@ -144,7 +149,8 @@ internal sealed class StoryCause(Simulator simulator)
         if (Scheduled is not [])
         {
             var hasWindow = Scheduled.Any(agent => MaintenanceAction.HasWindow(agent, simulator));
-            return hasWindow ? new("the maintenance window has yet to end", EndsAt) : null;
+            var isOwn = hasWindow && EndsAt >= simulator.Now;
+            return isOwn ? new("the maintenance window has yet to end", EndsAt) : null;
         }
 
         return EndsAt > simulator.Now ? new("its time is not over yet", EndsAt) : null;

@@ -187,7 +187,9 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
         var remark = planned is null ? "" : $"; {planned.Text}";
         var text = line.Text + remark + JudgementText.NotVerified(_unverified);
-        return new(line.Outcome, text, line.Judgement with { Unverified = _unverified });
+        var unverified =
+            planned is { At: not null } ? [.. _unverified, planned.Unverified] : _unverified;
+        return new(line.Outcome, text, line.Judgement with { Unverified = unverified });
     }
 
     private static LastLine Unclear(Doubt doubt, Problem? problem = null) =>

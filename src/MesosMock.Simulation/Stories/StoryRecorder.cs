@@ -406,7 +406,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         {
             story.End.Failures.OnEffect(entry);
         }
-        else if (text.Kind == StoryStepKind.Told)
+
+        if (story.Cause.MayRepeat ? story.Cause.MayBeLastHit : text.Kind == StoryStepKind.Told)
         {
             // What the framework did before it heard of this says nothing about its recovery.
             simulator.Observers.Health?.RestartCounts();

@@ -97,7 +97,8 @@ public sealed class CheckTests
                 Bug.NeverForgetsFailures, Bug.CrashesAtFinish, Bug.CrashesAtSecondEnd,
                 Bug.ExitsSoonAfterItsStream, Bug.MovesToEmptyVolume, Bug.LeaksReservations,
                 Bug.KillsTasksWhenSubscribed, Bug.DropsIdAtSilence, Bug.ExitsAfterItsReturn,
-                Bug.CrashesAtUnknown, Bug.LeavesAfterReplacing,
+                Bug.CrashesAtUnknown, Bug.LeavesAfterReplacing, Bug.DropsFailedWork,
+                Bug.ReplacesWithOtherApp,
             ],
             Enum.GetValues<Bug>().Except(OfServices.Keys)
                 .Where(bug => bug < DeepBugTests.First));

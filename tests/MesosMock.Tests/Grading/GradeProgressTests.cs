@@ -40,7 +40,7 @@ public sealed class GradeProgressTests : IDisposable
     {
         using var progress = new GradeProgress(_plan, _output, isTerminal: false, _time);
 
-        progress.OnProbed(FrameworkFacts.Typical with { JobTime = TimeSpan.FromMinutes(2) });
+        progress.OnLearned(FrameworkFacts.Typical with { JobTime = TimeSpan.FromMinutes(2) });
 
         Assert.Contains("the checks that apply to it will take about 6 min", $"{_output}");
     }

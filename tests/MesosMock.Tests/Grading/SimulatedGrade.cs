@@ -82,7 +82,7 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
     {
     }
 
-    public void OnProbed(FrameworkFacts facts) => _hasNeighbours = plan.Jobs > 1;
+    public void OnLearned(FrameworkFacts facts) => _hasNeighbours = plan.Jobs > 1;
 
     public void OnBegin(Check check)
     {

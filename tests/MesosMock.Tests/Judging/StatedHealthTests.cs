@@ -107,6 +107,36 @@ public sealed class StatedHealthTests
         Assert.StartsWith("weak: still waits for 1 unreachable task", story.End);
     }
 
+    [Theory]
+    [InlineData("{0}.{1}", Bug.None, "Pass 0")]
+    [InlineData("{0}.{1}", Bug.DropsFailedWork, "Fail 0")]
+    [InlineData("{1}", Bug.DropsFailedWork, "Pass 1")]
+    public void A_retry_under_a_shared_name_is_known_by_its_id_or_else_unverified(
+        string id, Bug bug, string expected)
+    {
+        var traits = new FrameworkTraits(bug, Purpose.Queue)
+        {
+            TaskName = "job",
+            IdOf = (work, launch) => id.Replace("{0}", work).Replace("{1}", $"{launch}"),
+        };
+
+        var judgement = Start(traits, $"retries_jobs = true\n{Jobs}").ExpectRecovery(30, Fail);
+
+        Assert.Equal(expected, $"{judgement.Verdict} {judgement.Unverified.Count}");
+    }
+
+    [Fact]
+    public void New_streams_do_not_prolong_the_wait_for_an_unreachable_task()
+    {
+        var traits = new FrameworkTraits(Bug.WaitsForUnreachable) { StreamLife = 40 };
+        var run = Start(traits, "unreachable_wait = '1m'");
+
+        var judgement = run.ExpectRecovery(60, "agents kill agent({agent})");
+
+        Assert.Equal(Verdict.Fail, judgement.Verdict);
+        Assert.InRange(run.Runner.Now.TotalSeconds, 150, 220);
+    }
+
     [Fact]
     public void A_pass_names_the_job_that_may_be_lost()
     {

@@ -175,7 +175,8 @@ public sealed class StoryTests
         var traits = new FrameworkTraits { TaskName = "same", IdOf = (_, launch) => $"{launch}" };
 
         Assert.EndsWith(
-            $"running; not verified: {JudgementText.SameWork}", new HandRun(traits).Act(Fail, 20).End);
+            $"running; not verified: {JudgementText.SameWork}",
+            new HandRun(traits).Act(Fail, 20).End);
         Assert.EndsWith("running", new HandRun().Act(Fail, 20).End);
     }
 
