@@ -99,6 +99,9 @@ public sealed class MasterServer : IAsyncDisposable
     /// </summary>
     internal string? WorkDirectory => _services.Options.Cluster.WorkDirectory;
 
+    /// <summary>See <see cref="MasterServerOptions.SpareControlPort"/>; null for none.</summary>
+    internal IPEndPoint? SpareControlEndPoint { get; private set; }
+
     /// <summary>ZooKeeper's URL through the relay; null without one.</summary>
     internal ZooKeeperUrl? ZooKeeperRelayUrl => _relay?.Url;
 
@@ -367,7 +370,14 @@ public sealed class MasterServer : IAsyncDisposable
 
         if (options.HasControlListener)
         {
-            await StartControlAsync().ConfigureAwait(false);
+            var own = new IPEndPoint(
+                options.ControlAddress ?? options.Address, options.ControlPort ?? options.Port);
+            ControlEndPoint = await StartControlAsync(own).ConfigureAwait(false);
+        }
+        else if (options is { IsControlEnabled: true, SpareControlPort: { } sparePort })
+        {
+            var spare = new IPEndPoint(IPAddress.Loopback, sparePort);
+            SpareControlEndPoint = await StartControlAsync(spare).ConfigureAwait(false);
         }
 
         if (options.Cluster.ZooKeeperRelayPort is { } port
@@ -378,16 +388,14 @@ public sealed class MasterServer : IAsyncDisposable
         }
     }
 
-    private async Task StartControlAsync()
+    private async Task<IPEndPoint> StartControlAsync(IPEndPoint endPoint)
     {
-        var options = _services.Options;
-        var address = options.ControlAddress ?? options.Address;
-        var port = options.ControlPort ?? options.Port;
-        var socket = BindOrExplain("the control API", new IPEndPoint(address, port), "[control]");
-        ControlEndPoint = (IPEndPoint)socket.LocalEndPoint!; // A bound socket has one.
+        var socket = BindOrExplain("the control API", endPoint, "[control]");
+        var bound = (IPEndPoint)socket.LocalEndPoint!; // A bound socket has one.
         var application = new MasterApplication(
             EndpointTable.CreateControl(_services), _services.Pages);
         await _web.StartAsync(socket, application).ConfigureAwait(false);
+        return bound;
     }
 
     private static Socket BindOrExplain(string who, IPEndPoint endPoint, string setting)

@@ -241,9 +241,11 @@ internal sealed class RunOptions
         var cluster = result.GetValue(_keepsTasks)
             ? settings.Cluster.KeepingTasksRunning()
             : settings.Cluster;
+        var isDrivenByTest = result.GetValue(_json) && result.GetValue(_exitWith) is not null;
         var server = settings.Server with
         {
             RecordFile = result.GetValue(_record),
+            SpareControlPort = isDrivenByTest ? 0 : null,
             Cluster = cluster,
         };
         return settings with

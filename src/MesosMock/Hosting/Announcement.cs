@@ -156,7 +156,8 @@ internal sealed class Announcement(
 
     private JsonObject ToJson()
     {
-        var control = ClientSetup.UrlOf(server, server.ControlEndPoint ?? server.EndPoint);
+        var endPoint = server.SpareControlEndPoint ?? server.ControlEndPoint ?? server.EndPoint;
+        var control = ClientSetup.UrlOf(server, endPoint);
         var json = new JsonObject
         {
             ["url"] = Url,

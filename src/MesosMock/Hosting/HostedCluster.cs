@@ -46,6 +46,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     {
         Port = Server.EndPoint.Port,
         ControlPort = Server.ControlEndPoint?.Port,
+        SpareControlPort = Server.SpareControlEndPoint?.Port,
         Cluster = Options.Cluster with
         {
             FollowerPorts = [.. Server.EndPoints.Skip(1).Select(endPoint => endPoint.Port)],
