@@ -73,8 +73,20 @@ internal sealed class RecoveryHandler(EndpointServices services)
             return ControlAnswer.Refuse(StatusCodes.Status403Forbidden, forbidden);
         }
 
-        return ActionLineParser.Parse(line, out _) is { } refusal
-            ? ControlAnswer.Refuse(refusal.Status, refusal.Message, refusal.Nearest)
+        if (ActionLineParser.Parse(line, out var parsed) is { } refusal)
+        {
+            return ControlAnswer.Refuse(refusal.Status, refusal.Message, refusal.Nearest);
+        }
+
+        if (parsed is not { Action.Info.TakesPairs: true })
+        {
+            return null;
+        }
+
+        // The names of faults and ratios are only checked by a run, here in a new cluster.
+        var trial = new Cluster(new ClusterOptions(), Instant.Epoch).Apply(new Command.Act(line));
+        return trial.Status == StatusCodes.Status400BadRequest
+            ? ActionHandlers.AnswerOf(trial)
             : null;
     }
 
