@@ -74,6 +74,8 @@ internal sealed class WaitAnswers(EndpointServices services)
                 json.WriteBoolean("final"u8, wait.Failed.IsCompleted);
                 json.WriteString("unclear"u8, wait.Expression.Doubt?.Text);
                 json.WriteString("verdict"u8, wait.Expression.Doubt is null ? "fail" : "unclear");
+                json.WriteString("expected"u8, failed.Expression);
+                json.WriteString("not_met"u8, failed.Time);
                 json.WriteString("report"u8, report);
             },
             StatusCodes.Status408RequestTimeout);

@@ -14,6 +14,9 @@ internal sealed class WaitHandler(EndpointServices services)
     private const string FailOnExit = "fail_on_exit";
     private const string FailOnMiss = "fail_on_miss";
 
+    // Stands in for the expression of a request that only asks whether the framework has exited.
+    private const string AlwaysTrue = "count(agent(*)) >= 0";
+
     private static readonly TimeSpan TimeoutDefault = TimeSpan.FromSeconds(30);
 
     // .NET timers cannot wait longer.
@@ -50,7 +53,7 @@ internal sealed class WaitHandler(EndpointServices services)
         }
 
         var asked = new WaitRequest(
-            request.GetProperty("expr").ToString(),
+            request.Find("expr")?.Text() ?? "a framework that has not crashed",
             timeout,
             IsNever: request.Find(Never)?.ValueKind == JsonValueKind.True,
             FailsOnExit: request.Find(FailOnExit)?.ValueKind == JsonValueKind.True,
@@ -181,7 +184,10 @@ internal sealed class WaitHandler(EndpointServices services)
         expression = null;
         timeout = TimeoutDefault;
         after = null;
-        if (request.Find("expr")?.Text() is not { } text)
+        var asksOnlyForExit = request.Find("expr") is null
+            && request.Find(FailOnExit)?.ValueKind == JsonValueKind.True;
+        var text = asksOnlyForExit ? AlwaysTrue : request.Find("expr")?.Text();
+        if (text is null)
         {
             return "\"expr\" must be a text such as \"count(task(state=RUNNING)) == 6\"";
         }
