@@ -78,14 +78,30 @@ internal sealed class Expectations(ControlClient control, Uri url)
         }
     }
 
-    /// <summary>Waits for <c>steady</c>, and for the calm time that it needs.</summary>
-    /// <exception cref="ExpectationException">It did not hold in time.</exception>
+    /// <exception cref="ExpectationException">The framework was not steady in time.</exception>
     public async Task IsSteadyAsync(TimeSpan? within, CancellationToken cancellationToken)
     {
-        var calm = _hasBeenSteady ? FrameworkDesign.CalmTimeDefault : Steadiness.LearningTime;
-        var timeout = (within ?? DefaultTimeout) + calm + PollInterval;
-        await HoldsAsync("steady", timeout, after: null, cancellationToken).ConfigureAwait(false);
-        _hasBeenSteady = true;
+        // As with the other options, only a changed value replaces that of the configuration file.
+        TimeSpan? changed = DefaultTimeout == MockCluster.DefaultTimeout ? null : DefaultTimeout;
+        var isJudged = await JudgeAsync(action: null, within ?? changed, cancellationToken)
+            .ConfigureAwait(false);
+        if (!isJudged)
+        {
+            await IsSteadyOnOlderMockAsync(within, cancellationToken).ConfigureAwait(false);
+        }
+    }
+
+    /// <exception cref="ExpectationException">It has not recovered, or nothing was hit.</exception>
+    public async Task RecoversAsync(
+        string action, TimeSpan? within, CancellationToken cancellationToken)
+    {
+        // Without an action the mock would only wait, and the test would pass.
+        ArgumentNullException.ThrowIfNull(action);
+        var isJudged = await JudgeAsync(action, within, cancellationToken).ConfigureAwait(false);
+        if (!isJudged)
+        {
+            await RecoversOnOlderMockAsync(action, within, cancellationToken).ConfigureAwait(false);
+        }
     }
 
     /// <exception cref="ExpectationException">The linter has a finding.</exception>
@@ -130,17 +146,76 @@ internal sealed class Expectations(ControlClient control, Uri url)
             new(text) { Seen = parts.Seen, Nearest = parts.Nearest };
     }
 
-    private async Task<WaitReport> WaitAsync(
-        string expression, TimeSpan time, long? after, CancellationToken cancellationToken)
+    /// <returns>False if the mock is older than 0.5.0, and gives no verdict.</returns>
+    /// <exception cref="ExpectationException">The verdict is no pass.</exception>
+    private async Task<bool> JudgeAsync(
+        string? action, TimeSpan? timeout, CancellationToken cancellationToken)
+    {
+        var test = TestRun.FindName();
+        var report = await AskAsync(
+            token => control.JudgeRecoveryAsync(action, timeout, Start, token), cancellationToken)
+            .ConfigureAwait(false);
+        if (report is null)
+        {
+            return false;
+        }
+
+        if (!report.IsMet)
+        {
+            var expected = report.Expected ?? "steady";
+            var failed = new FailedExpectation(
+                report.NotMet ?? "in time", expected, UnmetOf(report, expected), After: null);
+            throw await CreateFailureAsync(failed, test, cancellationToken).ConfigureAwait(false);
+        }
+
+        foreach (var clause in report.Unverified ?? [])
+        {
+            // Standard output is all that the test runners have in common.
+            System.Console.WriteLine($"not verified: {clause}");
+        }
+
+        return true;
+    }
+
+    private async Task IsSteadyOnOlderMockAsync(
+        TimeSpan? within, CancellationToken cancellationToken)
+    {
+        var calm = _hasBeenSteady ? FrameworkDesign.CalmTimeDefault : Steadiness.LearningTime;
+        var timeout = (within ?? DefaultTimeout) + calm + PollInterval;
+        await HoldsAsync("steady", timeout, after: null, cancellationToken).ConfigureAwait(false);
+        _hasBeenSteady = true;
+    }
+
+    private async Task RecoversOnOlderMockAsync(
+        string action, TimeSpan? within, CancellationToken cancellationToken)
+    {
+        var minute = TimeSpan.FromMinutes(1);
+        await IsSteadyOnOlderMockAsync(minute, cancellationToken).ConfigureAwait(false);
+        await control.ActAsync(action, cancellationToken).ConfigureAwait(false);
+        await IsSteadyOnOlderMockAsync(within ?? minute, cancellationToken).ConfigureAwait(false);
+        await HasNoFindingsAsync("error", cancellationToken).ConfigureAwait(false);
+        if (await control.FindMissAsync(cancellationToken).ConfigureAwait(false) is { } report)
+        {
+            throw new ExpectationException(report, journal: []);
+        }
+    }
+
+    private Task<WaitReport> WaitAsync(
+        string expression, TimeSpan time, long? after, CancellationToken cancellationToken) =>
+        AskAsync(
+            token => control.WaitAsync(expression, time, after ?? Start, token), cancellationToken);
+
+    /// <summary>Waits for an answer, which a mock with an internal error never sends.</summary>
+    private async Task<T> AskAsync<T>(
+        Func<CancellationToken, Task<T>> ask, CancellationToken cancellationToken)
     {
         if (InternalError is null)
         {
-            return await control.WaitAsync(expression, time, after ?? Start, cancellationToken)
-                .ConfigureAwait(false);
+            return await ask(cancellationToken).ConfigureAwait(false);
         }
 
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var wait = control.WaitAsync(expression, time, after ?? Start, stop.Token);
+        var wait = ask(stop.Token);
         var first = await Task.WhenAny(wait, InternalError).ConfigureAwait(false);
         if (first == wait)
         {

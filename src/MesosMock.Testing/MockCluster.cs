@@ -461,11 +461,12 @@ public sealed class MockCluster : IAsyncDisposable
 
     /// <summary>
     /// Expects the framework that subscribed first to be <c>steady</c>, as scenarios define it
-    /// (docs/VERDICTS.md). The first call learns how many tasks the framework keeps running, so
-    /// make it before anything breaks. It needs 10 s without a change; each later call needs 5 s.
+    /// (docs/VERDICTS.md), after the planned end of any failure. What a pass has not verified is
+    /// written to standard output.
     /// </summary>
-    /// <param name="within">Timeout in real time, to which these 10 s or 5 s are added; null for
-    /// the cluster's default.</param>
+    /// <param name="within">The framework's own real time, without the mock's delays. Null for a
+    /// changed <see cref="MockClusterOptions.Timeout"/>, else <c>[framework] timeout</c>, else a
+    /// minute.</param>
     /// <param name="cancellationToken">Cancels the wait.</param>
     /// <exception cref="ExpectationException">The framework was not steady in time.</exception>
     /// <exception cref="ControlException">The mock is older than 0.4.0.</exception>
@@ -487,26 +488,18 @@ public sealed class MockCluster : IAsyncDisposable
         Expectations.HasNoFindingsAsync(severity, cancellationToken);
 
     /// <summary>
-    /// Expects a steady framework before and after an action, and then no error of the linter.
+    /// Expects a steady framework before an action and after the end of its failure, and no error
+    /// of the linter. What a pass has not verified is written to standard output.
     /// </summary>
     /// <param name="action">A line of the action language, such as <c>master failover</c>.</param>
-    /// <param name="within">Timeout of the recovery; null for a minute, as for the start.</param>
+    /// <param name="within">The framework's own real time, without the mock's delays. Null for
+    /// <c>[framework] timeout</c>, else a minute.</param>
     /// <param name="cancellationToken">Cancels the waits.</param>
     /// <exception cref="ExpectationException">It has not recovered, or nothing was hit.</exception>
     /// <exception cref="ControlException">The action is invalid, or not possible now.</exception>
-    public async Task ExpectRecoveryAsync(
-        string action, TimeSpan? within = null, CancellationToken cancellationToken = default)
-    {
-        var minute = TimeSpan.FromMinutes(1);
-        await ExpectSteadyAsync(minute, cancellationToken).ConfigureAwait(false);
-        await ActAsync(action, cancellationToken).ConfigureAwait(false);
-        await ExpectSteadyAsync(within ?? minute, cancellationToken).ConfigureAwait(false);
-        await ExpectNoFindingsAsync("error", cancellationToken).ConfigureAwait(false);
-        if (await Control.FindMissAsync(cancellationToken).ConfigureAwait(false) is { } report)
-        {
-            throw new ExpectationException(report, journal: []);
-        }
-    }
+    public Task ExpectRecoveryAsync(
+        string action, TimeSpan? within = null, CancellationToken cancellationToken = default) =>
+        Expectations.RecoversAsync(action, within, cancellationToken);
 
     /// <summary>Creates a cluster that uses the given client.</summary>
     internal static MockCluster Over(ControlClient control, Uri url)

@@ -39,7 +39,7 @@ public sealed class ControlClient : IDisposable
     {
         _root = RootOf(url);
         _access = new ClientAccess();
-        _http = new HttpClient(handler);
+        _http = new HttpClient(handler) { Timeout = System.Threading.Timeout.InfiniteTimeSpan };
     }
 
     /// <summary>Creates a client without a timeout: a wait has a timeout of its own.</summary>
@@ -281,7 +281,8 @@ public sealed class ControlClient : IDisposable
     /// <param name="expression">
     /// For example <c>count(task(state=RUNNING)) == 6 and not event(ERROR)</c>.
     /// </param>
-    /// <param name="timeout">Timeout in real time; null for 30 s.</param>
+    /// <param name="timeout">Timeout in real time; null for 30 s, or for <c>steady</c> the mock's
+    /// <c>[framework] timeout</c> if it has one.</param>
     /// <param name="after">
     /// Only events and calls after this journal entry count; null for new ones only.
     /// </param>
@@ -306,13 +307,34 @@ public sealed class ControlClient : IDisposable
         }
 
         var response = await SendAsync("wait", body, cancellationToken).ConfigureAwait(false);
-        var hasTimedOut = response.Status == (int)HttpStatusCode.RequestTimeout;
-        if (!hasTimedOut)
+        return ReadWaitReport(response);
+    }
+
+    /// <summary>Waits for a steady framework, runs the action unless it is null, and waits for the
+    /// verdict. A null timeout leaves the limit to the mock.</summary>
+    /// <returns>Null if the mock is older than 0.5.0, and so has done nothing.</returns>
+    internal async Task<WaitReport?> JudgeRecoveryAsync(
+        string? action, TimeSpan? timeout, long after, CancellationToken cancellationToken)
+    {
+        const string Route = "recovery";
+        var body = new JsonObject
         {
-            ThrowIfRefused(response);
+            ["action"] = action,
+            ["timeout"] = timeout?.TotalSeconds,
+            ["after"] = after,
+        };
+        var response = await SendAsync(Route, body, cancellationToken).ConfigureAwait(false);
+        if (response.Status == (int)HttpStatusCode.NotFound)
+        {
+            // An action without a target gets 404, too. A route that exists refuses a GET with 405.
+            var get = await SendAsync(Route, body: null, cancellationToken).ConfigureAwait(false);
+            if (get.Status == (int)HttpStatusCode.NotFound)
+            {
+                return null;
+            }
         }
 
-        return ControlJson.Read<WaitReport>(response.Text);
+        return ReadWaitReport(response);
     }
 
     /// <returns>The mock's report if the last action has hit nothing; else null.</returns>
@@ -389,6 +411,17 @@ public sealed class ControlClient : IDisposable
         var isUnauthorized = response.StatusCode == HttpStatusCode.Unauthorized;
         var denial = isUnauthorized ? _access.ExplainUnauthorized(response) : null;
         return new ControlResponse((int)response.StatusCode, text, denial);
+    }
+
+    private WaitReport ReadWaitReport(ControlResponse response)
+    {
+        var hasTimedOut = response.Status == (int)HttpStatusCode.RequestTimeout;
+        if (!hasTimedOut)
+        {
+            ThrowIfRefused(response);
+        }
+
+        return ControlJson.Read<WaitReport>(response.Text);
     }
 
     private void ThrowIfRefused(ControlResponse response)

@@ -149,6 +149,21 @@ public sealed record WaitReport
     [JsonPropertyName("final")]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool IsFinal { get; init; }
+
+    /// <summary>What a pass of <c>steady</c> has not verified; null for other answers.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyList<string>? Unverified { get; init; }
+
+    /// <summary>What was expected; null for a pass, and from an older mock.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal string? Expected { get; init; }
+
+    /// <summary>Such as <c>within 30 s</c>; null for a pass, and from an older mock.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal string? NotMet { get; init; }
 }
 
 internal sealed record UnmetCondition(string Seen, string? Nearest);

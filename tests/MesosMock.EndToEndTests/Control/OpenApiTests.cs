@@ -13,6 +13,7 @@ public sealed class OpenApiTests : IDisposable
     private const string Output = "GET output";
     private const string Play = "POST checks";
     private const string Cancel = "POST checks/cancel";
+    private const string Recovery = "POST recovery";
     private const string Json = "application/json";
 
     private readonly HttpClient _http = new();
@@ -24,7 +25,7 @@ public sealed class OpenApiTests : IDisposable
         var api = await DescribeAsync(master.Port);
 
         var state = JsonNode.Parse(await AskAsync(api, "GET state", 200))!.AsObject();
-        string[] testedBelow = [Output, Play, Cancel];
+        string[] testedBelow = [Output, Play, Cancel, Recovery];
         foreach (var (name, operation) in api.Operations.ExceptBy(testedBelow, one => one.Key))
         {
             var example = operation["requestBody"]?["content"]?[Json]?["example"];
@@ -55,6 +56,18 @@ public sealed class OpenApiTests : IDisposable
         await AskAsync(api, "GET checks?after=x", 400);
     }
 
+    [Fact]
+    public async Task The_verdicts_of_a_recovery_fit_their_schemas()
+    {
+        await using var cluster = await RecoveryTests.StartAsync();
+        var api = await DescribeAsync(cluster.Url.Port);
+
+        await AskAsync(api, Recovery, 200, """{"action":null,"timeout":120,"after":null}""");
+        await AskAsync(api, Recovery, 404, """{"action":"agents kill agent(S99)"}""");
+        await cluster.AddAgentsAsync();
+        await AskAsync(api, Recovery, 408, """{"action":"agents kill agent(S2)"}""");
+    }
+
     [LinuxFact(Linux.Processes)]
     public async Task The_output_of_a_real_task_fits_its_schema()
     {
@@ -81,6 +94,8 @@ public sealed class OpenApiTests : IDisposable
     [InlineData("POST wait", 200, """{"expr":"event(ERROR)","timeout":0,"never":true}""")]
     [InlineData("POST wait", 408, """{"expr":"not event(ERROR)","never":true}""")]
     [InlineData("POST wait", 200, """{"expr":"not event(ERROR)","timeout":null,"after":null}""")]
+    [InlineData("POST wait", 200, """{"fail_on_exit":true}""")]
+    [InlineData("POST wait", 400, """{"fail_on_exit":false}""")]
     public async Task Other_answers_fit_their_schemas(string request, int status, string? body)
     {
         await using var master = await OwnMaster.StartInRealTimeAsync();
@@ -124,6 +139,7 @@ public sealed class OpenApiTests : IDisposable
         var api = await DescribeAsync(master.Port);
 
         await AskAsync(api, "POST actions", 403, """{"action":"panic"}""");
+        await AskAsync(api, Recovery, 403, """{"action":"master failover"}""");
         await AskAsync(api, Play, 403, """{"check":"peace","framework":"demo"}""");
         await AskAsync(api, Cancel, 403, """{"number":1}""");
     }

@@ -28,6 +28,7 @@ public sealed class ControlClientTests
         await control.GetStoriesAsync();
         await control.GetOutputAsync("web-1");
         await control.WaitAsync("count(agent(*)) == 2");
+        await control.JudgeRecoveryAsync(null, null, 0, CancellationToken.None);
         await control.GetOpenApiAsync();
         await foreach (var entry in control.StreamJournalAsync())
         {
@@ -38,6 +39,21 @@ public sealed class ControlClientTests
             Operations().Order(StringComparer.Ordinal),
             spy.Requests.Select(request => $"{request.Method} {request.Path}")
                 .Order(StringComparer.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(null, "/recovery")]
+    [InlineData("/recovery", "/recovery /recovery /wait /actions /wait /lint /wait")]
+    public async Task A_recovery_is_made_of_waits_only_for_a_mock_without_its_route(
+        string? missing, string routes)
+    {
+        using var spy = new SpyHandler { MissingRoute = missing };
+        using var control = new ControlClient(new("http://mock"), spy);
+        await using var cluster = MockCluster.Over(control, new("http://mock"));
+
+        await cluster.ExpectRecoveryAsync("master failover");
+
+        Assert.Equal(routes.Split(' '), spy.Requests.Select(request => request.Path));
     }
 
     [Fact]

@@ -1,0 +1,91 @@
+using System.Text.Json;
+using MesosMock.Testing;
+
+namespace MesosMock.EndToEndTests.Control;
+
+/// <summary>The route <c>recovery</c>, with the demo framework.</summary>
+public sealed class RecoveryTests
+{
+    [Theory]
+    [InlineData("""{"action":7}""", "must be a text")]
+    [InlineData("""{"action":""}""", "action")]
+    [InlineData("""{"acton":"heal"}""", "did you mean")]
+    [InlineData("""{"timeout":"soon"}""", "not a valid timeout")]
+    [InlineData("""{"timeout":-1}""", "not a valid timeout")]
+    [InlineData("""{"timeout":"50d"}""", "too long")]
+    [InlineData("""{"after":"x"}""", "the number of a journal entry")]
+    [InlineData("""{"action":"master failovr"}""", "failover")]
+    [InlineData("""{"action":"master failover --gab 1s"}""", "gap")]
+    [InlineData("""{"action":"fault add conn.refusd"}""", "conn.refused")]
+    [InlineData("""{"action":"fault add conn.refused lasst=1s"}""", "lasts")]
+    public async Task A_mistake_is_refused_before_any_wait(string request, string reason)
+    {
+        // Its time stands still, and it has no framework, so a wait would never end.
+        await using var master = await OwnMaster.StartAsync();
+
+        var (status, body) = await master.Control.PostAsync("recovery", request);
+
+        Assert.Equal(400, status);
+        Assert.Contains(reason, body.GetProperty("error").GetString());
+    }
+
+    [Fact]
+    public async Task A_gap_longer_than_the_timeout_is_not_charged_to_the_framework()
+    {
+        await using var cluster = await StartAsync();
+        using var control = new RawControl(cluster.Url.Port);
+
+        // The gap takes 12 s of real time.
+        var request = new { action = "master failover --gap 2m", timeout = "4s" };
+        var (status, body) = await control.PostAsync("recovery", JsonSerializer.Serialize(request));
+
+        Assert.True(status == 200, $"{body}");
+        Assert.Empty(body.GetProperty("unverified").EnumerateArray());
+    }
+
+    [Fact]
+    public async Task An_action_that_hits_nothing_fails_with_the_full_report()
+    {
+        await using var cluster = await StartAsync();
+        await cluster.ExpectSteadyAsync(Patience.Max);
+        await cluster.AddAgentsAsync();
+
+        var error = await Assert.ThrowsAsync<ExpectationException>(
+            () => cluster.ExpectRecoveryAsync("agents kill agent(S2)"));
+
+        Assert.Contains("not met because the action has hit nothing", error.Message);
+        Assert.Matches(@"started: +demo(?s:.*)journal: .*\.jsonl", error.Message);
+        Assert.NotEmpty(error.Journal);
+    }
+
+    [Fact]
+    public async Task An_action_without_a_target_is_refused()
+    {
+        await using var cluster = await StartAsync();
+
+        var error = await Assert.ThrowsAsync<ControlException>(
+            () => cluster.ExpectRecoveryAsync("agents kill agent(S9)"));
+
+        Assert.Contains("matches no agent", error.Message);
+    }
+
+    [Fact]
+    public async Task Ports_that_refuse_connections_do_not_cut_the_verdict_off()
+    {
+        await using var cluster = await StartAsync();
+
+        await cluster.ExpectRecoveryAsync("fault add conn.refused");
+
+        Assert.Equal(1, Assert.Single(await cluster.Control.GetFaultsAsync()).Fired);
+    }
+
+    /// <summary>Starts a cluster and the demo framework, whose health is stated.</summary>
+    internal static async Task<MockCluster> StartAsync(string statement = "replicas = 3")
+    {
+        using var file = new TemporaryFile($"[framework]\ncalm_time = '1s'\n{statement}");
+        var cluster = await MockCluster.StartAsync(
+            new() { ConfigFile = file.Path, Speed = 10, LikeMesos = true });
+        cluster.StartDemoFramework();
+        return cluster;
+    }
+}
