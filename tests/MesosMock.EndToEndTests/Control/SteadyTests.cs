@@ -24,6 +24,32 @@ public sealed class SteadyTests
     }
 
     [Fact]
+    public async Task Ctl_says_what_a_pass_has_not_verified()
+    {
+        await using var cluster = await RecoveryTests.StartAsync("replicas = 3\ntimeout = '2m'");
+        await cluster.ExpectSteadyAsync();
+        await cluster.ActAsync("agents partition agent(framework=*) --mode one --return-after 9h");
+
+        var (exitCode, output, errors) =
+            await MockCommand.RunAsync("ctl", "--url", $"{cluster.Url}", "wait", "steady");
+
+        Assert.Equal(0, exitCode);
+        Assert.Matches(@"^holds at \d+\s*$", output);
+        Assert.StartsWith("not verified: that it survives the end of the failure", errors);
+    }
+
+    [Fact]
+    public async Task Ctl_waits_for_the_stated_timeout_and_the_calm_time()
+    {
+        await using var cluster = await RecoveryTests.StartAsync("replicas = 4\ntimeout = '4s'");
+
+        var (_, output, _) = await MockCommand.RunAsync(
+            "ctl", "--url", $"{cluster.Url}", "--json", "wait", "steady");
+
+        Assert.Contains("not met within 5 s", output);
+    }
+
+    [Fact]
     [Trait(Tier.Name, Tier.Native)]
     public async Task A_wait_that_ends_early_does_not_blame_its_timeout()
     {

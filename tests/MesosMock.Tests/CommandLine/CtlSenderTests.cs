@@ -34,6 +34,19 @@ public sealed class CtlSenderTests : IDisposable
         Assert.Equal(after, (int?)echo?["after"]);
     }
 
+    [Theory]
+    [InlineData("wait steady", null)]
+    [InlineData("wait steady --timeout 2", 1.5)]
+    public async Task A_mock_that_starts_late_keeps_its_own_timeout_for_steady(
+        string line, double? seconds)
+    {
+        _mock.Refusals = 5;
+
+        var echo = JsonNode.Parse((await SendAsync(line)).Text);
+
+        Assert.Equal(seconds, (double?)echo?["timeout"]);
+    }
+
     [Fact]
     public async Task A_mock_that_never_starts_is_unreachable_after_the_timeout()
     {

@@ -79,9 +79,24 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
 
     private int PrintWait(ControlResponse answer)
     {
-        var code = PrintWith(answer, root => WriteLine($"holds at {root.GetProperty("seq")}"));
+        var code = PrintWith(answer, PrintHeld);
         var hasTimedOut = answer.Status == (int)HttpStatusCode.RequestTimeout;
         return hasTimedOut && IsUnclear(answer) ? ExitCodes.Broken : code;
+    }
+
+    private void PrintHeld(JsonElement root)
+    {
+        WriteLine($"holds at {root.GetProperty("seq")}");
+        if (!root.TryGetProperty("unverified", out var unverified))
+        {
+            return;
+        }
+
+        foreach (var clause in unverified.EnumerateArray())
+        {
+            // Scripts read the number from standard output, so that keeps its one line.
+            Context.Error.WriteLine(SafeText.Of($"not verified: {clause}"));
+        }
     }
 
     private static bool IsUnclear(ControlResponse answer)

@@ -47,6 +47,12 @@ internal sealed class CtlSender(ControlClient client, TimeProvider time)
         return true;
     }
 
+    /// <summary>Only the mock knows <c>[framework] timeout</c>.</summary>
+    private static bool LeavesTimeoutToMock(JsonObject body) =>
+        body["timeout"] is null
+        && WaitExpression.TryParse($"{body["expr"]}", out var expression, out _)
+        && expression is { Steady: not null };
+
     private async Task<ControlResponse> RetryUntilListeningAsync(
         JsonObject body, TimeSpan timeout, CancellationToken cancellationToken)
     {
@@ -70,7 +76,10 @@ internal sealed class CtlSender(ControlClient client, TimeProvider time)
                     $"nothing began to listen there within {DurationText.Format(timeout)}");
             }
 
-            body["timeout"] = left.TotalSeconds;
+            if (!LeavesTimeoutToMock(body))
+            {
+                body["timeout"] = left.TotalSeconds;
+            }
 
             // The mock starts after the wait has begun, so its whole journal counts.
             body["after"] ??= 0;
