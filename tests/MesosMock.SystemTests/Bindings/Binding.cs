@@ -44,7 +44,8 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
                 printf '[pytest]\naddopts = -p mesosmock.pytest_plugin\n' >pytest.ini
                 """,
             RunFirstTest = $"{RunPytest} ../test_recovery.py",
-            RunSteps = $"{RunPytest} ../test_case.py",
+            RunSteps = $"{RunPytest} -W error ../test_case.py",
+            RunSample = "python3 framework.py",
         },
         new("node", "javascript", "javascript/framework.mjs", "tests/recovery.test.mjs")
         {
@@ -61,6 +62,7 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
                 """,
             RunFirstTest = "node --test --test-reporter=spec ../recovery.test.mjs",
             RunSteps = "node --test-reporter=spec ../case.test.mjs",
+            RunSample = "node framework.mjs",
         },
         new("go", "go", "go/framework.go", "tests/recovery_test.go")
         {
@@ -77,7 +79,8 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
                 """,
             NeedsProgramOnPath = true,
             RunFirstTest = "../example.test -test.run Survives",
-            RunSteps = "../example.test -test.run Case",
+            RunSteps = "../example.test -test.v -test.run Case",
+            RunSample = "go run framework.go",
         },
         new("java", "java", "java/Framework.java", "RecoveryTest.java")
         {
@@ -86,6 +89,7 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
             NeedsProgramOnPath = true,
             RunFirstTest = $"{RunJUnit} RecoveryTest",
             RunSteps = $"{RunJUnit} CaseTest",
+            RunSample = "java Framework.java",
         },
     ];
 
@@ -102,6 +106,9 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
     public required string RunFirstTest { get; init; }
 
     public required string RunSteps { get; init; }
+
+    /// <summary>What <c>{sample}</c> in a step stands for.</summary>
+    public required string RunSample { get; init; }
 
     /// <summary>This binding as a release had it, with today's program.</summary>
     public Binding ReleasedIn(string folder) =>

@@ -18,7 +18,7 @@ internal sealed class BindingProject(Binding binding) : IDisposable
         // Only the system's Python sees the pytest that .ci/install has installed.
         var script = $"""
             sources='{sources}'
-            cp "$sources"/tests/*.* "$sources"/../*.sh "$sources/../seed.toml" .
+            cp "$sources"/tests/*.* "$sources"/../*.sh "$sources"/../*.toml .
             cp "$sources/{binding.FirstTest}" .
             mkdir bin
             ln -s /usr/bin/python3 $(command -v {Tools}) {program} bin
@@ -35,14 +35,6 @@ internal sealed class BindingProject(Binding binding) : IDisposable
 
     public Task<(int ExitCode, string Output)> PlayAsync(BindingCase played, string folder)
     {
-        var path = $"PATH='{_folder.PathOf("bin")}'";
-        if (played.Steps is { } steps)
-        {
-            var lines = steps.Select(words => string.Join('\t', words));
-            var script = $"{path}\nexport MESOSMOCK_TOKEN=secret\n{binding.RunSteps}";
-            return RunAsync(script, folder, string.Join('\n', lines));
-        }
-
         var sample = File.ReadAllText(Path.Combine(binding.Root, "samples", binding.Sample));
         if (played.Bug?[binding.Name] is [var old, var replacement])
         {
@@ -50,7 +42,16 @@ internal sealed class BindingProject(Binding binding) : IDisposable
         }
 
         File.WriteAllText(Path.Combine(folder, Path.GetFileName(binding.Sample)), sample);
-        return RunAsync($"{path}\n{binding.RunFirstTest}", folder);
+        var path = $"PATH='{_folder.PathOf("bin")}'";
+        if (played.Steps is not { } steps)
+        {
+            return RunAsync($"{path}\n{binding.RunFirstTest}", folder);
+        }
+
+        var lines = string.Join('\n', steps.Select(words => string.Join('\t', words)));
+        var command = binding.RunSample.Replace(' ', '\t');
+        var script = $"{path}\nexport MESOSMOCK_TOKEN=secret\n{binding.RunSteps}";
+        return RunAsync(script, folder, lines.Replace("{sample}", command));
     }
 
     public void Dispose() => _folder.Dispose();

@@ -84,14 +84,14 @@ public sealed class BindingTests
         using var project = new BindingProject(binding);
         await project.InstallAsync();
 
-        var firstTests = Task.WhenAll(cases.Where(one => one.Steps is null).Select(PlayAsync));
+        var longCases = Task.WhenAll(cases.Where(one => one.RunsSample).Select(PlayAsync));
         var problems = new List<string?>();
-        foreach (var one in cases.Where(one => one.Steps is not null))
+        foreach (var one in cases.Where(one => !one.RunsSample))
         {
             problems.Add(await PlayAsync(one));
         }
 
-        return [.. await firstTests, .. problems];
+        return [.. await longCases, .. problems];
 
         async Task<string?> PlayAsync(BindingCase one)
         {
@@ -141,6 +141,8 @@ internal sealed record BindingCase(
     string[]? Prints,
     int ExitCode = 1)
 {
+    public bool RunsSample => Steps is null || Steps[0].Contains("{sample}");
+
     public string? FindProblem(int exitCode, string output)
     {
         if (exitCode != ExitCode)
