@@ -219,11 +219,11 @@ public sealed class ControlApiTests
             foreach (var method in path.Value.EnumerateObject())
             {
                 var (status, _) = method.Name == "post"
-                    ? await master.Control.PostAsync(path.Name.TrimStart('/'), "{}")
+                    ? await master.Control.PostAsync(path.Name.TrimStart('/'), "[]")
                     : path.Name is "/journal/stream" or "/journal" ? (200, default)
                     : await master.Control.GetAsync(path.Name.TrimStart('/'));
 
-                // Those that need an argument say so.
+                // Those that need an argument say so. With "{}", a recovery would wait.
                 Assert.True(status is 200 or 400, $"{method.Name} {path.Name}: {status}");
             }
         }
