@@ -198,9 +198,9 @@ internal sealed class WaitHandler(EndpointServices services)
         }
 
         var design = services.Options.Cluster.Design;
-        if (expression is { Steady: not null } && design.Timeout is not null)
+        if (expression is { Steady: not null })
         {
-            timeout = Limits.Of(design).Timeout;
+            timeout = TimeoutOfSteady(design);
         }
 
         if (ReadTimeout(request, ref timeout) is { } problem)
@@ -216,6 +216,20 @@ internal sealed class WaitHandler(EndpointServices services)
         var notBoolean = Array.Find([Never, FailOnExit, FailOnMiss], name =>
             request.Find(name) is { ValueKind: not (JsonValueKind.True or JsonValueKind.False) });
         return notBoolean is null ? null : $"\"{notBoolean}\" must be true or false";
+    }
+
+    /// <summary>The default timeout has room for all times that are stated.</summary>
+    private static TimeSpan TimeoutOfSteady(FrameworkDesign design)
+    {
+        var wait = design.UnreachableWait ?? TimeSpan.Zero;
+        if (design.Timeout is { } limit)
+        {
+            var mayLearn = design is { Healthy: null, Replicas: null };
+            var learning = mayLearn ? Steadiness.LearningTime : TimeSpan.Zero;
+            return limit + design.CalmTime + wait + learning;
+        }
+
+        return TimeoutDefault - FrameworkDesign.CalmTimeDefault + design.CalmTime + wait;
     }
 
     private bool TryReadEntry(JsonElement entry, out long? after)

@@ -36,6 +36,12 @@ internal static class Verdicts
         return new(verdict, judgement.Doubt is null ? judgement.Problem : null);
     }
 
+    /// <summary>Nothing is tested if the stated health is lacking before the failure.</summary>
+    public static Judgement OfPrecondition(Judgement judgement) =>
+        judgement is { Verdict: Verdict.Fail, Problem: { IsOfStatedHealth: true } problem }
+            ? new(Verdict.Unclear, problem, new Doubt(DoubtKind.UnhealthyBefore, problem.Detail))
+            : judgement;
+
     /// <summary>Whether a cause outside the test, such as a stall of the mock or an action of the
     /// user, makes a verdict unclear. Such a doubt hides no crash and no lint error.</summary>
     public static bool IsExcusable(Verdict verdict, bool hasCrashed, bool hasLintError) =>

@@ -59,6 +59,10 @@ internal sealed class SteadyCondition : StateCondition
         {
             Judgement = Verdicts.WithMistake(Judgement, Mistake.Severity);
         }
+        else if (Question.PrecedesAction && _recovery.IsOver)
+        {
+            Judgement = Verdicts.OfPrecondition(Judgement);
+        }
 
         var isOver = (_recovery.IsOver || Mistake is not null) && !Judgement.HasRecovered;
         _overAt = isOver ? _overAt ?? now : null;

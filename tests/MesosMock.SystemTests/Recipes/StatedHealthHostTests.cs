@@ -34,7 +34,7 @@ public sealed class StatedHealthHostTests
             """,
     };
 
-    [ProgramTheory("python3", "curl")]
+    [TheoryWith("python3", "curl")]
     [InlineData("scenario")]
     [InlineData("grade")]
     [InlineData("run")]
