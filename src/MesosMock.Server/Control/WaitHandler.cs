@@ -52,8 +52,9 @@ internal sealed class WaitHandler(EndpointServices services)
             return WaitAnswers.TooMany;
         }
 
+        var text = request.GetProperty("expr").ToString();
         var asked = new WaitRequest(
-            request.Find("expr")?.Text() ?? "a framework that has not crashed",
+            text is "" ? "a framework that has not crashed" : text,
             timeout,
             IsNever: request.Find(Never)?.ValueKind == JsonValueKind.True,
             FailsOnExit: request.Find(FailOnExit)?.ValueKind == JsonValueKind.True,
@@ -184,7 +185,7 @@ internal sealed class WaitHandler(EndpointServices services)
         expression = null;
         timeout = TimeoutDefault;
         after = null;
-        var asksOnlyForExit = request.Find("expr") is null
+        var asksOnlyForExit = request.Find("expr")?.Text() is ""
             && request.Find(FailOnExit)?.ValueKind == JsonValueKind.True;
         var text = asksOnlyForExit ? AlwaysTrue : request.Find("expr")?.Text();
         if (text is null)

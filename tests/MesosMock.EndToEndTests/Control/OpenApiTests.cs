@@ -94,8 +94,8 @@ public sealed class OpenApiTests : IDisposable
     [InlineData("POST wait", 200, """{"expr":"event(ERROR)","timeout":0,"never":true}""")]
     [InlineData("POST wait", 408, """{"expr":"not event(ERROR)","never":true}""")]
     [InlineData("POST wait", 200, """{"expr":"not event(ERROR)","timeout":null,"after":null}""")]
-    [InlineData("POST wait", 200, """{"fail_on_exit":true}""")]
-    [InlineData("POST wait", 400, """{"fail_on_exit":false}""")]
+    [InlineData("POST wait", 200, """{"expr":"","fail_on_exit":true}""")]
+    [InlineData("POST wait", 400, """{"expr":"","fail_on_exit":false}""")]
     public async Task Other_answers_fit_their_schemas(string request, int status, string? body)
     {
         await using var master = await OwnMaster.StartInRealTimeAsync();
