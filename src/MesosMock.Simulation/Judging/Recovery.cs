@@ -30,6 +30,10 @@ internal sealed class Recovery(Limits limits, Simulator simulator)
     /// <summary>Whether a pass waits for those steps. If not, they only prolong a doubt.</summary>
     public bool AwaitsEnd { get; init; }
 
+    /// <summary>Whether that includes the return of an agent for which the user gave no time. A
+    /// test that only waits may mean to end such a partition itself.</summary>
+    public bool AwaitsDefaultReturn { get; init; } = true;
+
     /// <summary>Whether it may be the framework's policy to wait for an unreachable task.</summary>
     public bool AllowsWaiting { get; init; }
 
@@ -89,7 +93,8 @@ internal sealed class Recovery(Limits limits, Simulator simulator)
         }
 
         var timeLeft = (Horizon < HorizonMax ? Horizon : HorizonMax) - Elapsed;
-        if (timeLeft < TimeSpan.Zero || !IsAwaited(_planned, timeLeft, simulator))
+        var isLeftToUser = !AwaitsDefaultReturn && _planned is { IsDefaultReturn: true };
+        if (isLeftToUser || timeLeft < TimeSpan.Zero || !IsAwaited(_planned, timeLeft, simulator))
         {
             return null;
         }
@@ -171,6 +176,9 @@ internal sealed record PlannedStep(string Text, Instant? At)
 {
     /// <summary>Whether an agent comes back.</summary>
     public bool IsReturn { get; init; }
+
+    /// <summary>Whether it ends a partition for which the user gave no time.</summary>
+    public bool IsDefaultReturn { get; init; }
 
     public string Unverified => $"that it survives the end of the failure ({Text})";
 

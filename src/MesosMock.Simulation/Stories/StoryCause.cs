@@ -12,6 +12,9 @@ internal sealed class StoryCause(Simulator simulator)
     /// <summary>The outages that it has begun.</summary>
     public required IReadOnlyList<(Agent Agent, AgentOutage Outage)> Outages { get; init; }
 
+    /// <summary>Whether it is a partition for which the user gave no time.</summary>
+    public bool HasDefaultReturn { get; init; }
+
     /// <summary>When the time that its parameters give is over; null without one, and after a
     /// repair.</summary>
     public Instant? EndsAt { get; set; }
@@ -120,7 +123,7 @@ internal sealed class StoryCause(Simulator simulator)
             [FindReturn(outages), FindDetection(outages), FindEnd(), .. ofRules]);
     }
 
-    private static PlannedStep? FindReturn(List<(Agent Agent, AgentOutage Outage)> outages)
+    private PlannedStep? FindReturn(List<(Agent Agent, AgentOutage Outage)> outages)
     {
         var away = outages.FindAll(pair => pair.Outage.ReturnsAt is not null
             || (pair.Agent.IsPartitioned && pair.Agent.Outage == pair.Outage));
@@ -133,7 +136,11 @@ internal sealed class StoryCause(Simulator simulator)
             ? $"{SelectorMatcher.ShortIdOf(only.Agent)} has"
             : $"{away.Count:N0} agents have";
         var first = away.Min(pair => pair.Outage.ReturnsAt);
-        return new($"{subject} yet to return", first) { IsReturn = true };
+        return new($"{subject} yet to return", first)
+        {
+            IsReturn = true,
+            IsDefaultReturn = HasDefaultReturn,
+        };
     }
 
     private static PlannedStep? FindDetection(List<(Agent Agent, AgentOutage Outage)> outages)

@@ -64,6 +64,8 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
                    where agent.Outage is not null && !Repairs.Contains(name)
                    select (agent, agent.Outage),
             ],
+            HasDefaultReturn = name == "agents partition"
+                && !action.Arguments.Given.Contains(AgentAction.ReturnAfter),
             EndsAt = rules is [] ? simulator.Now + FindLength() : null,
             Scheduled = name == MaintenanceAction.Name ? agents : [],
             IsRepair = Repairs.Contains(name) || setsNoRatioAboveZero,

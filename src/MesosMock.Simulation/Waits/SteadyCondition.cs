@@ -135,7 +135,10 @@ internal sealed record SteadyQuestion
         return new Recovery(limits, simulator)
         {
             AwaitsEnd = !PrecedesAction,
-            Horizon = HardTimeout is { } hard ? FindHorizon(hard, design) : Recovery.HorizonMax,
+            AwaitsDefaultReturn = Action is not null,
+            Horizon = Action is null && (HardTimeout ?? Timeout) is { } timeout
+                ? FindHorizon(timeout, design)
+                : Recovery.HorizonMax,
             AllowsWaiting = Action is not null,
             HasHitNothing = () =>
                 Action is { } action && simulator.Observers.Stories.HasOnlyMissed(action - 1),

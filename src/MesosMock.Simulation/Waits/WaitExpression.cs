@@ -69,7 +69,8 @@ public sealed class WaitExpression
     /// <summary>Creates the expression <c>steady</c>.</summary>
     internal static WaitExpression Of(SteadyQuestion question)
     {
-        TryParse(SteadyCondition.Word, out var expression, out _);
+        var isValid = TryParse(SteadyCondition.Word, out var expression, out _);
+        Invariant.Holds(isValid);
         expression!.Ask(question); // the word is valid
         return expression;
     }

@@ -86,6 +86,21 @@ public sealed class RecoveryTests
     }
 
     [Theory]
+    [InlineData("", true)]
+    [InlineData("--return-after 60s", false)]
+    public void A_plain_wait_leaves_a_partition_without_a_time_to_the_test(string time, bool lasts)
+    {
+        var run = new HandRun();
+        run.Act($"agents partition agent({{agent}}) {time}", 0);
+
+        var judgement = run.Ask(new() { HardTimeout = TimeSpan.FromMinutes(5) });
+
+        Assert.True(judgement.HasRecovered);
+        Assert.Equal(lasts, run.Cluster.View.AllAgents.Any(agent => agent.IsPartitioned));
+        Assert.Equal(lasts, judgement.Unverified.Count == 1);
+    }
+
+    [Theory]
     [MemberData(nameof(Faults))]
     [Trait(Tier.Name, Tier.Verdicts)]
     public void No_fault_is_charged_to_a_correct_framework(string fault)

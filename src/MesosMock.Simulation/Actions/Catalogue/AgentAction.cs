@@ -6,7 +6,7 @@ internal sealed class AgentAction(ActionInfo info)
     : TargetedAction<Agent>(
         info with { Targets = TargetKind.Agent }, agent => agent.Id.Value, NameOf)
 {
-    private const string ReturnAfter = "return-after";
+    public const string ReturnAfter = "return-after";
     private const string Grace = "grace";
     private const string MarkGone = "mark-gone";
     private const string Revocable = "revocable";
