@@ -102,7 +102,7 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
         _ when ReferenceEquals(this, Unknown) => "not yet known",
         _ when AbortReason is not null => "never steady",
         FrameworkKind.Queue => "a queue: its tasks come and go",
-        FrameworkKind.Service when Seen.HasStatedHealth => "a service: healthy as stated",
+        FrameworkKind.Service when Seen.HasStatedHealth => "a service",
         FrameworkKind.Service =>
             $"a service: keeps {Counts.Of(Seen.Replicas ?? 0, "task")} running",
         FrameworkKind.Batch => DescribeJob(),

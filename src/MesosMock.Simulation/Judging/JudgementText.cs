@@ -45,7 +45,7 @@ internal static class JudgementText
         };
 
         static string[] Advise(string guess, string line) =>
-            [$"guessed: it {guess}; if not, state in [framework]:", line];
+            [$"guessed: it {guess}", $"if not: [{FrameworkDesign.Table}] {line}"];
     }
 
     /// <summary>The lines that follow a failure: the probe's output, and the guess.</summary>

@@ -50,6 +50,13 @@ internal sealed class WorkHistory
             return _tasks[^1].LaunchedAt >= lost.OverAt ? null : false;
         }
 
+        var isPeriodic = ofName.Any(task => task.State == TaskState.Finished && !IsLater(task));
+        if (isPeriodic && ofName.Any(IsLater))
+        {
+            // Its next run looks like a retry.
+            return null;
+        }
+
         var renamed = ByShorterName[name].Where(task => IsLater(_byName[task.Info.Name].First()));
         if (ofName.Any(IsLater) || renamed.Any() || HasRetry(ofCommand))
         {
@@ -75,7 +82,8 @@ internal sealed class WorkHistory
     /// one first; none if all work runs once.</summary>
     public ClusterTask[] FindCopies(Func<ClusterTask, bool> isMeant)
     {
-        var pieces = _tasks.ToLookup(task => (task.Info.Name, KnownStemOf(task), CommandOf(task)));
+        var pieces =
+            _tasks.ToLookup(task => (SharedNameOf(task), KnownStemOf(task), CommandOf(task)));
         if (pieces.Count < 2)
         {
             return [];
@@ -97,6 +105,11 @@ internal sealed class WorkHistory
         Steadiness.IsLive(task) && !task.AgentState.IsTerminal() && task.Kill is null;
 
     private static string StemOf(ClusterTask task) => WorkKey.StemOf(task.Id.Value).ToString();
+
+    /// <summary>A name without the UUID that is new at each launch.</summary>
+    private static string SharedNameOf(ClusterTask task) => Guid.TryParse(task.Id.Value, out _)
+        ? task.Info.Name.Replace(task.Id.Value, "", StringComparison.Ordinal)
+        : task.Info.Name;
 
     private static string KnownStemOf(ClusterTask task) => WorkKey.OfLaunch(name: "", task.Id);
 

@@ -91,7 +91,8 @@ public sealed class StatedHealthTests
         var rules = purpose == Purpose.Periodic ? Jobs : "";
 
         var guessed = Start(traits, rules).Act(action, 200);
-        var stated = Start(traits, $"{guessed.Steps[^1].Text}\n{rules}").Act(action, 320);
+        var line = guessed.Steps[^1].Text.Replace("if not: [framework] ", "");
+        var stated = Start(traits, $"{line}\n{rules}").Act(action, 320);
 
         Assert.False(guessed.Judgement!.HasRecovered);
         Assert.StartsWith("guessed:", guessed.Steps[^2].Text);
