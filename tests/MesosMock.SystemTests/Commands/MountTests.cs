@@ -92,6 +92,11 @@ public sealed class MountTests : IDisposable
         await WaitUntilDeletedAsync(volume);
         var question = $"""{Shell($"mountpoint -q {disk}; echo $?")},"resources":[{Cpus}]""";
         Assert.Equal("0", await RunAsync(scheduler, question, "question"));
+
+        // The sandboxes of a killed mock would be deleted while the test deletes its folder.
+        var sandboxes = Assert.Single(Directory.GetDirectories(_temporary, "mesosmock-tasks-*"));
+        await mock.StopAsync("TERM");
+        await WaitUntilDeletedAsync(sandboxes);
     }
 
     [FactWith("unshare", "mount")]
