@@ -39,7 +39,7 @@ internal sealed class Excuses(Presence presence, Simulator simulator)
     public void Update()
     {
         var unreachable = Framework.UnreachableTasks.Count;
-        
+
         // A restart may lose the timer, but subscribing again and again must not gain time.
         var isBack = _mayRestartWait && presence.Stream is { } stream && stream != _stream;
         if (unreachable > _unreachable || isBack)
