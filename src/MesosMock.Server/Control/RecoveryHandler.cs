@@ -105,8 +105,7 @@ internal sealed class RecoveryHandler(EndpointServices services)
             return before.Answer;
         }
 
-        await AwaitTargetAsync(line, startTime, cancellationToken);
-        var reply = await _actions.RunAsync(line);
+        var reply = await RunOnTargetAsync(line, startTime, cancellationToken);
         if (reply.Content is not ReplyContent.Action { Result.Sequence: var action })
         {
             return ActionHandlers.AnswerOf(reply);
@@ -117,15 +116,28 @@ internal sealed class RecoveryHandler(EndpointServices services)
     }
 
     /// <summary>A framework with jobs is also steady between two of them.</summary>
-    private async Task AwaitTargetAsync(
+    private async Task<CallReply> RunOnTargetAsync(
         string line, TimeSpan limit, CancellationToken cancellationToken)
     {
         var time = services.Streams.Time;
         var start = time.GetTimestamp();
-        while (time.GetElapsedTime(start) < limit && await services.Loop.ReadAsync(LacksTarget))
+        while (true)
         {
+            if (!await MayWaitAsync())
+            {
+                // The last job may have ended since that look.
+                var reply = await _actions.RunAsync(line);
+                if (reply.IsSuccess || !await MayWaitAsync())
+                {
+                    return reply;
+                }
+            }
+
             await Task.Delay(RetryInterval, time, cancellationToken);
         }
+
+        async Task<bool> MayWaitAsync() =>
+            time.GetElapsedTime(start) < limit && await services.Loop.ReadAsync(LacksTarget);
 
         bool LacksTarget(Cluster cluster) =>
             cluster.Simulator.Observers.Awaited.Judge is { HasJobs: true } or { Steady.Replicas: 0 }

@@ -423,7 +423,8 @@ internal sealed class Judge
 
         if (Design is { Healthy: not null } or { Replicas: not null })
         {
-            return TimeSpan.Zero;
+            // A condition on finished jobs first holds just as the other jobs end, too.
+            return HasJobs ? Steadiness.StartTime : TimeSpan.Zero;
         }
 
         // A probe may call a framework healthy that has not launched its tasks yet.
