@@ -137,6 +137,11 @@ public sealed class Cluster
     /// <summary>Moves all effects since the last call to the end of a list, in order.</summary>
     public void TakeEffects(List<Effect> effects) => _simulator.TakeEffects(effects);
 
+    /// <summary>A snapshot with the ended offers, and the reasons for missing ones.</summary>
+    /// <param name="described">The id of the agent or framework to describe; null for none.</param>
+    internal ClusterView ViewForConsole(string? described = null) =>
+        new(_simulator) { OfferReport = OfferReport.Of(_simulator, described) };
+
     /// <inheritdoc cref="LeaderElection.StateOf"/>
     internal ReplyContent.Older ViewMaster(int number) => _simulator.Masters.StateOf(number);
 

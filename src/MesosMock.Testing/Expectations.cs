@@ -55,7 +55,10 @@ internal sealed class Expectations(ControlClient control, Uri url)
         var time = report.IsFinal
             ? $"because {FailureText.CannotRecover}"
             : $"within {timeout.TotalSeconds:0.###} s";
-        var failed = new FailedExpectation(time, expression, unmet, after);
+        var failed = new FailedExpectation(time, expression, unmet, after)
+        {
+            NoOffers = report.NoOffers ?? [],
+        };
         throw await CreateFailureAsync(failed, test, cancellationToken).ConfigureAwait(false);
     }
 
@@ -164,7 +167,10 @@ internal sealed class Expectations(ControlClient control, Uri url)
         {
             var expected = report.Expected ?? "steady";
             var failed = new FailedExpectation(
-                report.NotMet ?? "in time", expected, UnmetOf(report, expected), After: null);
+                report.NotMet ?? "in time", expected, UnmetOf(report, expected), After: null)
+            {
+                NoOffers = report.NoOffers ?? [],
+            };
             throw await CreateFailureAsync(failed, test, cancellationToken).ConfigureAwait(false);
         }
 

@@ -164,6 +164,11 @@ public sealed record WaitReport
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal string? NotMet { get; init; }
+
+    /// <summary>Why frameworks get no new offer; null for a pass, and from an older mock.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyList<string>? NoOffers { get; init; }
 }
 
 internal sealed record UnmetCondition(string Seen, string? Nearest);
@@ -206,6 +211,29 @@ public sealed record MockState
 
     /// <summary>The masters, by their numbers.</summary>
     public IReadOnlyList<MockMaster> Masters { get; init; } = [];
+
+    /// <summary>Why frameworks get no new offer.</summary>
+    public IReadOnlyList<MockNoOffer> NoOffers { get; init; } = [];
+}
+
+/// <summary>Why a framework gets no new offer of some agents.</summary>
+public sealed record MockNoOffer
+{
+    /// <summary>ID of the framework.</summary>
+    public string FrameworkId { get; init; } = "";
+
+    /// <summary>The allocator's rule, such as <c>suppressed</c> or <c>filtered</c>.</summary>
+    /// <value><c>none</c> if no rule prevents an offer; null for a note about no agent.</value>
+    public string? Cause { get; init; }
+
+    /// <summary>The reason in words, with the details of the first agent.</summary>
+    public string Text { get; init; } = "";
+
+    /// <summary>The call, action or setting that would end it; may be empty.</summary>
+    public string Advice { get; init; } = "";
+
+    /// <summary>IDs of the agents to which the rule applies.</summary>
+    public IReadOnlyList<string> AgentIds { get; init; } = [];
 }
 
 /// <summary>One of the masters.</summary>

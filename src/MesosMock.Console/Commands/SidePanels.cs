@@ -35,7 +35,7 @@ internal sealed class SidePanels(
         }
 
         var hasStories = view.Stories.Count > 0;
-        var warningsMax = hasStories ? size.Height / 3 : size.Height;
+        var warningsMax = hasStories ? CountRowsForWarnings(view, size) : size.Height;
         if (IsExitInStory(view))
         {
             // The stack trace says more than the calls that a dead process owes.
@@ -100,6 +100,14 @@ internal sealed class SidePanels(
         }
 
         return [.. lines.TakeLast(height)];
+    }
+
+    /// <summary>A third of the rows, or all that the stories and the hint leave empty.</summary>
+    private int CountRowsForWarnings(ClusterView view, Size size)
+    {
+        List<ToneText> stories = [];
+        AddStories(stories, view, size);
+        return Math.Max(size.Height / 3, size.Height - stories.Count - 1);
     }
 
     private void AddStories(List<ToneText> lines, ClusterView view, Size size)
@@ -239,9 +247,20 @@ internal sealed class SidePanels(
             .Finish();
     }
 
-    /// <summary>The frameworks' overdue calls and worst finding, whatever the action.</summary>
+    /// <summary>Why frameworks launch nothing, their worst finding and their overdue calls.
+    /// </summary>
     private IEnumerable<ToneText> WriteWarnings(ClusterView view, int width)
     {
+        foreach (var note in view.OfferReport?.Warnings ?? [])
+        {
+            var advice = note.Advice is "" ? "" : $"; {note.Advice}";
+            var text = new TextLine().Add(Tone.Changing, note.Text).Add(Tone.Text, advice);
+            foreach (var line in text.Finish().Wrap(width, wrap))
+            {
+                yield return line;
+            }
+        }
+
         // The story of a disconnection already says that the framework is away.
         var hasStories = view.Stories.Count > 0;
         bool IsInStory(FrameworkWait wait) => hasStories && wait.Kind == WaitKind.Subscribe;
@@ -251,9 +270,13 @@ internal sealed class SidePanels(
         var hidesFinding = hasStories && waits.Length > 0;
         if (!hidesFinding && view.Lint.From(Severity.Warning).FirstOrDefault() is { } worst)
         {
-            yield return new TextLine()
+            var finding = new TextLine()
                 .Add(FindingText.ToneOf(worst), $"pane 9: lint {FindingText.TitleOf(worst)}: ")
-                .Add(Tone.Text, FindingText.MessageOf(worst)).Finish();
+                .Add(Tone.Text, FindingText.MessageOf(worst));
+            foreach (var line in finding.Finish().Wrap(width, wrap))
+            {
+                yield return line;
+            }
         }
 
         foreach (var wait in waits)

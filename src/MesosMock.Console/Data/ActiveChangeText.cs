@@ -43,17 +43,8 @@ internal static class ActiveChangeText
         $"{item.Note}  {Countdown(item.Until, view?.Now ?? default)}".Trim();
 
     /// <summary>Such as <c>0:52</c>; empty without an end.</summary>
-    public static string Countdown(Instant? until, Instant now)
-    {
-        if (until is not { } end)
-        {
-            return "";
-        }
-
-        var left = end - now;
-        var seconds = (long)Math.Ceiling(Math.Max(0, left.TotalSeconds));
-        return seconds < 3600 ? $"{seconds / 60}:{seconds % 60:00}" : SpanText.Rough(left);
-    }
+    public static string Countdown(Instant? until, Instant now) =>
+        until is { } end ? SpanText.Countdown(end - now) : "";
 
     private static bool IsInTransition(AgentCondition condition) =>
         condition is AgentCondition.Restarting or AgentCondition.Awaited or AgentCondition.Draining;

@@ -29,10 +29,25 @@ internal sealed class ViewFeed(IClusterConsole cluster, TimeProvider time)
     /// <summary>Ends the pause, because the user waits for the effect of an action.</summary>
     public void EndPause() => _pause = TimeSpan.Zero;
 
-    public void Ask(TimeSpan interval)
+    /// <param name="interval">The shortest time between two requests.</param>
+    /// <param name="described">The id of an agent or a framework for whose description the user
+    /// waits; null for none.</param>
+    public void Ask(TimeSpan interval, string? described = null)
     {
+        if (_isPending)
+        {
+            return;
+        }
+
+        var isNewQuestion = false;
+        if (cluster is IOfferDescriptions descriptions && descriptions.Described != described)
+        {
+            descriptions.Described = described;
+            isNewQuestion = described is not null;
+        }
+
         var passed = time.GetElapsedTime(_requestedAt);
-        if (_isPending || passed < interval || passed < _pause)
+        if (!isNewQuestion && (passed < interval || passed < _pause))
         {
             return;
         }

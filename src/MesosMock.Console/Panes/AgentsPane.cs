@@ -111,6 +111,9 @@ internal sealed class AgentsPane : TablePane<AgentView>
 
     protected override string IdOf(AgentView row) => row.Id.Value;
 
+    protected override void Explain(AgentView row, ClusterView view, ConsoleContext context) =>
+        Explanations.OfAgent(row, view, context);
+
     protected override bool WriteDetail(AgentView row, int index, TextLine line)
     {
         switch (index)

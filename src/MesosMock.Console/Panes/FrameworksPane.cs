@@ -63,10 +63,8 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
 
     protected override string IdOf(FrameworkView row) => row.Id.Value;
 
-    protected override string ExplainedBy(FrameworkView row) => row.Info.Name;
-
-    protected override IEnumerable<Finding> FindingsOf(FrameworkView row, ClusterView view) =>
-        FindingText.About(row, view);
+    protected override void Explain(FrameworkView row, ClusterView view, ConsoleContext context) =>
+        Explanations.OfFramework(row, view, context);
 
     protected override bool WriteDetail(FrameworkView row, int index, TextLine line)
     {
@@ -128,9 +126,9 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
         context.Goto("tasks /" + string.Join(' ', words.Select(word => column + word)));
     }
 
-    private bool WriteFindings(FrameworkView framework, ClusterView view, TextLine line)
+    private static bool WriteFindings(FrameworkView framework, ClusterView view, TextLine line)
     {
-        var findings = FindingsOf(framework, view).ToArray();
+        var findings = FindingText.About(framework, view).ToArray();
         if (findings.Length == 0)
         {
             return false;

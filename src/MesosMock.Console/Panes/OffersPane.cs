@@ -1,109 +1,137 @@
 namespace MesosMock.Console.Panes;
 
-internal sealed class OffersPane : TablePane<OfferView>
+/// <summary>The offers that ended last, and below them the outstanding ones.</summary>
+internal sealed class OffersPane : TablePane<OfferRow>
 {
-    private const int NamesMax = 3;
-
-    private string _whyNone = "";
+    private Func<ToneText, IEnumerable<ToneText>> _wrap = text => [text];
 
     public OffersPane()
         : base('5', "Offers", TargetKind.Offer)
     {
         Columns =
         [
-            new("OFFER", 8, (offer, line) => line.Add(ShortId.Of(offer.Id.Value))) { IsId = true },
-            new("FRAMEWORK", 18, (offer, line) => line.Add(NameOf(offer.FrameworkId)))
+            new("OFFER", 6, (row, line) => line.Add(ShortId.Of(row.Offer.Id.Value)))
             {
-                IsWide = true,
-                GrowthMax = 30,
+                IsId = true,
             },
-            new("AGENT", 6, (offer, line) => line.Add(ShortId.Of(offer.AgentId.Value))),
-            new("ROLE", 12, (offer, line) => line.Add(offer.Role)) { Priority = 2 },
-            NumberColumn("CPU", 7, row => row.Resources.Cpus, "0.0#"),
-            NumberColumn("MEM", 9, row => row.Resources.Mem),
+            new("FRAMEWORK", 14, (row, line) => line.Add(NameOf(row.Offer.FrameworkId)))
+            {
+                Priority = 1,
+            },
+            new("AGENT", 5, (row, line) => line.Add(ShortId.Of(row.Offer.AgentId.Value))),
+            new("ROLE", 8, (row, line) => line.Add(row.Offer.Role)) { Priority = 4 },
+            NumberColumn("CPU", 5, row => row.Offer.Resources.Cpus, "0.0#", priority: 2),
+            NumberColumn("MEM", 9, row => row.Offer.Resources.Mem, priority: 3),
+            new("STATE", 11, (row, line) => line.Add(row.Tone, row.State)),
+            new("HELD", 6, (row, line) => line.Add(row.DescribeTime(Now)))
+            {
+                IsRight = true,
+                IsDuration = true,
+                Number = row => row.HeldFor(Now).TotalMilliseconds,
+                Priority = 1,
+            },
+            new("RESULT", 20, (row, line) => line.Add(row.Result)) { IsWide = true },
         ];
     }
 
-    protected override IReadOnlyList<TableColumn<OfferView>> Columns { get; }
+    public override bool Follows => true;
 
-    protected override Placeholder EmptyText => new("no offers", _whyNone);
+    protected override IReadOnlyList<TableColumn<OfferRow>> Columns { get; }
 
-    public override Selection? FindSelection() =>
-        View is { } view ? Selection.Of(Model.Targets(), view) : null;
+    protected override Placeholder EmptyText => View is { Frameworks.Count: > 0 }
+        ? new("no offers", "d on an agent or a framework says why")
+        : new("no offers", "a framework has to subscribe");
+
+    private Instant Now => View?.Now ?? default;
+
+    public override Selection? FindSelection()
+    {
+        if (View is not { } view)
+        {
+            return null;
+        }
+
+        var rows = Model.Targets();
+        OfferView[] listed = [.. rows.Select(row => row.Offer)];
+        var outstanding = rows.Select(FindOutstanding).OfType<OfferView>().Distinct();
+        return Selection.Of(listed, view) with { Offers = [.. outstanding] };
+    }
 
     public override void Adopt(Selection selection)
     {
         if (selection.Offers is [var offer, ..])
         {
-            Model.SelectKey(KeyOf(offer));
+            Model.SelectKey(KeyOf(new OfferRow(offer)));
         }
     }
 
-    protected override IReadOnlyList<OfferView> RowsOf(ClusterView view)
+    public override void WriteNote(TextLine line)
     {
-        OfferView[] rows = [.. view.Frameworks.SelectMany(framework => framework.Offers)];
-        if (rows.Length == 0)
+        base.WriteNote(line);
+        var unoffered = View?.OfferReport?.Agents.FirstOrDefault(note => note.Reasons.Count > 0);
+        if (unoffered is not null)
         {
-            _whyNone = WhyNone(view);
+            line.Add($" · {ShortId.Of(unoffered.Agent.Value)} {unoffered.Reasons[0]}");
         }
-
-        return rows;
     }
 
-    private static string WhyNone(ClusterView view)
+    public override void FitDetail(int width, Func<string, int, IReadOnlyList<string>> wrap) =>
+        _wrap = text => text.Wrap(width, wrap);
+
+    protected override IReadOnlyList<OfferRow> RowsOf(ClusterView view)
     {
-        if (view.Frameworks.Count == 0)
-        {
-            return "a framework has to subscribe";
-        }
-
-        var suppressing = view.Frameworks
-            .Where(framework => framework.Roles.All(role => role.IsSuppressed))
-            .Select(framework => framework.Info.Name).ToArray();
-        if (suppressing.Length == 0)
-        {
-            return "offers are declined, or nothing is free";
-        }
-
-        var names = string.Join(", ", suppressing.Take(NamesMax));
-        if (suppressing.Length > NamesMax)
-        {
-            names += $" and {suppressing.Length - NamesMax:N0} others";
-        }
-
-        var verb = suppressing.Length == 1 ? "has" : "have";
-        return $"{names} {verb} suppressed all roles";
+        var ended = view.OfferReport?.Ended ?? [];
+        var outstanding = view.Frameworks.SelectMany(framework => framework.Offers);
+        return
+        [
+            .. ended.Select(end => new OfferRow(end.Offer, end)),
+            .. outstanding.Select(offer => new OfferRow(offer)),
+        ];
     }
 
-    /// <summary>Offers change all the time, so the cursor stays with the agent.</summary>
-    protected override OfferView FindNewest(OfferView row)
-    {
-        var offers = View?.FindAgent(row.AgentId)?.Offers ?? default;
-        return offers.FirstOrDefault(offer => offer.FrameworkId == row.FrameworkId, row);
-    }
+    /// <summary>If an offer leaves the list, the cursor stays with its agent.</summary>
+    protected override OfferRow FindNewest(OfferRow row) =>
+        FindOutstanding(row) is { } offer ? new OfferRow(offer) : row;
+
+    protected override IReadOnlyList<TargetKey> SelectorKeysOf(IReadOnlyList<OfferRow> rows) =>
+        [.. rows.Select(row => KeyOf(FindNewest(row))).Distinct()];
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() => [];
 
-    protected override string IdOf(OfferView row) => row.Id.Value;
+    protected override string IdOf(OfferRow row) => row.Offer.Id.Value;
 
-    protected override bool WriteDetail(OfferView row, int index, TextLine line)
+    protected override void Explain(OfferRow row, ClusterView view, ConsoleContext context) =>
+        Explanations.OfOffer(row, view, context);
+
+    protected override bool WriteDetail(OfferRow row, int index, TextLine line)
     {
-        switch (index)
+        var offer = row.Offer;
+        var host = View?.FindAgent(offer.AgentId)?.Hostname;
+        TextLine[] lines =
+        [
+            new TextLine().Add(row.Tone, row.Describe(Now)).Add(Tone.Text, $"  {row.Result}"),
+            Labelled("resources", offer.Resources.Text),
+            Labelled("framework", $"{NameOf(offer.FrameworkId)}  {offer.FrameworkId.Value}"),
+            Labelled("agent", $"{host}  {offer.AgentId.Value}"),
+        ];
+        if (lines.SelectMany(text => _wrap(text.Finish())).ElementAtOrDefault(index) is not { } one)
         {
-            case 0:
-                line.Add(Tone.Dim, "framework ")
-                    .Add(Tone.Text, NameOf(row.FrameworkId)).Add("  ").Add(row.FrameworkId.Value);
-                return true;
-            case 1:
-                line.Add(Tone.Dim, "agent ")
-                    .Add(Tone.Text, View?.FindAgent(row.AgentId)?.Hostname ?? "").Add("  ")
-                    .Add(row.AgentId.Value);
-                return true;
-            case 2:
-                line.Add(Tone.Dim, "resources ").Add(Tone.Text, row.Resources.Text);
-                return true;
-            default:
-                return false;
+            return false;
         }
+
+        line.Add(one);
+        return true;
+    }
+
+    private static TextLine Labelled(string label, string text) =>
+        new TextLine().Add(Tone.Dim, $"{label} ").Add(Tone.Text, text);
+
+    /// <summary>The offer that an action on a row hits: its own, or else the next one of the same
+    /// agent and framework; null for none.</summary>
+    private OfferView? FindOutstanding(OfferRow row)
+    {
+        var offers = View?.FindAgent(row.Offer.AgentId)?.Offers ?? default;
+        return offers.FirstOrDefault(offer => offer.Id == row.Offer.Id)
+            ?? offers.FirstOrDefault(offer => offer.FrameworkId == row.Offer.FrameworkId);
     }
 }

@@ -152,9 +152,6 @@ internal sealed class TasksPane : TablePane<TaskView>
         return Tone.Text;
     }
 
-    protected override IEnumerable<Finding> FindingsOf(TaskView row, ClusterView view) =>
-        FindingText.About(row, view);
-
     private static bool AsksForEnded(string filter) => filter.Split(' ').Any(NamesEndedState);
 
     private static bool NamesEndedState(string word) =>
@@ -216,7 +213,7 @@ internal sealed class TasksPane : TablePane<TaskView>
 
     private void ShowFindings(TaskView row, ClusterView view, ConsoleContext context)
     {
-        if (FindingsOf(row, view).ToArray() is { Length: > 0 } findings)
+        if (FindingText.About(row, view).ToArray() is { Length: > 0 } findings)
         {
             Explanations.ShowFindings(findings, view, context);
             return;

@@ -7,7 +7,8 @@ namespace MesosMock.Console.Remote;
 /// <summary>A mock in another process, with the interface of a local one. Nothing here blocks.
 /// After a connection error it reconnects with exponential backoff and keeps the last
 /// snapshot.</summary>
-internal sealed class RemoteCluster : IClusterConsole, ITaskOutputs, IAsyncDisposable
+internal sealed class RemoteCluster
+    : IClusterConsole, ITaskOutputs, IOfferDescriptions, IAsyncDisposable
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan PauseMin = TimeSpan.FromSeconds(1);
@@ -64,6 +65,12 @@ internal sealed class RemoteCluster : IClusterConsole, ITaskOutputs, IAsyncDispo
     public IClusterJournal Journal => _journal;
 
     public ICheckRunner Checks => _checks;
+
+    public string? Described
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    }
 
     public void Start() => _run = Task.Run(RunAsync);
 
@@ -178,6 +185,7 @@ internal sealed class RemoteCluster : IClusterConsole, ITaskOutputs, IAsyncDispo
 
             while (true)
             {
+                feed.Described = Described;
                 var snapshot = await feed.NextAsync(_stop.Token).ConfigureAwait(false);
                 _actions.Known = snapshot.Actions;
                 ApplySnapshot(snapshot, feed.Run);

@@ -19,6 +19,9 @@ internal sealed class SnapshotFeed(ControlClient control, RemoteAddress address)
     /// <summary>ID of the mock's current run; empty before the first snapshot.</summary>
     public string Run { get; private set; } = "";
 
+    /// <inheritdoc cref="IOfferDescriptions.Described"/>
+    public string? Described { get; set; }
+
     /// <summary>Features that only the mock or only the console has; may be empty.</summary>
     public string Mismatch
     {
@@ -67,8 +70,13 @@ internal sealed class SnapshotFeed(ControlClient control, RemoteAddress address)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         timeout.CancelAfter(ReadTimeout);
-        using var response = await control.OpenAsync($"console?after={_part}", timeout.Token)
-            .ConfigureAwait(false);
+        var route = $"console?after={_part}";
+        if (Described is { } id)
+        {
+            route += $"&describe={Uri.EscapeDataString(id)}";
+        }
+
+        using var response = await control.OpenAsync(route, timeout.Token).ConfigureAwait(false);
         var format = HeaderOf(response, SnapshotHeaders.Format);
         if (response.StatusCode != HttpStatusCode.OK || format is null)
         {

@@ -377,9 +377,11 @@ internal sealed class ConsoleHost : IDisposable
             _viewsWanted = ViewsAfterChange;
         }
 
-        _views?.Ask(_viewsWanted > 0
+        var described = DescriptionPage.FindQuestion(_app.Context);
+        var interval = _viewsWanted > 0 || described is not null
             ? TimeSpan.FromSeconds(1.0 / _options.FramesPerSecondMax)
-            : QuietInterval);
+            : QuietInterval;
+        _views?.Ask(interval, described);
     }
 
     private void ReloadTheme()

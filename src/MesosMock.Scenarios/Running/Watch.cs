@@ -93,8 +93,19 @@ internal sealed class Watch(
             _heldFrom = null;
         }
 
-        return DecideUnmet(recovery, run.Subject, mayRevive: run.HasBackgroundSteps);
+        var verdict = DecideUnmet(recovery, run.Subject, mayRevive: run.HasBackgroundSteps);
+        if (verdict != Verdict.Open && MayLackOffers())
+        {
+            var notes = LaunchReasons.Summarize(run.Cluster.Simulator);
+            Details = [.. Details, .. notes.Select(note => $"offers: {note.FullText}")];
+        }
+
+        return verdict;
     }
+
+    /// <summary>False if the judge has found another problem than missing work.</summary>
+    private bool MayLackOffers() =>
+        Doubt is null && !expression.NeedsLinter && Problem is null or { MayNeedOffer: true };
 
     private Verdict DecideUnmet(Recovery recovery, FrameworkUnderTest subject, bool mayRevive)
     {

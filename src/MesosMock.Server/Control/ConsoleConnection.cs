@@ -38,10 +38,11 @@ internal sealed class ConsoleConnection(EndpointServices services, int connectio
         string.Create(CultureInfo.InvariantCulture, $"{connectionNumber}.{_partNumber}");
 
     /// <summary>The next part of a snapshot, or the first one of the next snapshot.</summary>
-    public async Task<ReadOnlyMemory<byte>> NextAsync(CancellationToken cancellation)
+    public async Task<ReadOnlyMemory<byte>> NextAsync(
+        string? described, CancellationToken cancellation)
     {
         _partNumber++;
-        _unsentPieces ??= await BeginAsync(cancellation);
+        _unsentPieces ??= await BeginAsync(described, cancellation);
         var start = _time.GetTimestamp();
         _answer.ResetWrittenCount();
         while (_answer.WrittenCount < AnswerSize)
@@ -62,7 +63,7 @@ internal sealed class ConsoleConnection(EndpointServices services, int connectio
     }
 
     private async Task<IEnumerator<ReadOnlyMemory<byte>>> BeginAsync(
-        CancellationToken cancellation)
+        string? described, CancellationToken cancellation)
     {
         var pause = _snapshotCost * PausePerCost;
         if (pause > PauseMax)
@@ -78,7 +79,7 @@ internal sealed class ConsoleConnection(EndpointServices services, int connectio
         }
 
         var start = _time.GetTimestamp();
-        var view = await services.Loop.TakeViewAsync();
+        var view = await services.Loop.TakeConsoleViewAsync(described);
         var pieces = _writer.Write(TakeNextSnapshot(view)).GetEnumerator();
         _snapshotCost = _time.GetElapsedTime(start);
         return pieces;

@@ -33,7 +33,7 @@ internal sealed class ConsoleHandler(EndpointServices services)
         {
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(
                 context.RequestAborted, services.Stopping);
-            var part = await connection.NextAsync(stop.Token);
+            var part = await connection.NextAsync(RequestQuery.Of(context)["describe"], stop.Token);
             var headers = context.Response.Headers;
             headers.CacheControl = "no-store";
             headers[SnapshotHeaders.Version] = ProgramVersion.Text;

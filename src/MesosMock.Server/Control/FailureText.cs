@@ -20,6 +20,9 @@ internal sealed record FailedExpectation(
     /// <summary>What followed the actions, the oldest first.</summary>
     public IReadOnlyList<ActionStory> Stories { get; init; } = [];
 
+    /// <summary>Why frameworks get no new offer.</summary>
+    public IReadOnlyList<string> NoOffers { get; init; } = [];
+
     /// <summary>Where the whole journal is.</summary>
     public string JournalFile { get; init; } = "";
 
@@ -132,6 +135,7 @@ internal static partial class FailureText
 
         AddLast(text, "findings", entries.Where(entry => entry.Kind == "lint"));
         AddState(text, state);
+        AddLines(text, "offers", failed.NoOffers);
         foreach (var (status, output) in failed.Started)
         {
             var lines = output.TakeLast(OutputLinesMax).Select(line => $"| {line}");

@@ -29,8 +29,9 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
     private const int EntriesMax = 4000;
 
     /// <param name="run">Differs after a restart, when the journal's numbers begin anew.</param>
+    /// <param name="notes">Why frameworks get no new offer.</param>
     /// <param name="services">Its options and journal are read.</param>
-    public void Write(string run, EndpointServices services)
+    public void Write(string run, IReadOnlyList<OfferNote> notes, EndpointServices services)
     {
         json.WriteStartObject("overview"u8);
         json.WriteString("run"u8, run);
@@ -43,6 +44,7 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         state.Write("clock");
         state.Write("ratios");
         state.Write("waits");
+        json.WriteObjects(StateWriter.NoOffers, notes, Write);
         WriteCounts();
         WriteAgents();
         WriteTasks();
@@ -250,6 +252,12 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         json.WriteString("id"u8, task.Id.Value);
         json.WriteString("framework_id"u8, task.FrameworkId.Value);
         json.WriteString("state"u8, EnumNames<TaskState>.Name(task.State));
+    }
+
+    private void Write(OfferNote note)
+    {
+        json.WriteString("text"u8, note.Text);
+        json.WriteString("advice"u8, note.Advice);
     }
 
     private void Write(Finding finding)

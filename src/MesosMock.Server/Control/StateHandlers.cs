@@ -13,7 +13,7 @@ internal sealed class StateHandlers(EndpointServices services)
     private static readonly string[] Parts =
     [
         "seed", "clock", "ratios", "agents", "frameworks", "tasks", "offers", "faults", "waits",
-        "messages", "masters",
+        "messages", "masters", StateWriter.NoOffers,
     ];
 
     private readonly string _run = Guid.NewGuid().ToString("N");
@@ -58,9 +58,13 @@ internal sealed class StateHandlers(EndpointServices services)
         string[] parts, int offset, int limit, OverviewQuery? overview)
     {
         var view = await services.Loop.TakeViewAsync();
+        var reasons = parts.Contains(StateWriter.NoOffers) ? await FindReasonsAsync() : [];
+        var notes = overview is null
+            ? []
+            : await services.Loop.ReadAsync(cluster => LaunchReasons.Summarize(cluster.Simulator));
         return ControlAnswer.Create(json =>
         {
-            var writer = new StateWriter(view, json, offset, limit);
+            var writer = new StateWriter(view, json, offset, limit) { Reasons = reasons };
             foreach (var part in parts)
             {
                 writer.Write(part);
@@ -68,10 +72,13 @@ internal sealed class StateHandlers(EndpointServices services)
 
             if (overview is not null)
             {
-                new OverviewWriter(view, json, overview).Write(_run, services);
+                new OverviewWriter(view, json, overview).Write(_run, notes, services);
             }
         });
     }
+
+    private ValueTask<OfferReason[]> FindReasonsAsync() => services.Loop.ReadAsync(cluster =>
+        new OfferReasons(cluster.Simulator).OfAllFrameworks());
 
     /// <summary>Overwrites the number if the query has this parameter.</summary>
     /// <returns>What is wrong with the parameter; null if nothing is.</returns>

@@ -6,6 +6,11 @@ namespace MesosMock.Server.Control;
 /// <summary>Writes parts of a cluster as JSON.</summary>
 internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int offset, int limit)
 {
+    public const string NoOffers = "no_offers";
+
+    /// <summary>The part <see cref="NoOffers"/>, which no snapshot has.</summary>
+    public IReadOnlyList<OfferReason> Reasons { get; init; } = [];
+
     public static string StateOf(FrameworkView framework) =>
         framework.IsConnected ? "connected" : "disconnected";
 
@@ -33,6 +38,9 @@ internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int off
                 break;
             case "offers":
                 WriteList(part, view.Frameworks.SelectMany(framework => framework.Offers), Write);
+                break;
+            case NoOffers:
+                WriteList(part, Reasons, Write);
                 break;
             case "faults":
                 WriteList(part, view.Faults, Write);
@@ -153,6 +161,18 @@ internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int off
         json.WriteString("agent_id"u8, offer.AgentId.Value);
         json.WriteString("role"u8, offer.Role);
         json.WriteString("resources"u8, offer.Resources.Text);
+    }
+
+    private void Write(OfferReason reason)
+    {
+        var cause = reason.Cause is { } known
+            ? JsonNamingPolicy.SnakeCaseLower.ConvertName($"{known}")
+            : null;
+        json.WriteString("framework_id"u8, reason.Framework.Value);
+        json.WriteString("cause"u8, cause);
+        json.WriteString("text"u8, reason.Note.Text);
+        json.WriteString("advice"u8, reason.Note.Advice);
+        json.WriteStrings("agent_ids", reason.Agents.Select(agent => agent.Value));
     }
 
     private void Write(FrameworkWait wait)

@@ -63,7 +63,8 @@ internal sealed class WaitAnswers(EndpointServices services)
         // Without this header OkHttp repeats a request after a 408, which doubles the limit.
         context.Response.Headers.RetryAfter = "1";
 
-        var report = await ReportAsync(context, failed);
+        var noOffers = await ExplainOffersAsync(wait);
+        var report = await ReportAsync(context, failed with { NoOffers = noOffers });
         return ControlAnswer.Create(
             json =>
             {
@@ -76,6 +77,7 @@ internal sealed class WaitAnswers(EndpointServices services)
                 json.WriteString("verdict"u8, wait.Expression.Doubt is null ? "fail" : "unclear");
                 json.WriteString("expected"u8, failed.Expression);
                 json.WriteString("not_met"u8, failed.Time);
+                json.WriteStrings(StateWriter.NoOffers, noOffers);
                 json.WriteString("report"u8, report);
             },
             StatusCodes.Status408RequestTimeout);
@@ -85,6 +87,24 @@ internal sealed class WaitAnswers(EndpointServices services)
     {
         json.WriteString("seen"u8, condition.Seen);
         json.WriteString("nearest"u8, condition.Nearest);
+    }
+
+    /// <returns>No line if the wait has surely failed for something else than an offer.</returns>
+    private async Task<string[]> ExplainOffersAsync(PendingWait wait)
+    {
+        var mayLackOffers = wait.Expression is
+        {
+            NeedsLinter: false,
+            Steady: null or { Judgement.Problem.MayNeedOffer: true },
+        };
+        if (wait.Met.IsCompleted || !mayLackOffers)
+        {
+            return [];
+        }
+
+        var notes = await services.Loop.ReadAsync(
+            static cluster => LaunchReasons.Summarize(cluster.Simulator));
+        return [.. notes.Select(note => note.FullText)];
     }
 
     private async Task<string> ReportAsync(HttpContext context, FailedExpectation failed)

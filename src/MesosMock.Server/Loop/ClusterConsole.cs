@@ -1,12 +1,19 @@
 namespace MesosMock.Server.Loop;
 
 /// <summary>Gives a console in this process access to the loop.</summary>
-internal sealed class ClusterConsole(ClusterLoop loop) : IClusterConsole, ITaskOutputs
+internal sealed class ClusterConsole(ClusterLoop loop)
+    : IClusterConsole, ITaskOutputs, IOfferDescriptions
 {
     private readonly Lock _lock = new();
     private Task _lastPost = Task.CompletedTask;
 
-    public void TakeView(Action<ClusterView> take) => Post(loop.TakeViewAsync, take);
+    public string? Described { get; set; }
+
+    public void TakeView(Action<ClusterView> take)
+    {
+        var described = Described;
+        Post(() => loop.TakeConsoleViewAsync(described), take);
+    }
 
     public void Check(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
         Post(() => loop.ReadAsync(cluster => cluster.Check(lines)), take);

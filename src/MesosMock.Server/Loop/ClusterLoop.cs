@@ -148,6 +148,13 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         return await ReadAsync(cluster => cluster.View).ConfigureAwait(false);
     }
 
+    /// <inheritdoc cref="Cluster.ViewForConsole"/>
+    public async ValueTask<ClusterView> TakeConsoleViewAsync(string? described)
+    {
+        await PrepareViewAsync().ConfigureAwait(false);
+        return await ReadAsync(cluster => cluster.ViewForConsole(described)).ConfigureAwait(false);
+    }
+
     /// <summary>Makes the simulator do what is due.</summary>
     public void Tick() => Enter(null);
 

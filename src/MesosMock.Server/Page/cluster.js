@@ -53,6 +53,7 @@ function showCluster(overview) {
   showList(byId("tasks"), tasks.items, task => keyOf(task) + task.launched, taskRow);
   showList(byId("frameworks"), frameworks.items, keyOf, frameworkRow);
   showList(byId("waits"), withoutRepeatedAdvice(waits), wait => wait.place, waitRow);
+  showNoOffers(overview);
   showStories(overview);
   showFindings(overview);
   showFaults(overview);
@@ -201,6 +202,11 @@ function waitRow() {
     setText(text, wait.text);
     setText(advice, wait.advice);
   }];
+}
+
+function showNoOffers({ no_offers: notes }) {
+  byId("offers").hidden = notes.length === 0;
+  showList(byId("no-offers"), withoutRepeatedAdvice(notes), note => note.place, waitRow);
 }
 
 function showStories({ stories, run }) {

@@ -50,6 +50,13 @@ internal static class SpanText
             : Number(span.TotalSeconds, "s");
     }
 
+    /// <summary>The time that is left, as <c>4:57</c>; rounded up.</summary>
+    public static string Countdown(TimeSpan left)
+    {
+        var seconds = (long)Math.Ceiling(Math.Max(0, left.TotalSeconds));
+        return seconds < 3600 ? $"{seconds / 60}:{seconds % 60:00}" : Rough(left);
+    }
+
     private static string Number(double number, string unit) =>
         string.Create(CultureInfo.InvariantCulture, $"{number:0.###} {unit}");
 }

@@ -84,6 +84,9 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     public bool IsOfHealthyTask =>
         Kind is ProblemKind.HealthyTaskKilled or ProblemKind.HealthyTaskCopied;
 
+    /// <summary>Whether an offer might let the framework mend it.</summary>
+    public bool MayNeedOffer => Damage == Damage.Lost && !IsFinal;
+
     /// <summary>What it costs if it stays so.</summary>
     public Damage Damage => Kind switch
     {
@@ -178,6 +181,9 @@ internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLin
     public static Doubt NotInjected { get; } = new(DoubtKind.NotInjected);
 
     public static Doubt NoFramework { get; } = new(DoubtKind.NoFramework);
+
+    /// <summary>The allocator's reason for a lack of offers; may be empty.</summary>
+    public string Detail { get; init; } = "";
 
     /// <summary>Whether it may last for good, as when the framework has rightly left.</summary>
     public bool IsFinal =>

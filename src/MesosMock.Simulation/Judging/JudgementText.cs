@@ -145,7 +145,8 @@ internal static class JudgementText
         {
             DoubtKind.NoRoom when subject is "" => "no agent is alive and active",
             DoubtKind.NoRoom => $"no agent has room for {subject}",
-            DoubtKind.NoOffers => $"{subject} gets no offers",
+            DoubtKind.NoOffers when doubt.Detail is "" => $"{subject} gets no offers",
+            DoubtKind.NoOffers => $"{subject} gets no offers: {doubt.Detail}",
             DoubtKind.NoLeader when doubt.EndLine is null => "the next master does not lead yet",
             DoubtKind.NoLeader => "no master is leading",
             DoubtKind.FaultActive => $"{subject} is still on",

@@ -69,12 +69,6 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
     /// <param name="tasks">The tasks; none if their size is not known.</param>
     public Doubt? FindLackOfOffers(IReadOnlyList<ClusterTask> tasks)
     {
-        var name = framework.Info.Name;
-        if (framework.IsStarved)
-        {
-            return new(DoubtKind.NoOffers, name, "frameworks heal all");
-        }
-
         var samples = tasks
             .DistinctBy(task => (task.Resources.Quantities, HomeOf(task)))
             .Take(SizesMax)
@@ -82,21 +76,21 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         var active = simulator.AgentTable.All
             .Where(agent => agent is { IsReachable: true, IsDeactivated: false });
         var withRoom = active.Where(agent => HasRoom(agent, samples, countsAsFree: AnyOffer));
-        Doubt? lastObstacle = null;
+        var reasons = new OfferReasons(simulator);
+        Agent? firstBlocked = null;
         foreach (var agent in withRoom)
         {
-            var obstacle = FindObstacleAt(agent, samples);
-            if (obstacle is null)
+            if (FindBlockedRole(agent, reasons) is null && !IsHeldByOthers(agent, samples))
             {
                 return null; // this agent can be offered
             }
 
-            lastObstacle = obstacle;
+            firstBlocked ??= agent;
         }
 
-        if (lastObstacle is not null)
+        if (firstBlocked is not null)
         {
-            return lastObstacle;
+            return DescribeObstacle(firstBlocked, reasons);
         }
 
         // Without a subject, the doubt says that no agent is alive and active.
@@ -291,32 +285,34 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         }
 
         var role = framework.FindRole(task.Role);
-        return role is null || Eligibility.MaySee(role, agent, simulator.Options);
+        return role is null || Eligibility.FindMismatch(role, agent, simulator.Options) is null;
     }
 
-    /// <summary>Why the room of an agent is of no use; null if it is.</summary>
-    private Doubt? FindObstacleAt(Agent agent, List<ClusterTask> tasks)
+    /// <returns>Null if only the framework's own calls and capabilities can be in the way.
+    /// </returns>
+    private RoleSubscription? FindBlockedRole(Agent agent, OfferReasons reasons)
     {
-        var name = framework.Info.Name;
-        if (agent.IsWithheld)
+        if (reasons.FindNearestRole(framework, agent) is not { } role)
         {
-            return new(DoubtKind.NoOffers, name, "offers release all");
+            return null;
         }
 
-        foreach (var rule in simulator.Faults.Rules.Where(rule => !rule.IsOver))
-        {
-            if (rule.Fault is IOfferFault fault
-                && framework.Roles.Exists(role => fault.Withholds(role, agent)))
-            {
-                return Doubt.Of(rule) with { Kind = DoubtKind.NoOffers, Subject = name };
-            }
-        }
+        var isBlocked = reasons.Decide(role, agent).Cause is NoOfferCause.Withheld
+            or NoOfferCause.AwaitingAgents or NoOfferCause.NotWhitelisted or NoOfferCause.Fault
+            or NoOfferCause.OffersStopped or NoOfferCause.QuotaLimit or NoOfferCause.QuotaGuarantee;
+        return isBlocked ? role : null;
+    }
 
-        var hasRoomBesideOthersOffers =
-            HasRoom(agent, tasks, countsAsFree: offer => offer.Framework == framework);
-        return hasRoomBesideOthersOffers
-            ? null
-            : new(DoubtKind.NoOffers, name, "offers rescind all");
+    private bool IsHeldByOthers(Agent agent, List<ClusterTask> tasks) =>
+        !HasRoom(agent, tasks, countsAsFree: offer => offer.Framework == framework);
+
+    private Doubt DescribeObstacle(Agent agent, OfferReasons reasons)
+    {
+        var words = FindBlockedRole(agent, reasons) is { } role
+            ? reasons.WordsOf(role, agent)
+            : NoOfferText.OfHeld(
+                agent.Offers.First(offer => offer.Framework != framework), simulator.Now);
+        return new(DoubtKind.NoOffers, framework.Info.Name, words.EndLine) { Detail = words.Text };
     }
 
     private string FindWayToRoom()

@@ -19,6 +19,9 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// <summary>How many tasks were ever launched on it.</summary>
     public long Launches { get; set; }
 
+    /// <summary>The last refused launch on it; null for none.</summary>
+    public RefusedLaunch? RefusedLaunch { get; set; }
+
     /// <summary>The agent's slot in the list of all agents.</summary>
     public PageSlot PageSlot { get; set; }
 

@@ -90,6 +90,9 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
     /// <summary>How many tasks it has launched.</summary>
     public long Launches { get; set; }
 
+    /// <summary>The last refused launch of its tasks; null for none.</summary>
+    public RefusedLaunch? RefusedLaunch { get; set; }
+
     public Instant? UnregisteredAt
     {
         get;

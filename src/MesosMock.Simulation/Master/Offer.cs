@@ -29,6 +29,8 @@ internal sealed class Offer(
     /// </summary>
     public bool IsClaimed { get; set; }
 
+    public OfferOutcome Outcome { get; set; }
+
     /// <summary>The framework's executors on the agent when the offer was made.</summary>
     public Repeated<ExecutorId> ExecutorIds { get; } = ExecutorsOf(subscription.Framework, agent);
 

@@ -11,6 +11,8 @@ internal sealed class OfferTable(Simulator simulator)
 
     public int Count => _offers.Count;
 
+    public OfferHistory History { get; } = new();
+
     public Offer Add(RoleSubscription subscription, Agent agent, ResourceSet resources)
     {
         var offer = new Offer(simulator.Ids, subscription, agent, resources)
@@ -39,8 +41,15 @@ internal sealed class OfferTable(Simulator simulator)
     }
 
     /// <summary>Removes an offer from the list; the caller handles its resources.</summary>
-    public void Remove(Offer offer)
+    public void Remove(
+        Offer offer, OfferOutcome outcome, TimeSpan? filter = null, OfferUse? use = null)
     {
+        offer.Outcome = outcome;
+        if (!offer.Framework.IsPhantom)
+        {
+            History.Add(offer, simulator.Now, filter, use);
+        }
+
         var wasRemoved = _offers.Remove(offer.Number);
         Invariant.Holds(wasRemoved);
         offer.Framework.Offers.Remove(offer.PageSlot);
@@ -89,7 +98,8 @@ internal sealed class OfferTable(Simulator simulator)
 
     private sealed class OfferTimeout(Offer offer) : Timer
     {
-        public override void Fire(Simulator simulator) => simulator.Offers.Rescind(offer);
+        public override void Fire(Simulator simulator) =>
+            simulator.Offers.Rescind(offer, outcome: OfferOutcome.Expired);
     }
 
     private sealed class InverseOfferTimeout(InverseOffer offer) : Timer
@@ -104,9 +114,11 @@ internal sealed class OfferTable(Simulator simulator)
     /// <param name="refusal">
     /// How long the framework does not get it again; null for no filter.
     /// </param>
-    public void Rescind(Offer offer, TimeSpan? refusal = null)
+    /// <param name="outcome">What the history says of it.</param>
+    public void Rescind(
+        Offer offer, TimeSpan? refusal = null, OfferOutcome outcome = OfferOutcome.Rescinded)
     {
-        Remove(offer);
+        Remove(offer, outcome, refusal);
         offer.Framework.Metrics.OffersRescinded++;
         simulator.Send(offer.Framework, new()
         {
@@ -119,7 +131,7 @@ internal sealed class OfferTable(Simulator simulator)
     /// <summary>The master takes an offer back without sending RESCIND.</summary>
     public void Discard(Offer offer)
     {
-        Remove(offer);
+        Remove(offer, OfferOutcome.Discarded);
         simulator.Allocator.Recover(offer, offer.Resources);
     }
 

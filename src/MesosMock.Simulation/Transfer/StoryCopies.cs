@@ -58,7 +58,10 @@ internal static class StoryCopies
     private static Doubt CopyDoubt(ViewCodec codec, Doubt? source) => new(
         codec.Number(source?.Kind),
         codec.Text(source?.Subject),
-        codec.TextOrNull(source?.EndLine));
+        codec.TextOrNull(source?.EndLine))
+    {
+        Detail = codec.Text(source?.Detail),
+    };
 
     private static Lapse CopyLapse(ViewCodec codec, Lapse? source) => new(
         codec.Number(source?.After),

@@ -85,6 +85,9 @@ public sealed partial class ClusterView
     /// </summary>
     internal IReadOnlyList<ActiveChange> ActiveChanges => field ??= ActiveChange.FindAll(this);
 
+    /// <summary>Null unless the snapshot is for a console, and from an older mock.</summary>
+    internal OfferReport? OfferReport { get; init; }
+
     /// <summary>When the run began; a failover does not change it.</summary>
     internal Instant StartedAt { get; }
 

@@ -30,6 +30,29 @@ public sealed class RemoteClusterTests
     }
 
     [Fact]
+    public async Task A_remote_console_the_state_and_a_wait_give_one_reason_for_no_offer()
+    {
+        await using var master = await OwnMaster.StartInRealTimeAsync();
+        await using var looker = Looker.At(master.Port);
+        using var control = new ControlClient(new Uri($"http://127.0.0.1:{master.Port}"));
+        await looker.ActAsync("agents deactivate all");
+        using var framework = await Subscriber.SubscribeAsync(master.Port);
+        var subscribed = await looker.UntilAsync(one => one.Frameworks.Count == 1);
+
+        looker.Cluster.Described = subscribed.Frameworks[0].Id.Value;
+        var view = await looker.UntilAsync(one => one.OfferReport?.Description is not null);
+        var state = Assert.Single((await control.GetStateAsync()).NoOffers);
+        var wait = await control.WaitAsync("event(OFFERS)", TimeSpan.FromMilliseconds(1));
+        var page = await control.SendAsync("state?only=overview", null, default);
+
+        var note = Assert.Single(view.OfferReport!.Description!.Reasons);
+        Assert.Equal("S0 is deactivated (similar on S1)", note.Text);
+        Assert.Equal(("deactivated", note.Text), (state.Cause, state.Text));
+        Assert.Contains(note.FullText, wait.NoOffers!);
+        Assert.Contains(note.Text, page.Text);
+    }
+
+    [Fact]
     public async Task Lines_are_done_refused_and_checked_there()
     {
         await using var master = await OwnMaster.StartInRealTimeAsync();

@@ -76,7 +76,7 @@ internal sealed class DrivenConsole : IDisposable
         foreach (var name in names)
         {
             _console.Press(name);
-            Answers.AddRange(_console.Obey(command => Cluster.Apply(command)));
+            Answers.AddRange(_console.Obey(Cluster.Apply, Cluster.Cluster));
         }
 
         return this;
@@ -98,5 +98,5 @@ internal sealed class DrivenConsole : IDisposable
     }
 
     /// <summary>Shows the cluster as it is now.</summary>
-    public void Refresh() => App.Update(Cluster.Cluster.View);
+    public void Refresh() => App.Update(Cluster.Cluster.ViewForConsole());
 }

@@ -26,7 +26,7 @@ public sealed class ExplanationTests : IDisposable
     {
         var screen = _console.Press("3", "e").Screen();
 
-        Assert.Contains("what happened to S0?", screen);
+        Assert.Contains("Attributes:", screen);
         Assert.Contains("agents kill agent:S0", screen);
         Assert.DoesNotContain("RECONCIL", screen);
     }

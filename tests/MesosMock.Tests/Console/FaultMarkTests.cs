@@ -111,7 +111,7 @@ public sealed class FaultMarkTests
     }
 
     [Fact]
-    public void An_empty_list_of_offers_says_who_does_not_want_any()
+    public void The_list_of_offers_says_why_none_is_outstanding()
     {
         using var console = new DrivenConsole();
         console.Framework.Send(CallType.Suppress);
@@ -122,7 +122,7 @@ public sealed class FaultMarkTests
 
         console.Refresh();
 
-        Assert.Contains("demo has suppressed all roles", console.Press("5").Screen());
+        Assert.Contains("S0 no offer: suppressed", console.Press("5").Screen());
     }
 
     [Theory]

@@ -93,7 +93,8 @@ internal sealed class HeadlessConsole : IDisposable
 
     /// <summary>Lets a cluster do and answer what was asked for, and shows it.</summary>
     /// <returns>The lines that were run, with their answers.</returns>
-    public List<(string Line, CallReply Reply)> Obey(Func<Command, CallReply> apply)
+    public List<(string Line, CallReply Reply)> Obey(
+        Func<Command, CallReply> apply, Cluster? cluster = null)
     {
         List<(string Line, CallReply Reply)> answers = [];
         foreach (var intent in Intents())
@@ -113,7 +114,8 @@ internal sealed class HeadlessConsole : IDisposable
             }
         }
 
-        App.Update(((ReplyContent.View)apply(new Command.View()).Content!).Cluster);
+        App.Update(cluster?.ViewForConsole(DescriptionPage.FindQuestion(App.Context))
+            ?? ((ReplyContent.View)apply(new Command.View()).Content!).Cluster);
         _screen.Show();
         return answers;
     }

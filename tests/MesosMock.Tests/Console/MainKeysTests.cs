@@ -79,7 +79,7 @@ public sealed class MainKeysTests
     [InlineData("Up Up f", "no task to force here")]
     [InlineData("Space", "nothing to mark here")]
     [InlineData("7 d", "the list is empty")]
-    [InlineData("5 K", "no offer selected")]
+    [InlineData("5 / z z Enter K", "no offer selected")]
     public void A_key_that_looks_or_cannot_act_breaks_nothing(string keys, string text)
     {
         var console = new PlayedConsole().Press(keys);

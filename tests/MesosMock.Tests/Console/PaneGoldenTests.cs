@@ -33,7 +33,7 @@ public sealed class PaneGoldenTests
         Assert.Contains("because", cause);
         var why = console.Press("3", "e").Screen();
 
-        Assert.Contains("what happened to S0?", why);
+        Assert.Contains("Attributes:", why);
         Assert.Contains("agents partition", why);
     }
 

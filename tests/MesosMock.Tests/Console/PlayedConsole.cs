@@ -39,7 +39,7 @@ internal sealed class PlayedConsole
     public PlayedConsole Wait(double seconds)
     {
         Run.Wait(seconds);
-        Lines.AddRange(Terminal.Obey(Run.Cluster.Apply)
+        Lines.AddRange(Terminal.Obey(Run.Cluster.Apply, Run.Cluster)
             .Where(answer => answer.Reply.IsSuccess)
             .Select(answer => ShortId.Shorten(answer.Line)));
         return this;

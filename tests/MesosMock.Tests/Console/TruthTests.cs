@@ -69,7 +69,7 @@ public sealed class TruthTests
 
         Assert.Contains("100 agents: each is marked unreachable", console.Press("8").Screen);
         Assert.InRange(console.Terminal.App.Deck.List.Table.Count, 1, 12);
-        Assert.DoesNotMatch("[0-9a-f]{12}-S", console.Press("3 e").Screen);
+        Assert.DoesNotMatch("(?<!Id:.*)[0-9a-f]{12}-S", console.Press("3 e").Screen);
     }
 
     [Fact]

@@ -25,7 +25,7 @@ internal sealed class ViewsArrive(World world) : Rule(world)
             return;
         }
 
-        Last = new() { View = World.Cluster.View };
+        Last = new() { View = World.Cluster.ViewForConsole(World.Agents.First().Id.Value) };
         Sent++;
         string? found = null;
         var error = Record.Exception(() => found = Compare(Last, _journey.Send(Last)));

@@ -9,21 +9,47 @@ internal static class Explanations
         view,
         context);
 
-    /// <param name="name">Its name in the journal.</param>
-    /// <param name="findings">What the linter has found about it.</param>
-    /// <param name="view">The cluster.</param>
-    /// <param name="context">The console.</param>
-    public static void Of(
-        string name, IEnumerable<Finding> findings, ClusterView view, ConsoleContext context)
+    public static void OfAgent(AgentView agent, ClusterView view, ConsoleContext context)
     {
-        var explanation = JournalTrail.Explain(name, context.Sources.Journal);
-        Open((explanation.Title, explanation.Text), findings, view, context);
+        var id = agent.Id.Value;
+        var title = $"agent {ShortId.Of(id)}";
+        context.Open(new DescriptionPage(title, Descriptions.Of(agent, view), context)
+        {
+            Subject = id,
+            Events = EventsOf(id, context),
+        });
+    }
+
+    public static void OfFramework(
+        FrameworkView framework, ClusterView view, ConsoleContext context)
+    {
+        var name = framework.Info.Name;
+        Finding[] findings = [.. FindingText.About(framework, view)];
+        var facts = Descriptions.Of(framework, view);
+        context.Open(new DescriptionPage($"framework {name}", facts, context)
+        {
+            Subject = framework.Id.Value,
+            Events = FindingText.ListOf(findings) + EventsOf(name, context),
+            ShowFindings = findings is [] ? null : () => ShowFindings(findings, view, context),
+        });
+    }
+
+    public static void OfOffer(OfferRow row, ClusterView view, ConsoleContext context)
+    {
+        var title = $"offer {ShortId.Of(row.Offer.Id.Value)}";
+        context.Open(new DescriptionPage(title, Descriptions.Of(row, view), context)
+        {
+            Subject = row.Offer.AgentId.Value,
+        });
     }
 
     /// <summary>Opens the Lint pane with a filter for findings of one framework.</summary>
     public static void ShowFindings(
         IReadOnlyList<Finding> findings, ClusterView view, ConsoleContext context) =>
         context.Goto($"lint /{FindingText.FilterOf(findings, view.Lint)}");
+
+    private static string EventsOf(string name, ConsoleContext context) =>
+        $"Cause:\n{JournalTrail.Explain(name, context.Sources.Journal).Text}";
 
     private static void Open(
         (string Title, string Text) page,

@@ -81,7 +81,7 @@ internal abstract class Page : ListDialog
     }
 }
 
-internal sealed class TextPage(string title, string text) : Page
+internal class TextPage(string title, string text) : Page
 {
     private string[] _lines = text.Split('\n');
     private int _width;
@@ -100,9 +100,16 @@ internal sealed class TextPage(string title, string text) : Page
         if (_width != width)
         {
             _width = width;
-            _lines = [.. text.Split('\n').SelectMany(line => wrap(line, width))];
+            _lines = [.. WrapLines(width, wrap)];
         }
     }
+
+    protected virtual IEnumerable<string> WrapLines(
+        int width, Func<string, int, IReadOnlyList<string>> wrap) =>
+        text.Split('\n').SelectMany(line => wrap(line, width));
+
+    /// <summary>Makes the next frame wrap the lines again.</summary>
+    protected void ForgetLines() => _width = 0;
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [

@@ -183,12 +183,6 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     /// <summary>The whole row as JSON for files; null if the columns contain everything.</summary>
     protected virtual string? JsonOf(TRow row) => null;
 
-    /// <summary>The name of a row in the journal.</summary>
-    protected virtual string ExplainedBy(TRow row) => IdOf(row);
-
-    /// <summary>What the linter has found about a row.</summary>
-    protected virtual IEnumerable<Finding> FindingsOf(TRow row, ClusterView view) => [];
-
     /// <summary>The current version of a row that has left the list.</summary>
     protected virtual TRow FindNewest(TRow row) => row;
 
@@ -199,17 +193,14 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     protected abstract IEnumerable<KeyBinding> CreateOwnBindings();
 
     protected virtual void Explain(TRow row, ClusterView view, ConsoleContext context) =>
-        Explanations.Of(ExplainedBy(row), FindingsOf(row, view), view, context);
+        IsDetailed = !IsDetailed;
 
     protected virtual void Describe(TRow row, ConsoleContext context)
     {
-        if (Targets is not null && View is { } view)
+        if (View is { } view)
         {
             Explain(row, view, context);
-            return;
         }
-
-        IsDetailed = !IsDetailed;
     }
 
     protected virtual void OpenCopyMenu(ConsoleContext context)

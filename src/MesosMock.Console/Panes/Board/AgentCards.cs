@@ -99,6 +99,13 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
         var hasOutage = condition >= AgentCondition.Restarting;
         var hasOfferRow = !hasOutage || agent.Offers.Count > 0;
         var bottom = hasOfferRow ? inner.Bottom - 1 : inner.Bottom;
+        if (bottom - top > 1 && data.FindOfferNote(agent)?.RefusedTask is { } refused)
+        {
+            bottom--;
+            var text = ToneText.Of(Tone.Failed, $" ✖ refused {refused}");
+            picture.Put(inner.X, bottom, inner.Width, text, RowLook.Alarm);
+        }
+
         var rows = bottom - top;
 
         var all = WithKept(data.TasksOf(agent), agent);
@@ -366,7 +373,11 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
         var offers = agent.Offers;
         if (offers.Count == 0)
         {
-            return line.Add(Tone.Dim, "no offer");
+            // The cursor's column takes one character.
+            var reasons = data.FindOfferNote(agent)?.Reasons ?? [];
+            var shortest = reasons.Count > 0 ? reasons[^1] : "no offer";
+            var reason = reasons.FirstOrDefault(text => text.Length < width, shortest);
+            return line.Add(Tone.Dim, reason);
         }
 
         line.Add(Tone.Accent, offers.Count == 1 ? "offer " : $"{offers.Count:N0} offers ");

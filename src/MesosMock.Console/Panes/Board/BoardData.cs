@@ -28,6 +28,10 @@ internal sealed class BoardData(ClusterView view)
 
     public static bool IsProblem(TaskView task) => TaskStateText.IsProblem(task.State);
 
+    /// <summary>Why an agent has no offer, and its refused launch; null if unknown.</summary>
+    public AgentOfferNote? FindOfferNote(AgentView agent) =>
+        view.OfferReport?.Agents.FirstOrDefault(note => note.Agent == agent.Id);
+
     /// <summary>The tasks on an agent in the order of their launches, with lost ones.</summary>
     public IReadOnlyList<TaskView> TasksOf(AgentView agent)
     {

@@ -175,7 +175,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         {
             Applies = () => ShowsGroups,
         },
-        RowKeys.CreateDescribe(Open),
+        RowKeys.CreateDescribe(Describe),
         new("filter", "/", "", "opens the list of what is selected, to filter it", FilterList)
         {
             TakesOnlyFreeKeys = true,
@@ -381,30 +381,36 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
 
     private void Open(ConsoleContext context)
     {
+        if (Picture.Selected is { Target.Kind: BoardKind.Offers })
+        {
+            context.Goto($"offers /agent:={ShortId.Of(_cursor.Id)}");
+            return;
+        }
+
+        Describe(context);
+    }
+
+    private void Describe(ConsoleContext context)
+    {
         if (Picture.Selected is null || _data?.View is not { } view)
         {
             context.Notify(NothingSelected, Tone.Lost);
             return;
         }
 
-        var agent = $"{ShortId.Of(_cursor.Id)}";
         switch (_cursor.Kind)
         {
             case BoardKind.Task when _task is { } task:
                 Explanations.OfTask(task, view, context);
                 break;
             case BoardKind.Framework when view.FindFramework(new(_cursor.Id)) is { } framework:
-                Explanations.Of(
-                    framework.Info.Name, FindingText.About(framework, view), view, context);
-                break;
-            case BoardKind.Offers:
-                context.Goto($"offers /agent:={agent}");
+                Explanations.OfFramework(framework, view, context);
                 break;
             case BoardKind.Group:
                 context.Open(new TextPage(_cursor.Id, Describe(Agents)));
                 break;
-            default:
-                Explanations.Of(_cursor.Id, [], view, context);
+            case BoardKind.Agent or BoardKind.Offers when CursorAgent is { } agent:
+                Explanations.OfAgent(agent, view, context);
                 break;
         }
     }

@@ -68,7 +68,7 @@ internal sealed class OfferAction(ActionInfo info)
                 }
                 else
                 {
-                    context.Simulator.Offers.Rescind(offer);
+                    context.Simulator.Offers.Rescind(offer, outcome: OfferOutcome.Expired);
                 }
             },
         },

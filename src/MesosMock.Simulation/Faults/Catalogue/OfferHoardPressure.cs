@@ -89,7 +89,7 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
         if (mayFire && Value(OfferTimeout) is not null && TryFire(subject))
         {
             var timeout = DrawOrNever(OfferTimeout, subject);
-            After(timeout, () => Simulator.Faults.RescindIfOpen(offer));
+            After(timeout, () => Simulator.Faults.RescindIfOpen(offer, OfferOutcome.Expired));
         }
     }
 

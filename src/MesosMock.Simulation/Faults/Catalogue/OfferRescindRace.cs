@@ -64,7 +64,7 @@ internal sealed class OfferRescindRace : Fault, IOfferFault, ICallFault
     {
         if (Value(Race) != RaceKind.Silent)
         {
-            Simulator.Faults.RescindIfOpen(offer);
+            Simulator.Faults.RescindIfOpen(offer, OfferOutcome.Rescinded);
         }
         else if (Simulator.Offers.TryFind(offer.Id, out _))
         {

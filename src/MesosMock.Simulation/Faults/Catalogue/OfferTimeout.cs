@@ -27,7 +27,8 @@ internal sealed class OfferTimeout : Fault, IOfferFault
         var subject = FaultSubject.Of(offer);
         if (TryFire(subject))
         {
-            After(AgeOf(subject), () => Simulator.Faults.RescindIfOpen(offer));
+            var age = AgeOf(subject);
+            After(age, () => Simulator.Faults.RescindIfOpen(offer, OfferOutcome.Expired));
         }
     }
 

@@ -101,10 +101,20 @@ internal static class FaultInjector
     public static bool HoldsStage(ITaskStageFault[]? faults, ClusterTask task) =>
         Any(faults, task, static (fault, task) => fault.OnLeavingStage(task));
 
-    public static bool Withholds(
-        IOfferFault[]? faults, RoleSubscription subscription, Agent agent) =>
-        Any(faults, (subscription, agent), static (fault, offer) =>
-            fault.Withholds(offer.subscription, offer.agent));
+    /// <summary>The rule that keeps an agent out of a role's offers; null for none.</summary>
+    public static FaultRule? FindWithholding(
+        IOfferFault[]? faults, RoleSubscription subscription, Agent agent)
+    {
+        foreach (var fault in faults ?? [])
+        {
+            if (fault.Withholds(subscription, agent))
+            {
+                return ((Fault)fault).Rule;
+            }
+        }
+
+        return null;
+    }
 
     public static void Offered(IOfferFault[]? faults, Offer offer)
     {

@@ -190,11 +190,11 @@ internal sealed class FaultRules(Simulator simulator)
     }
 
     /// <summary>Rescinds an offer unless it was answered meanwhile.</summary>
-    public void RescindIfOpen(Offer offer)
+    public void RescindIfOpen(Offer offer, OfferOutcome outcome)
     {
         if (simulator.Offers.TryFind(offer.Id, out _))
         {
-            simulator.Offers.Rescind(offer);
+            simulator.Offers.Rescind(offer, outcome: outcome);
         }
     }
 

@@ -12,6 +12,8 @@ internal abstract class Allocator(Simulator simulator)
 
     public OfferPolicy Policy { get; } = new(simulator);
 
+    public Instant NextRun => _cycle.Due;
+
     protected Simulator Simulator { get; } = simulator;
 
     protected OfferBatch Batch { get; } = new(simulator);
@@ -191,7 +193,7 @@ internal abstract class Allocator(Simulator simulator)
             Refund(offer.Framework, offer.Role, unused);
             if (refusal is { } duration && duration > TimeSpan.Zero)
             {
-                var expiry = GetOrStartExpiry(offer.Subscription, duration);
+                var expiry = GetOrStartExpiry(offer, duration);
                 expiry.Add(offer.Agent, Refused(offer, unused));
             }
         }
@@ -230,7 +232,38 @@ internal abstract class Allocator(Simulator simulator)
     public abstract ResourceSet Owned(ResourceSet resources);
 
     /// <summary>The part that nobody else is offered as long as an offer holds it.</summary>
-    protected virtual ResourceSet HeldBack(ResourceSet offered) => Exhaustible(offered);
+    public virtual ResourceSet HeldBack(ResourceSet offered) => Exhaustible(offered);
+
+    /// <summary>
+    /// Gives a function that applies the rules of the next run without making an offer. It is valid
+    /// until the cluster changes.
+    /// </summary>
+    public virtual Func<RoleSubscription, Agent, OfferDecision> StartDryRun() => Decide;
+
+    /// <summary>The first rule that prevents an offer whatever is free; null for none.</summary>
+    public NoOfferCause? FindCause(RoleSubscription subscription, Agent agent) =>
+        Policy.FindCause(agent)
+        ?? Eligibility.FindCause(subscription, agent, Simulator)
+        ?? Eligibility.FindCause(subscription);
+
+    /// <summary>Applies all rules for an offer, except those of quotas.</summary>
+    protected OfferDecision Decide(RoleSubscription subscription, Agent agent)
+    {
+        if (FindCause(subscription, agent) is { } cause)
+        {
+            return new(cause);
+        }
+
+        // Only the allocator for infinite capacity sets this.
+        if (subscription.Slots.HasOffer(agent))
+        {
+            return new(NoOfferCause.Unanswered);
+        }
+
+        var resources = Eligibility.Strip(
+            subscription, FreeOf(agent).AllocatableTo(subscription.Role));
+        return Policy.Decide(subscription, agent, resources);
+    }
 
     /// <summary>What a filter has to block if this part of an offer is not used.</summary>
     protected virtual ResourceSet Refused(Offer offer, ResourceSet unused) => unused;
@@ -245,25 +278,6 @@ internal abstract class Allocator(Simulator simulator)
 
     protected virtual void OnOfferEnded(Offer offer)
     {
-    }
-
-    /// <summary>What an open subscription may be offered of an agent; null for nothing.</summary>
-    protected ResourceSet? FindOfferable(RoleSubscription subscription, Agent agent)
-    {
-        if (!Eligibility.MaySee(subscription, agent, Simulator.Options)
-            || FaultInjector.Withholds(Simulator.Faults.Offers, subscription, agent))
-        {
-            return null;
-        }
-
-        var resources = Eligibility.Strip(
-            subscription, FreeOf(agent).AllocatableTo(subscription.Role));
-        if (!Policy.IsAllocatable(subscription, resources))
-        {
-            return null;
-        }
-
-        return subscription.Slots.IsFiltered(agent, resources) ? null : resources;
     }
 
     /// <summary>Offers resources that are already marked as allocated.</summary>
@@ -291,8 +305,9 @@ internal abstract class Allocator(Simulator simulator)
     /// <summary>The part that is not free once it is allocated: all but shared resources.</summary>
     private ResourceSet Exhaustible(ResourceSet resources) => Owned(resources).NonShared;
 
-    private FilterExpiry GetOrStartExpiry(RoleSubscription subscription, TimeSpan duration)
+    private FilterExpiry GetOrStartExpiry(Offer offer, TimeSpan duration)
     {
+        var subscription = offer.Subscription;
         foreach (var (owner, startedExpiry) in _newExpiries)
         {
             if (ReferenceEquals(owner, subscription))
@@ -303,7 +318,11 @@ internal abstract class Allocator(Simulator simulator)
 
         // A filter shorter than the interval would expire before it could block an offer.
         var interval = Simulator.Options.AllocationInterval;
-        var expiry = new FilterExpiry(subscription, Simulator.Timers);
+        var expiry = new FilterExpiry(subscription, Simulator.Timers)
+        {
+            SetAt = Simulator.Now,
+            Origin = offer.Outcome,
+        };
         var lifetime = duration > interval ? duration : interval;
         Simulator.Timers.Set(expiry, Simulator.Now + lifetime);
         _newExpiries.Add((subscription, expiry));

@@ -120,6 +120,9 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
 
     public override ResourceSet Owned(ResourceSet resources) => resources;
 
+    public override Func<RoleSubscription, Agent, OfferDecision> StartDryRun() =>
+        Simulator.Roles.HasQuota ? new QuotaAllocation(Simulator, _shares).Decide : Decide;
+
     protected override void Charge(Framework framework, string role, ResourceSet resources) =>
         _shares.Charge(framework, role, resources.Quantities);
 
@@ -159,7 +162,8 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
 
     private void OfferIfEligible(RoleSubscription subscription, Agent agent)
     {
-        if (Eligibility.IsOpen(subscription) && FindOfferable(subscription, agent) is { } resources)
+        if (Eligibility.IsOpen(subscription)
+            && Decide(subscription, agent) is (NoOfferCause.None, var resources))
         {
             Take(subscription.Framework, subscription.Role, agent, resources);
             Announce(subscription, agent, resources);

@@ -111,7 +111,7 @@ internal sealed class InfiniteAllocator(Simulator simulator) : Allocator(simulat
 
     public override ResourceSet Owned(ResourceSet resources) => resources.Limited;
 
-    protected override ResourceSet HeldBack(ResourceSet offered) => offered.Reserved.NonShared;
+    public override ResourceSet HeldBack(ResourceSet offered) => offered.Reserved.NonShared;
 
     // The used part is offered again at once, so the filter must cover the whole offer.
     protected override ResourceSet Refused(Offer offer, ResourceSet unused) => offer.Resources;
@@ -139,12 +139,7 @@ internal sealed class InfiniteAllocator(Simulator simulator) : Allocator(simulat
 
     private void OfferIfEligible(RoleSubscription subscription, Agent agent)
     {
-        if (!Policy.MayOffer(agent) || subscription.Slots.HasOffer(agent))
-        {
-            return;
-        }
-
-        if (FindOfferable(subscription, agent) is { } resources)
+        if (Decide(subscription, agent) is (NoOfferCause.None, var resources))
         {
             subscription.Slots.SetOffer(agent, hasOffer: true);
             agent.Unallocated = agent.Unallocated.Subtract(HeldBack(resources));

@@ -45,11 +45,12 @@ internal sealed class AgentSlots
         _candidates.Clear();
     }
 
-    public bool HasOffer(Agent agent) => At(agent.Index).HasOffer;
+    public bool HasOffer(Agent agent) => agent.Index < _slots.Length && At(agent.Index).HasOffer;
 
     public void SetOffer(Agent agent, bool hasOffer) => At(agent.Index).HasOffer = hasOffer;
 
-    public OfferFilter? Filter(Agent agent) => At(agent.Index).Filter;
+    public OfferFilter? Filter(Agent agent) =>
+        agent.Index < _slots.Length ? At(agent.Index).Filter : null;
 
     public bool IsFiltered(Agent agent, ResourceSet resources) =>
         Filter(agent) is { } filter && filter.Blocks(resources);
@@ -127,6 +128,11 @@ internal sealed class FilterExpiry(RoleSubscription subscription, TimerQueue tim
     private readonly List<(Agent Agent, ResourceSet Refused)> _refused = [];
     private int _activeFilters;
 
+    public Instant SetAt { get; init; }
+
+    /// <summary>How the offers ended whose resources are filtered.</summary>
+    public OfferOutcome Origin { get; init; }
+
     public void Add(Agent agent, ResourceSet refused)
     {
         _refused.Add((agent, refused));
@@ -168,13 +174,28 @@ internal sealed record OfferFilter(ResourceSet Refused, FilterExpiry Expiry)
     {
         for (var filter = this; filter is not null; filter = filter.Next)
         {
-            if (ReferenceEquals(filter.Refused, offered) || filter.Refused.Contains(offered))
+            if (filter.Covers(offered))
             {
                 return true;
             }
         }
 
         return false;
+    }
+
+    /// <summary>The last to expire of the filters that block an offer; null for none.</summary>
+    public FilterExpiry? FindLastExpiry(ResourceSet offered)
+    {
+        FilterExpiry? last = null;
+        for (var filter = this; filter is not null; filter = filter.Next)
+        {
+            if (filter.Covers(offered) && (last is null || filter.Expiry.Due > last.Due))
+            {
+                last = filter.Expiry;
+            }
+        }
+
+        return last;
     }
 
     public OfferFilter? Without(OfferFilter expired)
@@ -187,6 +208,9 @@ internal sealed record OfferFilter(ResourceSet Refused, FilterExpiry Expiry)
         var olderFilters = Next?.Without(expired);
         return this with { Next = olderFilters };
     }
+
+    private bool Covers(ResourceSet offered) =>
+        ReferenceEquals(Refused, offered) || Refused.Contains(offered);
 }
 
 /// <summary>How long `Filters.refuse_seconds` blocks offers.</summary>
@@ -217,27 +241,50 @@ internal static class RefusalPeriod
 /// </summary>
 internal static class Eligibility
 {
-    public static bool IsOpen(RoleSubscription subscription) =>
-        subscription.Framework is { IsConnected: true, IsStarved: false }
-        && !subscription.IsSuppressed;
+    public static bool IsOpen(RoleSubscription subscription) => FindCause(subscription) is null;
 
-    public static bool MaySee(RoleSubscription subscription, Agent agent, ClusterOptions options)
+    /// <summary>Why a role gets no offer of any agent; null if it may get some.</summary>
+    public static NoOfferCause? FindCause(RoleSubscription subscription) => subscription switch
     {
+        { Framework.IsStarved: true } => NoOfferCause.OffersStopped,
+        { Framework.IsConnected: false } => NoOfferCause.Disconnected,
+        { IsSuppressed: true } => NoOfferCause.Suppressed,
+        _ => null,
+    };
+
+    /// <summary>Why an agent is hidden from a role; null if it is not.</summary>
+    public static NoOfferCause? FindCause(
+        RoleSubscription subscription, Agent agent, Simulator simulator)
+    {
+        if (FindMismatch(subscription, agent, simulator.Options) is { } mismatch)
+        {
+            return mismatch;
+        }
+
+        var rule = FaultInjector.FindWithholding(simulator.Faults.Offers, subscription, agent);
+        return rule is null ? null : NoOfferCause.Fault;
+    }
+
+    /// <summary>The capability or constraint that excludes an agent; null for none.</summary>
+    public static NoOfferCause? FindMismatch(
+        RoleSubscription subscription, Agent agent, ClusterOptions options)
+    {
+        var framework = subscription.Framework;
         if (agent.HasGpus
             && options.FilterGpuResources
-            && !subscription.Framework.Has(Capabilities.GpuResources))
+            && !framework.Has(Capabilities.GpuResources))
         {
-            return false;
+            return NoOfferCause.LacksGpuResources;
         }
 
         // An agent is remote only if the master has a region, too.
-        if (!subscription.Framework.Has(Capabilities.RegionAware)
-            && agent.IsRemote)
+        if (!framework.Has(Capabilities.RegionAware) && agent.IsRemote)
         {
-            return false;
+            return NoOfferCause.LacksRegionAware;
         }
 
-        return !subscription.Framework.Constraints.IsExcluded(subscription.Role, agent.Info);
+        var isExcluded = framework.Constraints.IsExcluded(subscription.Role, agent.Info);
+        return isExcluded ? NoOfferCause.Constraint : null;
     }
 
     /// <summary>The part of some resources that the framework's capabilities allow.</summary>

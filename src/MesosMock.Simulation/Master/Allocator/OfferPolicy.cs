@@ -21,6 +21,9 @@ internal sealed class OfferPolicy(Simulator simulator)
     // How many more agents must re-register before a new leader makes offers.
     private int _missingAgents;
 
+    /// <summary>When a new leader stops waiting for agents, if it waits.</summary>
+    public Instant ResumesAt => _resume.Due;
+
     private bool IsAwaitingAgents => _missingAgents > 0;
 
     /// <summary>Reads the value of <c>--min_allocatable_resources</c>.</summary>
@@ -54,8 +57,35 @@ internal sealed class OfferPolicy(Simulator simulator)
         return [.. sets];
     }
 
-    public bool MayOffer(Agent agent) =>
-        agent.IsOfferable && !IsAwaitingAgents && IsWhitelisted(agent);
+    public bool MayOffer(Agent agent) => FindCause(agent) is null;
+
+    /// <summary>Why an agent is offered to nobody; null if it may be offered.</summary>
+    public NoOfferCause? FindCause(Agent agent) => agent switch
+    {
+        { IsConnected: false } => NoOfferCause.AgentAway,
+        { IsDeactivated: true, Drain: not null } => NoOfferCause.Draining,
+        { IsDeactivated: true } => NoOfferCause.Deactivated,
+        { IsWithheld: true } => NoOfferCause.Withheld,
+        _ when IsAwaitingAgents => NoOfferCause.AwaitingAgents,
+        _ when !IsWhitelisted(agent) => NoOfferCause.NotWhitelisted,
+        _ => null,
+    };
+
+    /// <summary>The last rules for an offer: its minimum size, and the role's filters.</summary>
+    public OfferDecision Decide(RoleSubscription subscription, Agent agent, ResourceSet resources)
+    {
+        if (!IsAllocatable(subscription, resources))
+        {
+            return new(NoOfferCause.TooLittleFree, resources);
+        }
+
+        var isFiltered = subscription.Slots.IsFiltered(agent, resources);
+        return new(isFiltered ? NoOfferCause.Filtered : NoOfferCause.None, resources);
+    }
+
+    /// <summary>The amounts of which an offer must have one; empty if any will do.</summary>
+    public IReadOnlyList<ResourceQuantities> MinimumsOf(RoleSubscription subscription) =>
+        subscription.MinAllocatable ?? _minimums;
 
     /// <summary>Whether resources are enough for an offer.</summary>
     public bool IsAllocatable(RoleSubscription subscription, ResourceSet resources)
@@ -65,7 +95,7 @@ internal sealed class OfferPolicy(Simulator simulator)
             return false;
         }
 
-        var alternatives = subscription.MinAllocatable ?? _minimums;
+        var alternatives = MinimumsOf(subscription);
         if (alternatives.Count == 0)
         {
             return true;

@@ -44,6 +44,40 @@ internal sealed class QuotaAllocation
     /// <summary>Second stage: the rest.</summary>
     public void Share(IReadOnlyList<Agent> agents) => Visit(agents, GrantShare);
 
+    /// <summary>What both stages would decide if they came to this role and agent first.</summary>
+    public OfferDecision Decide(RoleSubscription subscription, Agent agent)
+    {
+        if (_simulator.Allocator.FindCause(subscription, agent) is { } cause)
+        {
+            return new(cause);
+        }
+
+        var policy = _simulator.Allocator.Policy;
+        var available = AvailableTo(subscription, agent);
+        if (!policy.IsAllocatable(subscription, available))
+        {
+            return new(NoOfferCause.TooLittleFree, available);
+        }
+
+        var share = PlanShare(subscription.Role, available);
+        var decision = policy.Decide(subscription, agent, share.Resources);
+        if (PlanGuarantee(subscription.Role, available) is { } guarantee)
+        {
+            var first = policy.Decide(subscription, agent, guarantee.Resources);
+            decision = first.Cause > decision.Cause ? first : decision;
+        }
+
+        if (decision.Cause != NoOfferCause.TooLittleFree)
+        {
+            return decision;
+        }
+
+        var withinLimits = share.OutsideQuota.Add(WithinLimits(subscription.Role, available));
+        return policy.IsAllocatable(subscription, withinLimits)
+            ? new(NoOfferCause.QuotaGuarantee)
+            : new(NoOfferCause.QuotaLimit);
+    }
+
     private void Visit(IReadOnlyList<Agent> agents, Action<RoleSubscription, Agent> stage)
     {
         foreach (var agent in agents.Where(_simulator.Allocator.Policy.MayOffer))
@@ -58,19 +92,31 @@ internal sealed class QuotaAllocation
     private void GrantGuarantee(RoleSubscription subscription, Agent agent)
     {
         var role = subscription.Role;
+        if (PlanGuarantee(role, AvailableTo(subscription, agent)) is { } plan
+            && TryGrant(subscription, agent, plan.Resources))
+        {
+            var consumed = plan.Guaranteed.Add(plan.Extra).Quantities;
+            _consumed[role] = Consumed(role).Add(consumed);
+            _requiredHeadroom = _requiredHeadroom.Subtract(plan.Guaranteed.Quantities);
+            _availableHeadroom = _availableHeadroom.Subtract(consumed);
+        }
+    }
+
+    /// <returns>Null if these resources add nothing to the role's guarantee.</returns>
+    private GrantPlan? PlanGuarantee(string role, ResourceSet available)
+    {
         var quota = _simulator.Roles.QuotaOf(role);
         var missing = quota.Guarantees.Subtract(Consumed(role));
-        var available = AvailableTo(subscription, agent);
         if (missing.IsEmpty || available.IsEmpty)
         {
-            return;
+            return null;
         }
 
         var chargeable = Chargeable(available);
         var guaranteed = chargeable.ShrinkTo(name => missing[name]);
         if (guaranteed.IsEmpty)
         {
-            return;
+            return null;
         }
 
         var consumedWithGuarantee = Consumed(role).Add(guaranteed.Quantities);
@@ -81,13 +127,7 @@ internal sealed class QuotaAllocation
         var uncharged = available.Subtract(chargeable).Items.ToArray();
         var outsideQuota = ResourceSet.Of(uncharged.Where(
             item => item.Key.ReservationRole is null || item.Key.ReservationRole == role));
-        if (TryGrant(subscription, agent, guaranteed.Add(outsideQuota).Add(extra)))
-        {
-            var consumed = guaranteed.Add(extra).Quantities;
-            _consumed[role] = Consumed(role).Add(consumed);
-            _requiredHeadroom = _requiredHeadroom.Subtract(guaranteed.Quantities);
-            _availableHeadroom = _availableHeadroom.Subtract(consumed);
-        }
+        return new(guaranteed, outsideQuota, extra);
     }
 
     private void GrantShare(RoleSubscription subscription, Agent agent)
@@ -100,28 +140,35 @@ internal sealed class QuotaAllocation
             return;
         }
 
-        var chargeable = Chargeable(available);
-        var outsideQuota = available.Subtract(chargeable);
-        var remainingLimits = quota.Limits.Subtract(Consumed(role));
-        var withinLimits = chargeable.ShrinkTo(remainingLimits.Find);
-        var extra = LeaveHeadroom(withinLimits);
-        if (TryGrant(subscription, agent, outsideQuota.Add(extra)))
+        var plan = PlanShare(role, available);
+        if (TryGrant(subscription, agent, plan.Resources))
         {
             if (!quota.IsDefault)
             {
-                _consumed[role] = Consumed(role).Add(extra.Quantities);
+                _consumed[role] = Consumed(role).Add(plan.Extra.Quantities);
             }
 
-            _availableHeadroom = _availableHeadroom.Subtract(extra.Quantities);
+            _availableHeadroom = _availableHeadroom.Subtract(plan.Extra.Quantities);
         }
+    }
+
+    private GrantPlan PlanShare(string role, ResourceSet available)
+    {
+        var outsideQuota = available.Subtract(Chargeable(available));
+        return new(ResourceSet.Empty, outsideQuota, LeaveHeadroom(WithinLimits(role, available)));
+    }
+
+    /// <summary>The chargeable part that the role's limits still allow.</summary>
+    private ResourceSet WithinLimits(string role, ResourceSet available)
+    {
+        var remainingLimits = _simulator.Roles.QuotaOf(role).Limits.Subtract(Consumed(role));
+        return Chargeable(available).ShrinkTo(remainingLimits.Find);
     }
 
     /// <summary>The resources of an agent that the role may be offered; may be empty.</summary>
     private ResourceSet AvailableTo(RoleSubscription subscription, Agent agent)
     {
-        if (!Eligibility.IsOpen(subscription)
-            || !Eligibility.MaySee(subscription, agent, _simulator.Options)
-            || FaultInjector.Withholds(_simulator.Faults.Offers, subscription, agent))
+        if (_simulator.Allocator.FindCause(subscription, agent) is not null)
         {
             return ResourceSet.Empty;
         }
@@ -146,8 +193,7 @@ internal sealed class QuotaAllocation
 
     private bool TryGrant(RoleSubscription subscription, Agent agent, ResourceSet resources)
     {
-        if (!_simulator.Allocator.Policy.IsAllocatable(subscription, resources)
-            || subscription.Slots.IsFiltered(agent, resources))
+        if (!_simulator.Allocator.Policy.Decide(subscription, agent, resources).IsOffer)
         {
             return false;
         }
@@ -197,4 +243,14 @@ internal sealed class QuotaAllocation
     private static ResourceSet Chargeable(ResourceSet resources) => ResourceSet.Of(
         resources.Unreserved.NonRevocable.Items.ToArray()
             .Where(item => item.Key.Kind == Protocol.V1.ValueKind.Scalar));
+
+    /// <summary>What one stage would grant.</summary>
+    /// <param name="Guaranteed">The part that meets the role's guarantee.</param>
+    /// <param name="OutsideQuota">The part that counts for no quota.</param>
+    /// <param name="Extra">The part beyond the guarantee, within the role's limits.</param>
+    private sealed record GrantPlan(
+        ResourceSet Guaranteed, ResourceSet OutsideQuota, ResourceSet Extra)
+    {
+        public ResourceSet Resources => Guaranteed.Add(OutsideQuota).Add(Extra);
+    }
 }

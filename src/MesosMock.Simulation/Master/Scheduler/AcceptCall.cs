@@ -22,13 +22,20 @@ internal static class AcceptHandler
             return;
         }
 
-        var grant = Consume(offers, framework, simulator);
+        var refusal = RefusalPeriod.Of(call.Filters);
+        var refusedBefore = framework.RefusedLaunch;
+        var grant = Consume(offers, refusal, framework, simulator);
         foreach (var operation in DropMalformed(call.Operations, grant, simulator))
         {
             Apply(operation, grant, simulator);
         }
 
-        RecoverUnused(offers, grant, RefusalPeriod.Of(call.Filters), simulator);
+        if (!ReferenceEquals(framework.RefusedLaunch, refusedBefore))
+        {
+            grant.Result.Refused = framework.RefusedLaunch;
+        }
+
+        RecoverUnused(offers, grant, refusal, simulator);
 
         // The agent's reports arrive after everything that the master reports itself.
         foreach (var operation in grant.Applied)
@@ -54,18 +61,19 @@ internal static class AcceptHandler
     }
 
     private static OfferedResources Consume(
-        List<Offer> offers, Framework framework, Simulator simulator)
+        List<Offer> offers, TimeSpan refusal, Framework framework, Simulator simulator)
     {
+        var use = new OfferUse();
         var resources = ResourceSet.Empty;
         foreach (var offer in offers)
         {
-            simulator.Offers.Remove(offer);
+            simulator.Offers.Remove(offer, OfferOutcome.Accepted, refusal, use);
             var stillAvailable = offer.Resources.Subtract(simulator.Allocator.LostSince(offer));
             resources = resources.Add(stillAvailable);
         }
 
         framework.Metrics.OffersAccepted += offers.Count;
-        return new(offers[0], resources, simulator.Allocator);
+        return new(offers[0], resources, simulator.Allocator) { Result = use };
     }
 
     /// <summary>Refuses all malformed operations before the first one is carried out.</summary>
@@ -277,6 +285,8 @@ internal sealed class OfferedResources(Offer offer, ResourceSet offered, Allocat
     private ResourceSet _forLater = ResourceSet.Empty;
     private ResourceSet _shared = offered.Shared;
 
+    public required OfferUse Result { get; init; }
+
     public Framework Framework => offer.Framework;
 
     public Agent Agent => offer.Agent;
@@ -331,6 +341,7 @@ internal sealed class OfferedResources(Offer offer, ResourceSet offered, Allocat
     public void AddApplied(OfferOperation operation)
     {
         _applied.Add(operation);
+        Result.Operations = [.. Result.Operations.Union([operation.Type.GetValueOrDefault()])];
         if (operation.Type is OfferOperationType.Create or OfferOperationType.Destroy)
         {
             _shared = Remaining.Shared;

@@ -265,6 +265,7 @@ internal static class TaskLauncher
         var task = RecordOf(info, executor, grant, simulator.Now);
         task.IdUse = simulator.TaskIdUses.Next(task.Subject);
         grant.Use(task.Resources);
+        grant.Result.Add(task.Info);
         executor?.LiveTasks.Add(task);
         simulator.TaskRules.Apply(task, simulator);
         ReplaceOnAgent(task, simulator);
@@ -373,6 +374,12 @@ internal static class TaskErrors
         TaskInfo task, TaskState state, TaskStatusReason reason, string message,
         Framework framework, Simulator simulator)
     {
+        framework.RefusedLaunch = new RefusedLaunch(task, message, framework, simulator.Now);
+        if (simulator.AgentTable.TryFind(task.AgentId, out var agent))
+        {
+            agent.RefusedLaunch = framework.RefusedLaunch;
+        }
+
         var status = simulator.Statuses.FromMaster(
             task.TaskId, task.AgentId, state, reason, message);
         simulator.Metrics.CountEnd(status);

@@ -15,6 +15,7 @@ internal static class OfferCalls
     public static void Decline(DeclineCall call, Framework framework, Simulator simulator)
     {
         simulator.Metrics.Count(MasterCounter.MessagesDeclineOffers);
+        var refusal = RefusalPeriod.Of(call.Filters);
         foreach (var id in call.OfferIds)
         {
             if (!simulator.Offers.TryFind(id, out var offer))
@@ -23,9 +24,9 @@ internal static class OfferCalls
                 continue;
             }
 
-            simulator.Offers.Remove(offer);
+            simulator.Offers.Remove(offer, OfferOutcome.Declined, refusal);
             framework.Metrics.OffersDeclined++;
-            simulator.Allocator.Recover(offer, offer.Resources, RefusalPeriod.Of(call.Filters));
+            simulator.Allocator.Recover(offer, offer.Resources, refusal);
         }
 
         simulator.Allocator.EndFilterBatch();

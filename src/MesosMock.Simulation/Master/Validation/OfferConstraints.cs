@@ -38,6 +38,11 @@ internal sealed class OfferConstraintsFilter
         groupsByRole.TryGetValue(role, out var groups)
         && !Array.Exists(groups, group => MatchesAll(group, agent));
 
+    /// <summary>Of each group of a role, the first constraint that an agent fails.</summary>
+    public IEnumerable<AttributeConstraintMatcher> FindUnmet(string role, AgentInfo agent) =>
+        groupsByRole.GetValueOrDefault(role, [])
+            .SelectMany(group => group.Where(constraint => !constraint.Matches(agent)).Take(1));
+
     private static AttributeConstraintMatcher[] Compile(Repeated<AttributeConstraint> group) =>
         [.. group.Select(constraint => new AttributeConstraintMatcher(constraint))];
 
@@ -138,6 +143,22 @@ internal sealed class AttributeConstraintMatcher(AttributeConstraint constraint)
             AttributeConstraintSelectorPseudoattributeType.Region => domain?.Region.Name,
             _ => domain?.Zone.Name,
         });
+    }
+
+    /// <summary>Such as <c>rack text_equals "r2"</c>, with the field names of the call.</summary>
+    public override string ToString()
+    {
+        var subject = selector.AttributeName
+            ?? $"{selector.PseudoattributeType}".ToUpperInvariant();
+        return predicate switch
+        {
+            { Exists: not null } => $"{subject} exists",
+            { NotExists: not null } => $"{subject} not_exists",
+            { TextEquals: { } equal } => $"{subject} text_equals \"{equal.Value}\"",
+            { TextNotEquals: { } other } => $"{subject} text_not_equals \"{other.Value}\"",
+            { TextMatches: { } match } => $"{subject} text_matches \"{match.Regex}\"",
+            _ => $"{subject} text_not_matches \"{PatternOf(predicate)}\"",
+        };
     }
 
     private static string? PatternOf(AttributeConstraintPredicate predicate) =>

@@ -217,6 +217,14 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
                 Context.Error.WriteLine($"  {SafeText.Of(near.ToString())}");
             }
         }
+
+        if (root.TryGetProperty("no_offers", out var reasons))
+        {
+            foreach (var reason in reasons.EnumerateArray())
+            {
+                Context.Error.WriteLine($"  offers: {SafeText.Of(reason.ToString())}");
+            }
+        }
     }
 
     private void PrintEntry(JsonElement entry)

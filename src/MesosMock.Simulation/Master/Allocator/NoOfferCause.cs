@@ -1,0 +1,53 @@
+namespace MesosMock.Simulation.Master;
+
+/// <summary>
+/// Why an agent is not offered to one role of a framework. The later a value stands, the nearer
+/// the role is to an offer.
+/// </summary>
+internal enum NoOfferCause
+{
+    AgentAway,
+    Draining,
+    Deactivated,
+    Withheld,
+
+    /// <summary>With a quota, a new master waits for most agents.</summary>
+    AwaitingAgents,
+    NotWhitelisted,
+    LacksGpuResources,
+    LacksRegionAware,
+    Constraint,
+    Fault,
+
+    /// <summary>An action has stopped all offers to the framework.</summary>
+    OffersStopped,
+    Disconnected,
+    Suppressed,
+
+    /// <summary>What the role could use is below the minimum of an offer.</summary>
+    TooLittleFree,
+    QuotaLimit,
+
+    /// <summary>The free resources are kept for the quota guarantees of roles.</summary>
+    QuotaGuarantee,
+    Filtered,
+
+    /// <summary>The role has an unanswered offer of the agent.</summary>
+    Unanswered,
+
+    /// <summary>Nothing prevents an offer.</summary>
+    None,
+}
+
+/// <summary>What the allocator's rules make of one role of a framework and one agent.</summary>
+/// <param name="Cause">The rule that prevents an offer.</param>
+/// <param name="Resources">What the offer would have; empty if an earlier rule applies.</param>
+internal readonly record struct OfferDecision(NoOfferCause Cause, ResourceSet Resources)
+{
+    public OfferDecision(NoOfferCause cause)
+        : this(cause, ResourceSet.Empty)
+    {
+    }
+
+    public bool IsOffer => Cause == NoOfferCause.None;
+}

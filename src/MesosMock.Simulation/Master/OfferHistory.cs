@@ -1,0 +1,107 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Master;
+
+/// <summary>The offers that ended last. Only consoles read it; a master keeps none.</summary>
+internal sealed class OfferHistory
+{
+    /// <summary>How many offers are kept; a new one replaces the oldest.</summary>
+    public const int OffersMax = 200;
+
+    private readonly Entry[] _entries = new Entry[OffersMax];
+    private long _count;
+
+    /// <param name="offer">The offer, with its outcome.</param>
+    /// <param name="now">When it ended.</param>
+    /// <param name="filter">For how long its unused resources are refused; null for no answer.
+    /// </param>
+    /// <param name="use">What an ACCEPT did with it; null without one.</param>
+    public void Add(Offer offer, Instant now, TimeSpan? filter, OfferUse? use)
+    {
+        _entries[_count % OffersMax] =
+            new() { Offer = offer, At = now, Filter = filter, Use = use };
+        _count++;
+    }
+
+    /// <summary>Snapshots of the kept offers, in the order in which they ended.</summary>
+    public List<EndedOfferView> TakeViews()
+    {
+        List<EndedOfferView> views = [];
+        for (var number = Math.Max(0, _count - OffersMax); number < _count; number++)
+        {
+            ref var entry = ref _entries[number % OffersMax];
+            entry.View ??= EndedOfferView.Of(entry.Offer, entry.At, entry.Filter, entry.Use);
+            views.Add(entry.View);
+        }
+
+        return views;
+    }
+
+    private struct Entry
+    {
+        public Offer Offer;
+        public Instant At;
+        public TimeSpan? Filter;
+        public OfferUse? Use;
+        public EndedOfferView? View;
+    }
+}
+
+/// <summary>What became of an offer. Snapshots have the numbers, so a new value goes to the end.
+/// </summary>
+internal enum OfferOutcome
+{
+    Outstanding,
+    Accepted,
+    Declined,
+    Rescinded,
+
+    /// <summary>Rescinded, because it was not answered in time.</summary>
+    Expired,
+
+    /// <summary>Taken back without a RESCIND, as when its framework disconnects.</summary>
+    Discarded,
+}
+
+/// <summary>What one ACCEPT did with its offers.</summary>
+internal sealed class OfferUse
+{
+    private const int TasksMax = 8;
+
+    /// <summary>The first tasks that it launched.</summary>
+    public List<TaskInfo> Tasks { get; } = [];
+
+    public int TaskCount { get; private set; }
+
+    /// <summary>The types of the other operations that were carried out.</summary>
+    public IReadOnlyList<OfferOperationType> Operations { get; set; } = [];
+
+    /// <summary>Its last refused launch; null for none.</summary>
+    public RefusedLaunch? Refused { get; set; }
+
+    public void Add(TaskInfo task)
+    {
+        TaskCount++;
+        if (TaskCount <= TasksMax)
+        {
+            Tasks.Add(task);
+        }
+    }
+}
+
+/// <summary>A launch that the master has answered with a terminal update.</summary>
+/// <param name="Task">The task, which never existed.</param>
+/// <param name="Message">The message of the update.</param>
+/// <param name="Framework">The framework.</param>
+/// <param name="At">When it was refused.</param>
+internal sealed record RefusedLaunch(TaskInfo Task, string Message, Framework Framework, Instant At)
+{
+    private static readonly TimeSpan ShownAtLeast = TimeSpan.FromSeconds(10);
+
+    private readonly long _launchesBefore = Framework.Launches;
+
+    /// <summary>Whether it is recent, or its framework has launched nothing since.</summary>
+    public bool IsCurrent(Simulator simulator) =>
+        simulator.Now - At < ShownAtLeast * simulator.Clock.Speed
+        || (Framework.IsConnected && Framework.Launches == _launchesBefore);
+}

@@ -1,0 +1,301 @@
+namespace MesosMock.Simulation.Views;
+
+/// <summary>A reason in words.</summary>
+/// <param name="Brief">Two or three words, for a card.</param>
+/// <param name="Text">A sentence.</param>
+/// <param name="Advice">The call or setting that would end it; may be empty.</param>
+internal sealed record NoOfferWords(string Brief, string Text, string Advice = "")
+{
+    /// <summary>The action that would end it; null for none.</summary>
+    public string? EndLine { get; init; }
+
+    /// <summary>What a wide card says.</summary>
+    public string Summary { get; init; } = $"no offer: {Brief}";
+
+    public OfferNote Note => new(Text, EndLine is null ? Advice : $"\"{EndLine}\" ends that");
+}
+
+/// <summary>Puts the allocator's decision for one role and one agent into words.</summary>
+internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator simulator)
+{
+    private const int ListedMax = 3;
+
+    private readonly string _name = OfferWords.NameOf(role);
+    private readonly string _id = SelectorMatcher.ShortIdOf(agent);
+
+    private OfferPolicy Policy => simulator.Allocator.Policy;
+
+    public NoOfferWords Of(OfferDecision decision) => decision.Cause switch
+    {
+        NoOfferCause.AgentAway => OfAgentAway(),
+        NoOfferCause.Draining => OfAgent(
+            agent.Drain is { IsComplete: true } ? "drained" : "draining", "agents reactivate"),
+        NoOfferCause.Deactivated => OfAgent("deactivated", "agents reactivate"),
+        NoOfferCause.Withheld => OfAgent("withheld", "offers release"),
+        NoOfferCause.AwaitingAgents => new(
+            "awaits agents",
+            $"there is a quota, so the new master offers {_id} only once most agents are back",
+            $"it waits {Until(Policy.ResumesAt)} more at most"),
+        NoOfferCause.NotWhitelisted => new(
+            "not in whitelist",
+            $"{_id} is not in the master's whitelist",
+            $"add {OfferWords.Clip(agent.Hostname)} to [master] whitelist"),
+        NoOfferCause.LacksGpuResources => OfCapability("has GPUs", "GPU_RESOURCES"),
+        NoOfferCause.LacksRegionAware =>
+            OfCapability("is in another region than the master", "REGION_AWARE"),
+        NoOfferCause.Constraint => OfConstraint(),
+        NoOfferCause.Fault => OfFault(),
+        NoOfferCause.OffersStopped => OfStoppedOffers(),
+        NoOfferCause.Disconnected => new(
+            "disconnected",
+            $"{OfferWords.NameOf(role.Framework)} is disconnected",
+            "SUBSCRIBE ends that"),
+        NoOfferCause.Suppressed =>
+            new("suppressed", $"{_name} has suppressed offers", "REVIVE ends that"),
+        NoOfferCause.TooLittleFree => OfTooLittle(),
+        NoOfferCause.QuotaLimit => OfQuotaLimit(),
+        NoOfferCause.QuotaGuarantee => OfQuotaGuarantee(),
+        NoOfferCause.Filtered => OfFilter(decision.Resources),
+        NoOfferCause.Unanswered => OfUnanswered(),
+        _ => OfNextRun(decision.Resources),
+    };
+
+    /// <summary>Says that another framework or role has an offer of the agent.</summary>
+    public static NoOfferWords OfHeld(Offer offer, Instant now)
+    {
+        var holder = OfferWords.NameOf(offer.Subscription);
+        var id = SelectorMatcher.ShortIdOf(offer.Agent);
+        var age = SpanText.Rough(now - offer.MadeAt);
+        return new($"held by {holder}", $"{holder} has held an offer of {id} for {age}")
+        {
+            EndLine = $"offers rescind offer(agent={id})",
+        };
+    }
+
+    private NoOfferWords OfAgentAway()
+    {
+        var words = OfAgent(AgentConditions.WordOf(agent.View.Condition), "agents heal");
+        if (!agent.IsPresent || agent.IsReplaced)
+        {
+            return words with { EndLine = null, Advice = "\"agents add\" adds another agent" };
+        }
+
+        return agent.Outage is null
+            ? words with { EndLine = null, Advice = "it is offered once it has re-registered" }
+            : words;
+    }
+
+    private NoOfferWords OfAgent(string state, string action) =>
+        new(state, $"{_id} is {state}") { EndLine = $"{action} agent({_id})" };
+
+    private NoOfferWords OfCapability(string fact, string capability) => new(
+        $"lacks {capability}",
+        $"{_id} {fact}, and {OfferWords.NameOf(role.Framework)} lacks {capability}",
+        "add that capability to its FrameworkInfo");
+
+    private NoOfferWords OfConstraint()
+    {
+        var unmet = role.Framework.Constraints.FindUnmet(role.Role, agent.Info)
+            .Take(ListedMax)
+            .Select(constraint => OfferWords.Clip($"{constraint}"));
+        return new(
+            "constraint",
+            $"{_id} fails the offer constraints of {_name}: {string.Join(" or ", unmet)}",
+            "UPDATE_FRAMEWORK with other constraints ends that");
+    }
+
+    private NoOfferWords OfFault()
+    {
+        // Not null: the allocator has just found this rule.
+        var rule = FaultInjector.FindWithholding(simulator.Faults.Offers, role, agent)!;
+        var fault = rule.Definition.Id;
+        return new(fault, $"fault {rule.Number} {fault} withholds {_id} from {_name}")
+        {
+            EndLine = $"fault heal {rule.Number}",
+        };
+    }
+
+    private NoOfferWords OfStoppedOffers()
+    {
+        var text = $"an action has stopped all offers to {OfferWords.NameOf(role.Framework)}";
+        return new("offers stopped", text) { EndLine = "frameworks heal all" };
+    }
+
+    /// <summary>Names the resources that would make an offer large enough, if there are any.
+    /// </summary>
+    private NoOfferWords OfTooLittle()
+    {
+        var usable = Usable(simulator.Allocator.FreeOf(agent));
+        var sum = usable;
+        foreach (var (resources, words) in FindUnavailable())
+        {
+            sum = sum.Add(resources);
+            if (Policy.IsAllocatable(role, sum))
+            {
+                return words;
+            }
+        }
+
+        var minimums = Policy.MinimumsOf(role).Take(ListedMax)
+            .Select(minimum => OfferWords.Compact($"{minimum}"));
+        var setting = role.MinAllocatable is null
+            ? "[master] min_allocatable_resources"
+            : "the offer_filters in its FrameworkInfo";
+        var text = $"{_id} has {OfferWords.Of(usable)} free for {_name}";
+        return usable.IsEmpty
+            ? new("nothing free", text, "give the agent resources")
+            : new(
+                "too little free",
+                $"{text}, but an offer needs {string.Join(" or ", minimums)}",
+                $"lower {setting}");
+    }
+
+    /// <summary>The resources of the agent that the role cannot get now, each with why.</summary>
+    private IEnumerable<(ResourceSet Resources, NoOfferWords Words)> FindUnavailable()
+    {
+        var allocator = simulator.Allocator;
+        foreach (var offer in agent.Offers.Where(offer => offer.Subscription != role))
+        {
+            if (Usable(allocator.HeldBack(offer.Resources)) is { IsEmpty: false } held)
+            {
+                yield return (held, OfHeld(offer, simulator.Now));
+            }
+        }
+
+        var free = allocator.FreeOf(agent);
+        var allocatable = free.AllocatableTo(role.Role);
+        if (free.Subtract(allocatable) is { IsEmpty: false } reserved)
+        {
+            yield return (reserved, OfReserved(reserved));
+        }
+
+        if (allocatable.Subtract(Usable(allocatable)) is { IsEmpty: false } stripped)
+        {
+            yield return (stripped, OfStripped(stripped));
+        }
+
+        if (Usable(allocator.Owned(agent.View.Used.Set)) is { IsEmpty: false } used)
+        {
+            yield return (used, OfUsed(used));
+        }
+    }
+
+    private ResourceSet Usable(ResourceSet resources) =>
+        Eligibility.Strip(role, resources.AllocatableTo(role.Role));
+
+    private NoOfferWords OfReserved(ResourceSet reserved)
+    {
+        // Not null: unreserved resources are allocatable to every role.
+        var owner = reserved.Items[0].Key.ReservationRole!;
+        var owned = OfferWords.Of(reserved.AllocatableTo(owner).WithoutVolumes().ToUnreserved());
+        var name = OfferWords.Clip(owner);
+        return new(
+            $"reserved for {name}",
+            $"{_id} has {owned} reserved for role {name}, not {OfferWords.Clip(role.Role)}",
+            "subscribe with that role, or remove the reservation");
+    }
+
+    private NoOfferWords OfStripped(ResourceSet stripped)
+    {
+        var framework = role.Framework;
+        if (!stripped.Revocable.IsEmpty && !framework.Has(Capabilities.RevocableResources))
+        {
+            return OfCapability("has revocable resources", "REVOCABLE_RESOURCES");
+        }
+
+        return !stripped.Shared.IsEmpty && !framework.Has(Capabilities.SharedResources)
+            ? OfCapability("has shared volumes", "SHARED_RESOURCES")
+            : OfCapability("has refined reservations", "RESERVATION_REFINEMENT");
+    }
+
+    private NoOfferWords OfUsed(ResourceSet used)
+    {
+        var users = agent.Frameworks.Distinct().ToArray();
+        var names = OfferWords.List(users.Take(ListedMax).Select(OfferWords.NameOf), users.Length);
+        return new(
+            "full",
+            $"tasks of {names} use {OfferWords.Of(used)} of {_id}",
+            "end a task, or run \"agents add\"");
+    }
+
+    private NoOfferWords OfQuotaLimit()
+    {
+        var limits = OfferWords.Compact($"{simulator.Roles.QuotaOf(role.Role).Limits}");
+        return new(
+            "quota limit",
+            $"role {OfferWords.Clip(role.Role)} has a quota limit of {limits}, which leaves "
+                + $"{_name} too little of {_id}",
+            "UPDATE_QUOTA with a higher limit ends that");
+    }
+
+    private NoOfferWords OfQuotaGuarantee()
+    {
+        var guaranteed = simulator.Roles.Quotas.Where(quota => !quota.Value.Guarantees.IsEmpty);
+        var roles = guaranteed.Take(ListedMax).Select(quota =>
+            $"{OfferWords.Clip(quota.Key)} ({OfferWords.Compact($"{quota.Value.Guarantees}")})");
+        return new(
+            "kept for quota",
+            $"{_id} is kept from {_name} for the quota guarantee of role "
+                + OfferWords.List(roles, guaranteed.Count()),
+            "UPDATE_QUOTA with a lower guarantee ends that");
+    }
+
+    private NoOfferWords OfFilter(ResourceSet resources)
+    {
+        // Not null: the allocator has just found a filter for these resources.
+        var filter = role.Slots.Filter(agent)!.FindLastExpiry(resources)!;
+        var (verb, answer) = filter.Origin switch
+        {
+            OfferOutcome.Declined => ("declined", $"{_name} declined {_id}"),
+            OfferOutcome.Accepted => ("accepted", $"{_name} left the rest of {_id} unused"),
+            _ => ("rescinded", $"an operator's call took {_id} from {_name}"),
+        };
+        var times = $"{Since(filter.SetAt)} ago, filtered for {Until(filter.Due)}";
+        var text = $"{answer} {times}; {DescribeContents(resources)}";
+        return new($"filter {Until(filter.Due)}", text, "REVIVE ends the filter")
+        {
+            Summary = $"{verb} {times}",
+        };
+    }
+
+    private NoOfferWords OfUnanswered()
+    {
+        var offer = agent.Offers.First(offer => offer.Subscription == role);
+        return new(
+            "unanswered",
+            $"{_name} has not answered its offer of {_id} for {Since(offer.MadeAt)}",
+            "ACCEPT or DECLINE ends that");
+    }
+
+    private NoOfferWords OfNextRun(ResourceSet resources)
+    {
+        var time = Until(simulator.Allocator.NextRun);
+        var isContested = simulator.Options.Capacity == CapacityMode.Finite
+            && simulator.FrameworkTable.Known.Count > 1;
+        var text = $"the next allocation, in {time}, may offer {_id} to {_name}";
+        var advice = isContested ? "a framework with a smaller share comes first" : "";
+        return new($"next in {time}", $"{text}; {DescribeContents(resources)}", advice)
+        {
+            Summary = $"next offer in {time}",
+        };
+    }
+
+    /// <summary>A framework may decline an offer for what it lacks, so this names that, too.
+    /// </summary>
+    private string DescribeContents(ResourceSet resources)
+    {
+        var lacks = FindUnavailable().Select(part => part.Words.Text).Take(ListedMax).ToList();
+        var isCutByQuota = !resources.Equals(Usable(simulator.Allocator.FreeOf(agent)));
+        if (isCutByQuota)
+        {
+            lacks.Insert(0, "a quota holds back the other free resources");
+        }
+
+        var contents = $"an offer would have {OfferWords.Of(resources)}";
+        return lacks is [] ? contents : $"{contents}, since {string.Join(", and ", lacks)}";
+    }
+
+    private string Since(Instant time) => SpanText.Rough(simulator.Now - time);
+
+    private string Until(Instant time) => SpanText.Countdown(time - simulator.Now);
+}

@@ -1,0 +1,220 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Views;
+
+/// <summary>Why a framework gets no new offer of some agents.</summary>
+/// <param name="Framework">The framework.</param>
+/// <param name="Cause">The allocator's rule; null if it has no agent or no role to decide on.
+/// </param>
+/// <param name="Agents">The agents to which that rule applies.</param>
+/// <param name="Note">The reason in words, with the details of the first agent.</param>
+internal sealed record OfferReason(
+    FrameworkId Framework, NoOfferCause? Cause, IReadOnlyList<AgentId> Agents, OfferNote Note);
+
+/// <summary>
+/// Asks the allocator why it makes no offer, and changes nothing. An instance is valid until the
+/// cluster changes.
+/// </summary>
+internal sealed class OfferReasons(Simulator simulator)
+{
+    /// <summary>The pairs of a role and an agent that are examined on request.</summary>
+    public const int PairsMax = 50_000;
+
+    /// <summary>The same for each snapshot of a console or the web page.</summary>
+    public const int WatchedPairsMax = 500;
+
+    private const int RolesMax = 50;
+    private const int ReasonsMax = 50;
+    private const int ListedMax = 3;
+
+    // Up to this size, agents that share a rule but differ in its words get a reason each.
+    private const int SplitGroupMax = 20;
+
+    /// <summary>The users' frameworks; those that have launched nothing come first.</summary>
+    public IReadOnlyList<Framework> Frameworks => field ??= simulator.FrameworkTable.Known
+        .Where(framework => !framework.IsPhantom)
+        .OrderByDescending(framework => (framework.IsConnected, framework.Launches == 0))
+        .ToArray();
+
+    public IEnumerable<Agent> Agents =>
+        simulator.AgentTable.All.Where(agent => agent.Status != AgentStatus.Removed);
+
+    private Func<RoleSubscription, Agent, OfferDecision> DryRun =>
+        field ??= simulator.Allocator.StartDryRun();
+
+    public OfferDecision Decide(RoleSubscription role, Agent agent)
+    {
+        // With a quota, the start of a dry run goes through all tasks.
+        if (simulator.Allocator.FindCause(role, agent) is { } cause)
+        {
+            return new(cause);
+        }
+
+        // With finite capacity, the role's own offer is why too little is left for another.
+        var decision = DryRun(role, agent);
+        var isUnanswered = !decision.IsOffer && HasOffer(role, agent);
+        return isUnanswered ? new(NoOfferCause.Unanswered) : decision;
+    }
+
+    public NoOfferWords WordsOf(RoleSubscription role, Agent agent) =>
+        new NoOfferText(role, agent, simulator).Of(Decide(role, agent));
+
+    /// <summary>The role that is nearest to an offer of an agent; null without roles.</summary>
+    public RoleSubscription? FindNearestRole(Framework framework, Agent agent) =>
+        framework.Roles.Take(RolesMax).MaxBy(role => Decide(role, agent).Cause);
+
+    /// <summary>The reasons of a framework, with those nearest to an offer first.</summary>
+    public IReadOnlyList<OfferReason> Of(Framework framework, int pairsMax)
+    {
+        if (FindEmptySide(framework) is { } note)
+        {
+            return [new(framework.Id, Cause: null, Agents: [], note)];
+        }
+
+        var roles = framework.Roles.Take(RolesMax).ToArray();
+        var agentsMax = pairsMax / roles.Length;
+        var agents = Agents.Take(agentsMax).ToArray();
+        var reasons = roles.SelectMany(role => Of(role, agents))
+            .DistinctBy(reason => reason.Note)
+            .OrderByDescending(reason => reason.Cause)
+            .Take(ReasonsMax)
+            .ToList();
+        if (roles.Length < framework.Roles.Count || Agents.Skip(agentsMax).Any())
+        {
+            var limit = new OfferNote(
+                $"only {Counts.Of(agents.Length, "agent")} and {Counts.Of(roles.Length, "role")} "
+                + "were examined");
+            reasons.Add(new(framework.Id, Cause: null, Agents: [], limit));
+        }
+
+        return reasons;
+    }
+
+    /// <summary>The frameworks share the limit, since the master stands still meanwhile.</summary>
+    public OfferReason[] OfAllFrameworks()
+    {
+        var frameworks = Frameworks.Take(PairsMax / WatchedPairsMax).ToArray();
+        return [.. frameworks.SelectMany(framework => Of(framework, PairsMax / frameworks.Length))];
+    }
+
+    /// <summary>The short form for an agent's card, about the first framework.</summary>
+    public AgentOfferNote Abbreviate(Agent agent)
+    {
+        var refused = agent.RefusedLaunch is { } launch && launch.IsCurrent(simulator)
+            ? OfferWords.NameOf(launch.Task)
+            : null;
+        if (agent.Offers.Count > 0
+            || Frameworks is not [var framework, ..]
+            || FindNearestRole(framework, agent) is not { } role)
+        {
+            return new(agent.Id, Reasons: [], refused);
+        }
+
+        var words = WordsOf(role, agent);
+        var owner = Frameworks.Count > 1 ? $" ({OfferWords.NameOf(framework)})" : "";
+        string[] forms =
+            [words.Summary + owner, $"no offer: {words.Brief}{owner}", words.Brief + owner];
+        return new(agent.Id, [.. forms, words.Brief], refused);
+    }
+
+    /// <param name="id">The id of an agent or a framework.</param>
+    public OfferDescription Describe(string id)
+    {
+        if (simulator.FrameworkTable.Known.Find(new FrameworkId(id)) is { } framework)
+        {
+            var notes = Of(framework, PairsMax).Select(reason => reason.Note);
+            var pairs = framework.Roles.Where(role => role.Slots.FilterCount > 0)
+                .SelectMany(role => Agents.Select(agent => (role, agent)));
+            return new(id, ListFilters(pairs), [.. NotesOf(framework.RefusedLaunch), .. notes]);
+        }
+
+        if (simulator.AgentTable.TryFind(new AgentId(id), out var described))
+        {
+            var roles = Frameworks.SelectMany(known => known.Roles).ToArray();
+            var notes = roles.Take(ReasonsMax)
+                .Select(role => WordsOf(role, described).Note)
+                .Distinct()
+                .DefaultIfEmpty(new OfferNote("no framework is subscribed to a role"));
+            var filters = ListFilters(roles.Select(role => (role, described)));
+            return new(id, filters, [.. NotesOf(described.RefusedLaunch), .. notes]);
+        }
+
+        return new(id, Filters: "", [new OfferNote("the master no longer knows it")]);
+    }
+
+    private static bool HasOffer(RoleSubscription role, Agent agent) =>
+        agent.Offers.Count > 0 && agent.Offers.Any(offer => offer.Subscription == role);
+
+    private OfferNote? FindEmptySide(Framework framework)
+    {
+        if (framework.Roles is [])
+        {
+            return new(
+                $"{OfferWords.NameOf(framework)} is subscribed to no role",
+                "with MULTI_ROLE, its FrameworkInfo needs roles, such as \"*\"");
+        }
+
+        return Agents.Any() ? null : new("the cluster has no agent", "\"agents add\" ends that");
+    }
+
+    private IEnumerable<OfferReason> Of(RoleSubscription role, Agent[] agents) => agents
+        .GroupBy(agent => Decide(role, agent).Cause)
+        .SelectMany(group => Split(role, group.Key, [.. group]))
+        .Select(group => ReasonOf(role, group));
+
+    /// <summary>Too little may be free for different reasons, such as reservations.</summary>
+    private IEnumerable<Agent[]> Split(RoleSubscription role, NoOfferCause cause, Agent[] agents)
+    {
+        var mayDiffer = cause is NoOfferCause.TooLittleFree or NoOfferCause.AgentAway;
+        return mayDiffer && agents.Length <= SplitGroupMax
+            ? agents.GroupBy(agent => WordsOf(role, agent).Brief).Select(group => group.ToArray())
+            : [agents];
+    }
+
+    private OfferReason ReasonOf(RoleSubscription role, Agent[] agents)
+    {
+        var cause = Decide(role, agents[0]).Cause;
+        var note = WordsOf(role, agents[0]).Note;
+        var namesNoAgent = cause == Eligibility.FindCause(role);
+        if (agents.Length > 1 && !namesNoAgent)
+        {
+            var others = agents.Skip(1).Take(ListedMax).Select(SelectorMatcher.ShortIdOf);
+            var list = OfferWords.List(others, agents.Length - 1);
+            note = note with { Text = $"{note.Text} (similar on {list})" };
+        }
+
+        return new(role.Framework.Id, cause, Array.ConvertAll(agents, agent => agent.Id), note);
+    }
+
+    private OfferNote[] NotesOf(RefusedLaunch? launch)
+    {
+        if (launch is null)
+        {
+            return [];
+        }
+
+        var age = SpanText.Rough(simulator.Now - launch.At);
+        return [new($"{age} ago, the master {OfferWords.Describe(launch)}")];
+    }
+
+    private string ListFilters(IEnumerable<(RoleSubscription Role, Agent Agent)> pairs)
+    {
+        List<string> listed = [];
+        var count = 0;
+        foreach (var (role, agent) in pairs.Take(PairsMax))
+        {
+            for (var filter = role.Slots.Filter(agent); filter is not null; filter = filter.Next)
+            {
+                count++;
+                if (count <= ListedMax)
+                {
+                    var left = SpanText.Countdown(filter.Expiry.Due - simulator.Now);
+                    var id = SelectorMatcher.ShortIdOf(agent);
+                    listed.Add($"{OfferWords.NameOf(role)} on {id} for {left}");
+                }
+            }
+        }
+
+        return OfferWords.List(listed, count);
+    }
+}

@@ -1,0 +1,113 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Views;
+
+/// <summary>
+/// What a console shows of offers beside the outstanding ones. Only a snapshot for a console has
+/// it, and its size does not grow with the cluster.
+/// </summary>
+internal sealed record OfferReport
+{
+    // A board with more agents has no cards.
+    private const int CardsMax = 300;
+
+    /// <summary>The offers that ended last, the oldest first.</summary>
+    public IReadOnlyList<EndedOfferView> Ended { get; init; } = [];
+
+    public IReadOnlyList<AgentOfferNote> Agents { get; init; } = [];
+
+    /// <summary>Why frameworks have launched nothing, and their refused launches.</summary>
+    public IReadOnlyList<OfferNote> Warnings { get; init; } = [];
+
+    /// <summary>Null unless the console has asked about an agent or a framework.</summary>
+    public OfferDescription? Description { get; init; }
+
+    /// <param name="simulator">The cluster.</param>
+    /// <param name="described">The id of the agent or framework to describe; null for none.</param>
+    public static OfferReport Of(Simulator simulator, string? described)
+    {
+        var reasons = new OfferReasons(simulator);
+        var agents = reasons.Agents.Take(CardsMax + 1).ToArray();
+        return new()
+        {
+            Ended = simulator.Offers.History.TakeViews(),
+            Agents = agents.Length > CardsMax ? [] : [.. agents.Select(reasons.Abbreviate)],
+            Warnings = [.. new LaunchReasons(reasons, simulator).FindWarnings()],
+            Description = described is null ? null : reasons.Describe(described),
+        };
+    }
+}
+
+/// <summary>A reason for a missing offer or launch.</summary>
+/// <param name="Text">The reason.</param>
+/// <param name="Advice">The call, action or setting that would end it; may be empty.</param>
+internal sealed record OfferNote(string Text, string Advice = "")
+{
+    public string FullText => Advice is "" ? Text : $"{Text}; {Advice}";
+}
+
+/// <summary>What the card of an agent says.</summary>
+/// <param name="Agent">The agent.</param>
+/// <param name="Reasons">Why it has no offer, in forms from long to short; may be empty.</param>
+/// <param name="RefusedTask">The task of a current refused launch; null for none.</param>
+internal sealed record AgentOfferNote(
+    AgentId Agent, IReadOnlyList<string> Reasons, string? RefusedTask);
+
+/// <summary>What the allocator knows of one agent or framework.</summary>
+/// <param name="Id">Its id.</param>
+/// <param name="Filters">Its filters, in words.</param>
+/// <param name="Reasons">Why there is no new offer, and the last refused launch.</param>
+internal sealed record OfferDescription(
+    string Id, string Filters, IReadOnlyList<OfferNote> Reasons);
+
+/// <summary>An offer that is no longer outstanding.</summary>
+/// <param name="Offer">The offer.</param>
+/// <param name="Outcome">What became of it.</param>
+/// <param name="EndedAt">When it ended.</param>
+/// <param name="Result">Its tasks, operations and filter, in words; may be empty.</param>
+/// <param name="IsRefused">Whether the master has refused a launch on it.</param>
+internal sealed record EndedOfferView(
+    OfferView Offer, OfferOutcome Outcome, Instant EndedAt, string Result, bool IsRefused)
+{
+    public static EndedOfferView Of(Offer offer, Instant endedAt, TimeSpan? filter, OfferUse? use)
+    {
+        var parts = use is null ? [] : Describe(use);
+        if (offer.Outcome == OfferOutcome.Discarded)
+        {
+            parts.Add("no RESCIND was sent");
+        }
+
+        if (filter is { } time)
+        {
+            parts.Add(time > TimeSpan.Zero ? $"filter {SpanText.Exact(time)}" : "no filter");
+        }
+
+        var result = string.Join("; ", parts);
+        return new(offer.View, offer.Outcome, endedAt, result, use?.Refused is not null);
+    }
+
+    private static List<string> Describe(OfferUse use)
+    {
+        List<string> parts =
+            [.. use.Operations.Select(type => EnumNames<OfferOperationType>.Name(type))];
+        if (use.TaskCount > 0)
+        {
+            var names = use.Tasks.Select(OfferWords.NameOf);
+            parts.Add($"launched {OfferWords.List(names, use.TaskCount)}");
+        }
+
+        if (use.Refused is { } refused)
+        {
+            parts.Add(OfferWords.Describe(refused));
+        }
+
+        return parts is [] ? ["launched nothing"] : parts;
+    }
+}
+
+/// <summary>Lets a console ask for an <see cref="OfferDescription"/>.</summary>
+internal interface IOfferDescriptions
+{
+    /// <summary>The id of the agent or framework that snapshots describe; null for none.</summary>
+    string? Described { get; set; }
+}

@@ -1,0 +1,194 @@
+using MesosMock.Protocol.V1.Scheduler;
+using MesosMock.Tests.Stories;
+
+namespace MesosMock.Tests.Master;
+
+/// <summary>Each reason for a missing offer names its cause, and its advice brings an offer.
+/// </summary>
+public sealed class OfferReasonTests
+{
+    private const string Usual = "cpus:4;mem:4096";
+
+    [Theory]
+    [InlineData("agents kill all", "S0 is dead")]
+    [InlineData("agents drain all", "S0 is drained")]
+    [InlineData("agents deactivate all", "S0 is deactivated")]
+    [InlineData("offers withhold agent(S0)", "S0 is withheld")]
+    [InlineData("frameworks no-offers all", "an action has stopped all offers to web")]
+    [InlineData("fault add offer.drought", "fault 1 offer.drought withholds S0 from web")]
+    public void The_advised_action_ends_the_reason(string line, string reason)
+    {
+        var cluster = Start();
+        var web = cluster.Subscribe("web");
+        web.Decline(web.Offers.Single(), refuseSeconds: 0);
+        cluster.Act(line);
+        cluster.Advance(3);
+
+        var words = WordsOf(cluster, web);
+        var offersBefore = web.Offers.Count();
+        cluster.Act(words.EndLine!);
+        cluster.Advance(5);
+
+        Assert.Equal(reason, words.Text);
+        Assert.Equal((1, 2), (offersBefore, web.Offers.Count()));
+    }
+
+    [Theory]
+    [InlineData("cpus:4;mem:4096;gpus:2", "S0 has GPUs, and web lacks GPU_RESOURCES")]
+    [InlineData("cpus(db):4;mem(db):64", "S0 has cpus:4;mem:64 reserved for role db, not *")]
+    [InlineData("cpus:0.001;mem:8", "free for web, but an offer needs cpus:0.01 or mem:32")]
+    public void The_resources_of_an_agent_are_named_as_the_reason(string resources, string reason)
+    {
+        var cluster = Start(resources);
+
+        var web = cluster.Subscribe("web");
+
+        Assert.Empty(web.Offers);
+        Assert.EndsWith(reason, WordsOf(cluster, web).Text);
+    }
+
+    [Fact]
+    public void A_filter_is_named_with_its_end_and_with_what_the_offer_lacks()
+    {
+        var cluster = Start("cpus(db):4;mem:4096");
+        var web = cluster.Subscribe("web");
+        web.Decline(web.Offers.Single(), refuseSeconds: 300);
+        cluster.Advance(3);
+
+        var words = WordsOf(cluster, web);
+
+        Assert.Equal("declined 3 s ago, filtered for 4:57", words.Summary);
+        Assert.EndsWith("since S0 has cpus:4 reserved for role db, not *", words.Text);
+        Assert.StartsWith("REVIVE", words.Advice);
+    }
+
+    [Fact]
+    public void Another_framework_is_named_for_its_offer_and_then_for_its_tasks()
+    {
+        var cluster = Start();
+        var other = cluster.Subscribe("other");
+        var web = cluster.Subscribe("web");
+        cluster.Advance(7);
+
+        var whileHeld = WordsOf(cluster, web).Text;
+        var ofHolder = WordsOf(cluster, other).Text;
+        other.Launch(other.Offers.Single(), "big", Usual);
+
+        Assert.Equal("other has held an offer of S0 for 7 s", whileHeld);
+        Assert.Equal("other has not answered its offer of S0 for 7 s", ofHolder);
+        Assert.Equal("tasks of other use cpus:4;mem:4096 of S0", WordsOf(cluster, web).Text);
+    }
+
+    [Fact]
+    public void Revocable_resources_name_their_capability()
+    {
+        var cluster = Start();
+        var web = cluster.Subscribe("web");
+        web.Launch(web.Offers.Single(), "big", Usual);
+
+        cluster.Act("agents oversubscribe all cpus:2");
+
+        Assert.Equal("lacks REVOCABLE_RESOURCES", WordsOf(cluster, web).Brief);
+    }
+
+    [Theory]
+    [InlineData("dev", "limits", 0, "role dev has a quota limit of cpus:0;mem:0")]
+    [InlineData("prod", "guarantees", 4, "for the quota guarantee of role prod (cpus:4;mem:4096)")]
+    public void A_quota_is_named_with_its_role(string role, string kind, int cpus, string reason)
+    {
+        var cluster = Start();
+        SetQuota(cluster, role, kind, cpus);
+
+        var web = cluster.Subscribe("web", ["dev"]);
+
+        Assert.Empty(web.Offers);
+        Assert.Contains(reason, WordsOf(cluster, web).Text);
+    }
+
+    [Fact]
+    public void The_constraint_that_an_agent_fails_is_named()
+    {
+        var cluster = Start();
+
+        var web = cluster.Subscribe(
+            TestCluster.InfoOf("web", ["dev"]), suppressed: null, OnRack(cluster, "dev", "r9"));
+
+        Assert.EndsWith("rack text_equals \"r9\"", WordsOf(cluster, web).Text);
+    }
+
+    [Fact]
+    public void A_framework_without_a_role_is_told_so()
+    {
+        var cluster = Start();
+
+        cluster.Subscribe("web", roles: []);
+
+        Assert.Equal(
+            ["web has launched nothing; it has had no offer", "web is subscribed to no role"],
+            LaunchReasons.Summarize(cluster.Simulator).Select(note => note.Text));
+    }
+
+    [Fact]
+    public void A_large_cluster_is_examined_whole_only_on_request()
+    {
+        var cluster = new TestCluster(TestCluster.Options(agents: 1000, $"{Usual};gpus:1"));
+        var web = cluster.Subscribe("web");
+        cluster.Advance(3);
+
+        var report = OfferReport.Of(cluster.Simulator, web.Id.Value);
+
+        Assert.Empty(report.Agents);
+        Assert.StartsWith("only 500 agents", report.Warnings[^1].Text);
+        Assert.EndsWith("and 996 more)", Assert.Single(report.Description!.Reasons).Text);
+    }
+
+    [Fact]
+    public void The_judge_gives_the_reason_of_the_allocator()
+    {
+        var run = new HandRun();
+        run.Act("offers withhold agent(*)", seconds: 1);
+        run.Cluster.Apply(new Command.Act("offers rescind all"));
+
+        var story = run.Act("tasks force task({task}) FAILED", seconds: 10);
+
+        Assert.Contains("gets no offers: S0 is withheld", story.End);
+    }
+
+    [Fact]
+    public async Task A_step_that_runs_out_gives_the_reason()
+    {
+        const string Scenario = """
+            [[cluster.agents]]
+            resources = "cpus:4;mem:4096;gpus:1"
+            [[step]]
+            expect = "count(task(state=RUNNING)) == 3"
+            within = "5s"
+            """;
+
+        var result = await HandRun.PlayAsync(Scenario, Grading.Bug.None);
+
+        Assert.Contains(result.Steps[0].Details, line => line.Contains("lacks GPU_RESOURCES"));
+    }
+
+    internal static OfferConstraints OnRack(TestCluster cluster, string role, string rack) =>
+        cluster.Read<OfferConstraints>($$"""
+            { "role_constraints": { "{{role}}": { "groups": [{ "attribute_constraints": [{
+              "selector": { "attribute_name": "rack" },
+              "predicate": { "text_equals": { "value": "{{rack}}" } } }] }] } } }
+            """);
+
+    internal static void SetQuota(TestCluster cluster, string role, string kind, int cpus) =>
+        cluster.Operate($$"""
+            { "type": "UPDATE_QUOTA", "update_quota": { "force": true, "quota_configs": [{
+              "role": "{{role}}",
+              "{{kind}}": { "cpus": { "value": {{cpus}} }, "mem": { "value": {{cpus * 1024}} } }
+            }] } }
+            """);
+
+    private static TestCluster Start(string resources = Usual) =>
+        new(TestCluster.Options(agents: 1, resources, CapacityMode.Finite));
+
+    private static NoOfferWords WordsOf(TestCluster cluster, TestFramework framework) =>
+        new OfferReasons(cluster.Simulator)
+            .WordsOf(framework.Record.Roles[0], cluster.Simulator.AgentTable[0]);
+}
