@@ -10,7 +10,6 @@ namespace MesosMock.Load.Commands;
 /// </summary>
 internal static class ConsoleCommand
 {
-    private const int Agents = 100;
     private const string TasksPane = "4";
 
     // Shows what each frame costs, so that none is like the one before.
@@ -18,7 +17,7 @@ internal static class ConsoleCommand
 
     private static readonly string[] Heads =
     [
-        "console", "tasks per s (range)", "CPU us per task", "to last update ms p50, p99",
+        "console", "units per s (range)", "CPU us per unit", "to last update ms p50, p99",
         "peak MB",
     ];
 
@@ -26,7 +25,8 @@ internal static class ConsoleCommand
     {
         var arguments = new Arguments(
             words, "--server", "--beside", "--tasks", "--fps", "--moving", "--pairs", "--runs",
-            "--seconds", "--warm-up");
+            "--seconds", "--warm-up", "--row", "--pane");
+        var row = LoadRows.All.Single(one => one.Name == arguments.Text("--row", "life"));
         var sides = new List<Side> { new("", arguments.Server) };
         if (arguments.Text("--beside", "") is { Length: > 0 } path)
         {
@@ -37,7 +37,8 @@ internal static class ConsoleCommand
         {
             foreach (var side in sides)
             {
-                side.Add(await RunPairAsync(arguments, side.Path, pair % 2 == 0, ending));
+                var runs = await RunPairAsync(arguments, row, side.Path, pair % 2 == 0, ending);
+                side.Add(runs, row.Unit);
             }
         }
 
@@ -45,8 +46,8 @@ internal static class ConsoleCommand
         var errors = new ErrorList();
         foreach (var side in sides)
         {
-            table.Add(CellsOf($"none{side.Name}", side.Headless));
-            table.Add(CellsOf($"at the pace{side.Name}", side.Drawn));
+            table.Add(CellsOf($"none{side.Name}", side.Headless, row.Unit));
+            table.Add(CellsOf($"at the pace{side.Name}", side.Drawn, row.Unit));
             errors.Add($"none{side.Name}", side.Headless);
             errors.Add($"at the pace{side.Name}", side.Drawn);
         }
@@ -56,7 +57,7 @@ internal static class ConsoleCommand
         {
             Console.WriteLine(
                 $"With a console{side.Name}, of what it is without (mean of {side.Rates.Count} "
-                + $"pairs and its standard error): rate {TextOf(side.Rates)}, CPU per task "
+                + $"pairs and its standard error): rate {TextOf(side.Rates)}, CPU per unit "
                 + TextOf(side.Costs));
         }
 
@@ -64,19 +65,16 @@ internal static class ConsoleCommand
     }
 
     private static async Task<(List<LoadFigures> Headless, List<LoadFigures> Drawn)> RunPairAsync(
-        Arguments arguments, string path, bool isHeadlessFirst, CancellationToken ending)
+        Arguments arguments, LoadRow row, string path, bool isHeadlessFirst,
+        CancellationToken ending)
     {
-        var options = new TargetOptions
-        {
-            Agents = Agents,
-            FramesPerSecondMax = arguments.Count("--fps", 30),
-        };
-        var length = arguments.Length(warmUp: 1, measured: 2);
+        var options = row.Target with { FramesPerSecondMax = arguments.Count("--fps", 30) };
+        var length = row.Fit(arguments.Length(warmUp: 1, measured: 2));
         var tasks = arguments.Count("--tasks", 100_000);
         await using var first = await ConsoleProcess.StartAsync(path, options, isHeadlessFirst);
         await using var second = await ConsoleProcess.StartAsync(path, options, !isHeadlessFirst);
         var console = isHeadlessFirst ? second : first;
-        console.Press(TasksPane);
+        console.Press(arguments.Text("--pane", TasksPane));
         if (arguments.Flag("--moving"))
         {
             console.Press(Figures);
@@ -93,20 +91,20 @@ internal static class ConsoleCommand
             foreach (var (server, figures) in run % 2 == 0 ? turns : turns.Reverse())
             {
                 figures.Add(
-                    await Measurement.RunAsync(LoadRows.Life, server, length, ending));
+                    await Measurement.RunAsync(row.Load, server, length, ending));
             }
         }
 
         return isHeadlessFirst ? (one, other) : (other, one);
     }
 
-    private static string[] CellsOf(string name, List<LoadFigures> runs)
+    private static string[] CellsOf(string name, List<LoadFigures> runs, LoadUnit unit)
     {
         return
         [
             name,
-            Spread.Of(runs, RateOf).ToString(),
-            Median(CostOf, "0"),
+            Spread.Of(runs, run => run.PerSecond(unit)).ToString(),
+            Median(run => run.CpuMicroseconds(unit), "0.0"),
             Median(run => run.Times.Last.Milliseconds(0.5), "0.0") + ", "
                 + Median(run => run.Times.Last.Milliseconds(0.99), "0.0"),
             Median(run => run.Server.PeakBytes / 1e6, "0"),
@@ -115,10 +113,6 @@ internal static class ConsoleCommand
         string Median(Func<LoadFigures, double> figure, string format) =>
             Spread.Of(runs, figure).Median.ToString(format);
     }
-
-    private static double RateOf(LoadFigures run) => run.PerSecond(LoadUnit.Task);
-
-    private static double CostOf(LoadFigures run) => run.CpuMicroseconds(LoadUnit.Task);
 
     private static string TextOf(List<double> ratios)
     {
@@ -143,12 +137,16 @@ internal static class ConsoleCommand
 
         public List<double> Costs { get; } = [];
 
-        public void Add((List<LoadFigures> Headless, List<LoadFigures> Drawn) pair)
+        public void Add((List<LoadFigures> Headless, List<LoadFigures> Drawn) pair, LoadUnit unit)
         {
             Rates.Add(pair.Drawn.Average(RateOf) / pair.Headless.Average(RateOf));
             Costs.Add(pair.Drawn.Average(CostOf) / pair.Headless.Average(CostOf));
             Headless.AddRange(pair.Headless);
             Drawn.AddRange(pair.Drawn);
+
+            double RateOf(LoadFigures run) => run.PerSecond(unit);
+
+            double CostOf(LoadFigures run) => run.CpuMicroseconds(unit);
         }
     }
 }
