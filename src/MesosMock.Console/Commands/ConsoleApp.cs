@@ -292,7 +292,7 @@ internal sealed class ConsoleApp
     {
         var key = KeyOf(GlobalKeys.Undo);
         var remark = Context.Remark.Length > 0 ? $"{Context.Remark} · " : "";
-        var line = noun == "undo" ? "undo" : ShortId.Shorten(result.Line);
+        var line = noun == "undo" ? "undo" : ShortNames.Of(result.Line);
         var effect = $"✓ {remark}{ShortId.Words(result.Effect)}";
         var echo = new LastAction(line, effect, Undo: "", IsRefused: false);
 

@@ -265,8 +265,9 @@ internal sealed class ConsoleCommands(
         var frameworks = view.Frameworks.Where(framework => Matches(framework.Info.Name));
         var agents = view.AllAgents
             .Where(agent => Matches($"{ShortId.Of(agent.Id.Value)}") || Matches(agent.Hostname));
+        var matchesId = ShortNames.CreateSearch(typed);
         var tasks = view.Frameworks.SelectMany(framework => framework.Tasks)
-            .Where(task => Matches(task.Info.Name) || Matches(task.Id.Value));
+            .Where(task => Matches(task.Info.Name) || matchesId(task.Id.Value));
         return
         [
             .. frameworks.Take(TargetsMax).Select(FrameworkEntryOf),
@@ -290,7 +291,10 @@ internal sealed class ConsoleCommands(
     }
 
     private PaletteEntry TaskEntryOf(TaskView task) => TargetEntryOf(
-        TargetKind.Task, task.Id.Value, TaskRows.KeyOf(task), $"tasks /{task.Id.Value}");
+        TargetKind.Task,
+        ShortNames.Of(task.Id.Value),
+        TaskRows.KeyOf(task),
+        $"tasks /{task.Id.Value}");
 
     /// <summary>An agent, framework or task: Enter shows its row and its menu.</summary>
     private PaletteEntry TargetEntryOf(TargetKind kind, string name, TargetKey key, string line)

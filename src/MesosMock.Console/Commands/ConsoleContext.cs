@@ -150,7 +150,7 @@ internal sealed class ConsoleContext(TimeProvider time)
     public void Refuse(string line, string reason)
     {
         var effect = $"✖ {RefusalText.Of(reason)}";
-        Show(new LastAction(ShortId.Shorten(line), effect, Undo: "", IsRefused: true));
+        Show(new LastAction(ShortNames.Of(line), effect, Undo: "", IsRefused: true));
     }
 
     public void DropRefusal()
@@ -287,7 +287,7 @@ internal sealed class ConsoleContext(TimeProvider time)
         if (action is not null && needsQuestion)
         {
             Ask(line, accept => CreateFinalQuestion(
-                action, action.Title, ShortId.Shorten(line), accept));
+                action, action.Title, ShortNames.Of(line), accept));
         }
         else
         {
@@ -383,9 +383,14 @@ internal sealed class ConsoleContext(TimeProvider time)
     private Question CreateFinalQuestion(
         ActionInfo action, string title, string subject, Action accept)
     {
-        var warning = action.Undo == UndoKind.None
-            ? "This cannot be undone."
-            : $"{KeyOf(GlobalKeys.Undo, Everywhere)} restores it with its old tasks.";
+        var key = KeyOf(GlobalKeys.Undo, Everywhere);
+        var warning = action switch
+        {
+            { Undo: UndoKind.None } => "This cannot be undone.",
+            { Name: "agents kill" } => $"A killed agent stays down until {key} restarts it.",
+            { Name: MaintenanceAction.Name } => $"{key} ends the window; lost tasks stay lost.",
+            _ => $"{key} ends the action; tasks that have ended do not return.",
+        };
         return new Question(title, $"{subject}\n{warning}", accept) { IsFinal = true };
     }
 
@@ -407,7 +412,7 @@ internal sealed class ConsoleContext(TimeProvider time)
     {
         foreach (var (choice, reason) in choices.Zip(reasons))
         {
-            choice.Reason = reason ?? "";
+            choice.Reason = ShortNames.Of(reason ?? "");
         }
     }
 

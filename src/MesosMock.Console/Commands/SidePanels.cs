@@ -258,7 +258,7 @@ internal sealed class SidePanels(
 
         foreach (var wait in waits)
         {
-            yield return ToneText.Of(Tone.Changing, WaitWords.Tell(wait, view.Now));
+            yield return ToneText.Of(Tone.Changing, ShortNames.Of(WaitWords.Tell(wait, view.Now)));
 
             // The advice about the longest wait usually helps most.
             if (wait == waits[0])

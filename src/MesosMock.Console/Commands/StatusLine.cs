@@ -29,7 +29,7 @@ internal static class StatusLine
         if (WidthOf(parts) > room && parts.Exists(part => part.IsActive))
         {
             var count = app.Context.View?.ActiveChanges.Count;
-            var summary = $"{count} active: {app.KeyOf(GlobalKeys.ActiveChanges)}";
+            var summary = $"{count} active: {app.KeyOf(GlobalKeys.ActiveChanges)} lists them";
             parts.Add(new Part(Summary, ToneText.Of(Tone.Failed, summary)));
         }
 
@@ -59,7 +59,7 @@ internal static class StatusLine
     {
         List<Part> parts =
         [
-            new(Rank: 3, ToneText.Of(Tone.Title, "MesosMock")),
+            new(Rank: 4, ToneText.Of(Tone.Title, "MesosMock")),
             ConnectionOf(context.Sources),
         ];
         if (context.Sources.Problem.Length > 0)
@@ -74,7 +74,7 @@ internal static class StatusLine
 
         var uptime = new TextLine().Add(Tone.Dim, "up ").In(Tone.Text)
             .AddTime(view.Now - view.StartedAt);
-        parts.Add(new Part(Rank: 4, uptime.Finish()));
+        parts.Add(new Part(Rank: 5, uptime.Finish()));
         parts.Add(new Part(Essential, MasterText.DescribeLeader(view)));
         parts.AddRange(ActiveChangesOf(view).Select(
             text => new Part(Essential, text) { IsActive = true }));
@@ -88,24 +88,36 @@ internal static class StatusLine
         if (view.ActiveChanges.Count > 0)
         {
             var key = context.KeyOf(GlobalKeys.ActiveChanges, context.Everywhere);
-            parts.Add(new Part(Rank: 1, ToneText.Of(Tone.Dim, $"{key} ends")));
+            var hint = $"{key} ends {NounOf(view.ActiveChanges)}";
+            parts.Add(new Part(Rank: 2, ToneText.Of(Tone.Dim, hint)));
         }
 
-        var checkRank = context.Checks.Playing is null ? 2 : Essential;
+        var checkRank = context.Checks.Playing is null ? 3 : Essential;
         var seed = new TextLine().Add(Tone.Dim, "seed ").In(Tone.Text).Add(context.Facts.Seed);
         parts.Add(new Part(checkRank, context.Checks.Summarize()));
         parts.Add(new Part(Essential, LintOf(view.Lint)));
-        parts.Add(new Part(Rank: 5, seed.Finish()));
-        parts.Add(new Part(Rank: 6, ToneText.Of(Tone.Dim, CountsOf(view))));
+        parts.Add(new Part(Rank: 6, seed.Finish()));
+        parts.Add(new Part(Rank: 7, ToneText.Of(Tone.Dim, CountsOf(view))));
         parts.RemoveAll(part => part.Text.Text.Length == 0);
         return parts;
     }
+
+    private static string NounOf(IReadOnlyList<ActiveChange> changes) => changes switch
+    {
+        [{ IsPause: true } or { Kind: ActiveChangeKind.Task }] => "the pause",
+        [{ Kind: ActiveChangeKind.Agent or ActiveChangeKind.Scheduler }] => "the outage",
+        [{ Kind: ActiveChangeKind.Ratio }] => "the ratio",
+        [{ Kind: ActiveChangeKind.Clock }] => "this speed",
+        [{ Kind: ActiveChangeKind.Breakpoint }] => "the breakpoint",
+        [_] => "the fault",
+        _ => "one of these",
+    };
 
     private static Part ConnectionOf(ConsoleSources sources)
     {
         if (sources.Url.Length == 0)
         {
-            return new Part(Rank: 1, ToneText.Of(Tone.Changing, "starting…"));
+            return new Part(Rank: 2, ToneText.Of(Tone.Changing, "starting…"));
         }
 
         if (sources.Problem.Length > 0)
@@ -113,7 +125,7 @@ internal static class StatusLine
             return new Part(Essential, ToneText.Of(Tone.Failed, sources.Problem));
         }
 
-        return new Part(Rank: 2, ToneText.Of(Tone.Accent, sources.Url));
+        return new Part(Rank: 3, ToneText.Of(Tone.Accent, sources.Url));
     }
 
     private static string CountsOf(ClusterView view)

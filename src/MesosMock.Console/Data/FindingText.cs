@@ -41,25 +41,37 @@ internal static class FindingText
             yield return (Tone.Dim, "evidence:");
         }
 
+        foreach (var (tone, text) in EvidenceOf(finding, journal))
+        {
+            yield return (tone, $"  {text}");
+        }
+
+        yield return (Tone.Dim, $"found {OccurrencesOf(finding)}");
+    }
+
+    public static IEnumerable<(Tone Tone, string Text)> EvidenceOf(
+        Finding finding, IClusterJournal? journal)
+    {
         foreach (var sequence in finding.Evidence)
         {
             if (JournalTrail.FindEntry(sequence, journal) is { } entry)
             {
-                var text = ShortId.Shorten(JournalTrail.LineOf(entry));
-                yield return (JournalTrail.ToneOf(entry), $"  {text}");
+                yield return (JournalTrail.ToneOf(entry), JournalTrail.LineOf(entry));
             }
             else
             {
-                yield return (Tone.Dim, $"  entry {sequence} is no longer in the journal");
+                yield return (Tone.Dim, $"entry {sequence} is no longer in the journal");
             }
         }
+    }
 
+    public static string OccurrencesOf(Finding finding)
+    {
         var first = JournalTrail.TimeOf(finding.First);
         var last = JournalTrail.TimeOf(finding.Last);
-        var occurrences = finding.Count == 1
-            ? $"found once, at {first:HH:mm:ss.fff}"
-            : $"found {finding.Count:N0} times, from {first:HH:mm:ss.fff} to {last:HH:mm:ss.fff}";
-        yield return (Tone.Dim, occurrences);
+        return finding.Count == 1
+            ? $"once, at {first:HH:mm:ss.fff}"
+            : $"{finding.Count:N0} times, from {first:HH:mm:ss.fff} to {last:HH:mm:ss.fff}";
     }
 
     /// <summary>A paragraph with the worst findings and their remedies; empty for none.</summary>
@@ -102,7 +114,7 @@ internal static class FindingText
         if (shortest.Length > 0 && subjects.All(text => text.Contains(shortest)))
         {
             var isWhole = subjects.All(text => text == shortest);
-            subjectFilter = WordsOf("subject", ShortId.Shorten(shortest), isWhole);
+            subjectFilter = WordsOf("subject", ShortNames.Of(shortest), isWhole);
         }
 
         var isOnlyFramework = lint.Findings.All(finding => finding.Framework == framework);
@@ -116,7 +128,7 @@ internal static class FindingText
     }
 
     public static string MessageOf(Finding finding) =>
-        SafeText.Of(ShortId.Shorten(finding.Message));
+        SafeText.Of(ShortNames.Of(finding.Message));
 
     /// <summary>A filter has no quotes, so a text with spaces is asked for word by word.</summary>
     private static string WordsOf(string column, string text, bool isWhole)

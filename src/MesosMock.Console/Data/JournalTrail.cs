@@ -9,6 +9,9 @@ namespace MesosMock.Console.Data;
 internal sealed record JournalExplanation(
     string Title, IReadOnlyList<string> Causes, IReadOnlyList<string> LastEvents)
 {
+    /// <summary>The last entries about it, the oldest first.</summary>
+    public IReadOnlyList<JournalEntry> Events { get; init; } = [];
+
     public string Text => string.Join('\n', Causes.Concat(LastEvents));
 }
 
@@ -76,7 +79,7 @@ internal static class JournalTrail
             return new("what happened?", ["no journal yet"], LastEvents: []);
         }
 
-        var question = $"what happened to {ShortId.Of(name)}?";
+        var question = $"what happened to {ShortNames.Of(name)}?";
         var found = FindNewest(
             journal, FoundMax, entry => IsAbout(entry, name) && IsDone(entry, journal));
         if (found.Count == 0)
@@ -91,12 +94,6 @@ internal static class JournalTrail
             : IsEventOf(entry, name) && IsDone(entry, journal);
 
         var decisive = FindNewest(journal, countMax: 1, IsDecisive).FirstOrDefault(found[0]);
-        if (isTask && decisive.State is not null)
-        {
-            var state = decisive.State.Replace("TASK_", "", StringComparison.Ordinal);
-            question = $"why is {name} {state}?";
-        }
-
         List<string> causes = [LineOf(decisive)];
         var indent = "";
         foreach (var cause in CausesOf(decisive, journal).Skip(1))
@@ -105,7 +102,10 @@ internal static class JournalTrail
             indent += "  ";
         }
 
-        return new(question, causes, LastEvents: ["", "last events:", .. found.Select(LineOf)]);
+        return new(question, causes, LastEvents: ["", "last events:", .. found.Select(LineOf)])
+        {
+            Events = [.. found.Reverse()],
+        };
     }
 
     public static void WriteLine(in JournalEntry entry, string text, TextLine line)
@@ -117,7 +117,7 @@ internal static class JournalTrail
             line.Add(word).Add(' ');
         }
 
-        line.Add(ToneOf(entry), text);
+        line.Add(ToneOf(entry), ShortNames.Of(text));
     }
 
     public static string LineOf(JournalEntry entry)

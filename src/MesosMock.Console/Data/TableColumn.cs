@@ -18,6 +18,10 @@ internal abstract record TableColumn(string Title, int Width)
     /// <summary>Whether this is the ID: shortened in its middle, but complete in files.</summary>
     public bool IsId { get; init; }
 
+    /// <summary>Whether the screen shows short names for the ids in its cells. Files get the ids,
+    /// and filters find both.</summary>
+    public bool HasShortNames { get; init; }
+
     /// <summary>Whether it is only shown once the user has asked for it.</summary>
     public bool IsHiddenAtFirst { get; init; }
 

@@ -132,14 +132,12 @@ internal sealed class TableFilter<TRow>
 
         if (word.Column != AllColumns)
         {
-            return word.Text is ['=', .. var exact]
-                ? CellEquals(_columns[word.Column], row, exact)
-                : CellContains(_columns[word.Column], row, word.Text);
+            return CellMatches(_columns[word.Column], row, word);
         }
 
         foreach (var column in _columns)
         {
-            if (CellContains(column, row, word.Text))
+            if (CellMatches(column, row, word))
             {
                 return true;
             }
@@ -148,16 +146,30 @@ internal sealed class TableFilter<TRow>
         return false;
     }
 
-    private bool CellContains(TableColumn<TRow> column, TRow row, string text)
+    private bool CellMatches(TableColumn<TRow> column, TRow row, Word word)
     {
         column.Write(row, _line.Clear());
-        return _line.Span.Contains(text, StringComparison.OrdinalIgnoreCase);
+        if (LineMatches(word))
+        {
+            return true;
+        }
+
+        if (!column.HasShortNames || !word.MayBeShortName)
+        {
+            return false;
+        }
+
+        var shortened = ShortNames.Of(_line.ToString());
+        _line.Clear().Add(shortened);
+        return LineMatches(word);
     }
 
-    private bool CellEquals(TableColumn<TRow> column, TRow row, ReadOnlySpan<char> text)
-    {
-        column.Write(row, _line.Clear());
+    private bool LineMatches(Word word) => word is { Column: not AllColumns, Text: ['=', ..] }
+        ? LineEquals(word.Text.AsSpan(1))
+        : _line.Span.Contains(word.Text, StringComparison.OrdinalIgnoreCase);
 
+    private bool LineEquals(ReadOnlySpan<char> text)
+    {
         // A cell may name several things, such as "dead · unreachable".
         var words = _line.Words.TrimEnd();
         foreach (var part in words.Split(" · "))
@@ -209,5 +221,8 @@ internal sealed class TableFilter<TRow>
 
     /// <summary>A word of a filter. Without a bound the text counts.</summary>
     private readonly record struct Word(
-        string Text, bool IsNegated, int Column, double? Bound = null);
+        string Text, bool IsNegated, int Column, double? Bound = null)
+    {
+        public bool MayBeShortName { get; } = ShortNames.MayBeShort(Text);
+    }
 }

@@ -1,9 +1,6 @@
 namespace MesosMock.Console.Data;
 
-/// <summary>
-/// A task's properties as labels and values: a row each under the list of tasks, and a line each on
-/// the page of one task. A fact that is added here appears in both.
-/// </summary>
+/// <summary>A task's properties as labels and values, in rows below the list of tasks.</summary>
 internal static class TaskFacts
 {
     public static IReadOnlyList<(string Label, string Value)[]> RowsOf(
@@ -11,12 +8,16 @@ internal static class TaskFacts
     [
         [
             ("framework", DescribeFramework(task, view)),
-            ("name", task.Info.Name),
+            ("name", ShortNames.Of(task.Info.Name)),
         ],
         [("resources", task.Resources.Text), .. ProcessOf(task)],
     ];
 
-    private static (string Label, string Value)[] ProcessOf(TaskView task)
+    /// <summary>An overdue action that the task waits for; null for none.</summary>
+    public static FrameworkWait? FindWait(TaskView task, ClusterView view) =>
+        view.FindWait(task.FrameworkId, task.Id) is { } wait && view.IsLong(wait) ? wait : null;
+
+    public static (string Label, string Value)[] ProcessOf(TaskView task)
     {
         if (task.Process is not { } process)
         {
@@ -34,8 +35,8 @@ internal static class TaskFacts
 
     private static string DescribeFramework(TaskView task, ClusterView? view)
     {
-        var id = task.FrameworkId.Value;
-        var framework = view?.FindFramework(task.FrameworkId);
-        return framework is null ? id : $"{framework.Info.Name}  {id}";
+        var id = ShortNames.Of(task.FrameworkId.Value);
+        var name = view?.FindFrameworkName(task.FrameworkId);
+        return name is null ? id : $"{name}  {id}";
     }
 }

@@ -12,6 +12,7 @@ internal sealed class TaskRows(TimeProvider time)
     private readonly long _start = time.GetTimestamp();
     private Dictionary<FrameworkId, FrameworkTasks> _frameworks = [];
     private IReadOnlyList<TaskView> _rows = [];
+    private TaskView[] _unknown = [];
 
     /// <summary>The key of a task. Task IDs are only unique within a framework.</summary>
     public static TargetKey KeyOf(TaskView task) => new(task.Id.Value, task.FrameworkId.Value);
@@ -26,6 +27,7 @@ internal sealed class TaskRows(TimeProvider time)
         var completed = view.FindFramework(task.FrameworkId)?.CompletedTasks ?? default;
         return onAgent
             .Concat(view.FindUnreachableTasks(task.AgentId))
+            .Concat(view.FindAgent(task.AgentId)?.UnknownTasks ?? default)
             .Concat(completed.Where(other => other.LaunchedAt == task.LaunchedAt))
             .FirstOrDefault(other => KeyOf(other) == KeyOf(task), task);
     }
@@ -82,11 +84,13 @@ internal sealed class TaskRows(TimeProvider time)
         }
 
         _frameworks = frameworks;
-        if (isChanged)
+        if (isChanged || !_unknown.SequenceEqual(view.UnknownTasks))
         {
+            _unknown = view.UnknownTasks;
             _rows = new ViewList<TaskView>(
             [
                 .. frameworks.Values.Select(tasks => tasks.Listed),
+                _unknown,
                 .. frameworks.Values.Select(tasks => tasks.Ended),
             ]);
         }

@@ -5,6 +5,9 @@ namespace MesosMock.Console.Data;
 /// <summary>Task states as words with symbol and tone.</summary>
 internal static class TaskStateText
 {
+    /// <summary>Stands for the state of what a new master has yet to learn of.</summary>
+    public const string UnknownToMaster = "unknown to master";
+
     public static Tone ToneOf(TaskState state) => state switch
     {
         TaskState.Running => Tone.Running,

@@ -41,6 +41,18 @@ internal sealed record ToneText(string Text, TextRun[] Runs)
         }
     }
 
+    public ToneText WithShortNames()
+    {
+        var line = new TextLine();
+        foreach (var (place, run) in Runs.Index())
+        {
+            var end = place == Runs.Length - 1 ? Text.Length : Runs[place + 1].Start;
+            line.Add(run.Tone, ShortNames.Of(Text[run.Start..end]));
+        }
+
+        return line.Finish();
+    }
+
     public override string ToString() => Text;
 
     private static TextRun MoveIntoPart(TextRun run, int partStart, int indent)

@@ -53,7 +53,7 @@ internal sealed class TimelineRow(JournalEntry entry)
     {
         if (_count == 1)
         {
-            return ShortId.Shorten(entry.Text + _effect);
+            return ShortNames.OfAgents(entry.Text + _effect);
         }
 
         return entry.Kind == JournalKind.Note

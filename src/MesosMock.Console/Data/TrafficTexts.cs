@@ -27,7 +27,7 @@ internal static class TrafficTexts
 
         for (var i = 0; i < row.TaskIds.Count; i++)
         {
-            line.Add(' ').Add(row.TaskIds[i]);
+            line.Add(' ').Add(ShortNames.Of(row.TaskIds[i]));
         }
 
         if (row.Framework.Length > 0)

@@ -40,7 +40,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
                 Priority = 3,
                 Number = row => row.Used.Mem,
             },
-            NumberColumn("TASKS", 6, row => row.Tasks.Count),
+            NumberColumn("TASKS", 6, row => CountTasks(row)),
             NumberColumn("OFFERS", 6, row => row.Offers.Count, priority: 1),
             new("ATTRIBUTES", 16, (agent, line) => line.Add(AgentFacts.AttributesOf(agent)))
             {
@@ -171,12 +171,14 @@ internal sealed class AgentsPane : TablePane<AgentView>
         _faults.WriteMark(agent, line);
     }
 
+    private static int CountTasks(AgentView agent) => agent.Tasks.Count + agent.UnknownTaskCount;
+
     private void WriteCounts(AgentView agent, TextLine line)
     {
         var label = agent.UnreachableAt is null ? "  registered for " : "  unreachable for ";
         var since = agent.UnreachableAt ?? agent.RegisteredAt;
         var duration = View is null ? TimeSpan.Zero : View.Now - since;
-        line.Add(Tone.Dim, "tasks ").In(Tone.Text).AddCount(agent.Tasks.Count);
+        line.Add(Tone.Dim, "tasks ").In(Tone.Text).AddCount(CountTasks(agent));
         line.Add(Tone.Dim, "  executors ").In(Tone.Text).AddCount(agent.Executors.Count);
         line.Add(Tone.Dim, "  offers ").In(Tone.Text).AddCount(agent.Offers.Count);
         line.Add(Tone.Dim, label).In(Tone.Text).AddTime(duration);
@@ -190,7 +192,8 @@ internal sealed class AgentsPane : TablePane<AgentView>
         }
 
         // Tasks of an unreachable agent return with it, so they are listed as well.
-        return View?.FindUnreachableTasks(agent.Id).ElementAtOrDefault(index);
+        return View?.FindUnreachableTasks(agent.Id).Concat(agent.UnknownTasks)
+            .ElementAtOrDefault(index);
     }
 
     private bool WriteTask(AgentView agent, int index, TextLine line)
@@ -200,8 +203,13 @@ internal sealed class AgentsPane : TablePane<AgentView>
             return false;
         }
 
-        line.Add(Tone.Dim, "task  ").Add(Tone.Text, task.Id.Value).Add(' ');
+        line.Add(Tone.Dim, "task  ").Add(Tone.Text, ShortNames.Of(task.Id.Value)).Add(' ');
         TaskStateText.WriteState(task.State, line);
+        if (agent.UnknownTasks.Contains(task))
+        {
+            line.Add(Tone.Dim, $", {TaskStateText.UnknownToMaster}");
+        }
+
         return true;
     }
 

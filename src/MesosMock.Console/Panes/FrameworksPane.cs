@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1;
+
 namespace MesosMock.Console.Panes;
 
 internal sealed class FrameworksPane : TablePane<FrameworkView>
@@ -7,8 +9,7 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
 
     private readonly ConsoleSources _sources;
 
-    // Each master counts from 0, so after a failover two ids may end in the same number.
-    private bool _hasSameNumbers;
+    private Dictionary<FrameworkId, int> _unknownTaskCounts = [];
 
     public FrameworksPane(ConsoleSources sources)
         : base('2', "Frameworks", TargetKind.Framework)
@@ -21,13 +22,14 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
                 IsWide = true,
                 GrowthMax = 40,
             },
-            new("ID", 14, WriteId)
+            new("ID", 14, (framework, line) => line.Add(framework.Id.Value))
             {
                 IsId = true,
+                HasShortNames = true,
                 Priority = 2,
             },
             new("STATE", 19, WriteState) { WidthMin = 14 },
-            NumberColumn("TASKS", 7, row => row.Tasks.Count),
+            NumberColumn("TASKS", 7, row => CountTasks(row)),
             NumberColumn("OFFERS", 6, row => row.Offers.Count),
             NumberColumn("ENDED", 6, row => row.CompletedTasks.Count, priority: 1),
             NumberColumn("CPU", 7, row => row.Used.Cpus, "0.0#", priority: 1),
@@ -56,9 +58,8 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
     protected override IReadOnlyList<FrameworkView> RowsOf(ClusterView view)
     {
         _faults.Update(view);
-        _hasSameNumbers = view.Frameworks.CountBy(row => $"{ShortId.Of(row.Id.Value)}")
-            .Any(number => number.Value > 1);
-        return view.Frameworks;
+        _unknownTaskCounts = view.UnknownTasks.CountBy(task => task.FrameworkId).ToDictionary();
+        return [.. view.Frameworks, .. view.UnrecoveredFrameworks];
     }
 
     protected override string IdOf(FrameworkView row) => row.Id.Value;
@@ -75,7 +76,11 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
             case 0:
                 WriteState(row, line);
                 _faults.WriteNames(row, line);
-                if (row.IsRecovered)
+                if (IsUnknown(row))
+                {
+                    line.Add(Tone.Dim, "  until it subscribes or its agents re-register");
+                }
+                else if (row.IsRecovered)
                 {
                     line.Add(Tone.Dim, "  known from its agents");
                 }
@@ -145,7 +150,11 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
 
     private void WriteState(FrameworkView framework, TextLine line)
     {
-        if (!framework.IsConnected)
+        if (IsUnknown(framework))
+        {
+            line.Add(Tone.Dim, TaskStateText.UnknownToMaster);
+        }
+        else if (!framework.IsConnected)
         {
             line.Add(
                 Tone.Lost, framework.UnregisteredAt is null ? "! disconnected" : "◌ removed");
@@ -161,6 +170,8 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
         }
     }
 
-    private void WriteId(FrameworkView row, TextLine line) =>
-        line.Add(_hasSameNumbers ? row.Id.Value : ShortId.Of(row.Id.Value));
+    private int CountTasks(FrameworkView row) =>
+        row.Tasks.Count + _unknownTaskCounts.GetValueOrDefault(row.Id);
+
+    private bool IsUnknown(FrameworkView row) => View?.FindFramework(row.Id) is null;
 }

@@ -21,7 +21,7 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
         new("SEVERITY", 9, WriteSeverity) { Compare = (x, y) => RankOf(y) - RankOf(x) },
         new("RULE", 23, (row, line) => line.Add(row.Rule)) { WidthMin = 14 },
         new("FRAMEWORK", 12, (row, line) => line.Add(row.Framework)) { Priority = 1 },
-        new("SUBJECT", 12, WriteSubject) { Priority = 1 },
+        new("SUBJECT", 16, WriteSubject) { Priority = 1, HasShortNames = true },
         NumberColumn("COUNT", 6, row => row.Count, priority: 2),
         new("LAST", 8, (row, line) =>
             line.In(Tone.Dim).Add(JournalTrail.TimeOf(row.Last), "HH:mm:ss"))
@@ -29,8 +29,9 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
             Priority = 3,
             Compare = (left, right) => left.Last.CompareTo(right.Last),
         },
-        new("MESSAGE", 20, (row, line) => line.Add(ShortId.Shorten(row.Message)))
+        new("MESSAGE", 20, (row, line) => line.Add(ShortNames.OfAgents(row.Message)))
         {
+            HasShortNames = true,
             IsWide = true,
             Priority = 4,
         },
@@ -114,8 +115,8 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        new("open", "Enter", "open", "shows message, remedy, source and evidence", OnRow(Describe)),
-        new("all", "a", "all", "lists all findings of this rule; Esc returns",
+        new("open", "Enter", "", "shows message, remedy, source and evidence", OnRow(Describe)),
+        new("all", "a", "all of this rule", "lists all findings of this rule; Esc returns",
             OnRow((row, _) => UseFilter($"rule:={row.Rule}"))),
         KeyBinding.InMenu("cause", "", 'c', "shows the last evidence in the Timeline; Esc returns",
             OnRow(ShowEvidence)),
@@ -136,14 +137,24 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
         }
         else
         {
-            line.Add(ShortId.Shorten(row.Subject));
+            line.Add(ShortNames.OfAgents(row.Subject));
         }
     }
 
     protected override void Describe(Finding row, ConsoleContext context)
     {
-        var lines = FindingText.LinesOf(row, sources.Journal).Select(line => line.Text);
-        context.Open(new TextPage(FindingText.TitleOf(row), string.Join('\n', lines)));
+        var page = new DescriptionPage(FindingText.TitleOf(row));
+        var evidence = FindingText.EvidenceOf(row, sources.Journal);
+        page.AddFact("Message", FindingText.MessageOf(row));
+        page.AddFact("Remedy", row.Remedy);
+        page.AddFact("Rule", row.Rule);
+        page.AddFact("Severity", Severities.NameOf(row.Severity));
+        page.AddFact("Framework", row.Framework);
+        page.AddFact("Subject", row.Subject);
+        page.AddFact("Source", row.Source);
+        page.AddFact("Found", FindingText.OccurrencesOf(row));
+        page.AddSection("Evidence", evidence.Select(line => line.Text));
+        context.Open(page);
     }
 
     private void ShowEvidence(Finding row, ConsoleContext context)

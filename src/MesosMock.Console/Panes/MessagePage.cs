@@ -62,7 +62,7 @@ internal sealed class MessagePage(
             _ => Show((_view + Views.Length - 1) % Views.Length)),
         new("fold", "Enter Space", "folds", "folds or unfolds the JSON object", FoldOrOpenLine),
         KeyBinding.Rare("whole", "", "shows all of a large message", _ => ShowWhole()),
-        new(BreakKeys.Name, "b", "breaks", "stops at the next message of this kind",
+        new(BreakKeys.Name, "b", "breakpoint", "stops at the next message of this kind",
             context => BreakKeys.At(row.Record, context)),
         new("copy", "y", "copies", "copies the row, in a format that you choose",
             context => context.Open(CopyMenuOf(row, context))),

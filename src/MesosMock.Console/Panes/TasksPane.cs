@@ -13,6 +13,7 @@ internal sealed class TasksPane : TablePane<TaskView>
 
     private TaskFindings _findings = new(LintView.Off);
     private bool _withEnded;
+    private int _unlistedCount;
     private (ClusterView? View, string Filter, Placeholder Text) _unmatched = (null, "", new(""));
 
     public TasksPane(ConsoleSources sources)
@@ -21,12 +22,19 @@ internal sealed class TasksPane : TablePane<TaskView>
         _rows = new(sources.Time);
         Columns =
         [
-            new("NAME", 16, (task, line) => line.Add(task.Info.Name))
+            new("NAME", 12, (task, line) => line.Add(task.Info.Name))
             {
+                HasShortNames = true,
                 IsWide = true,
                 GrowthMax = 24,
+                Priority = 2,
             },
-            new("ID", 14, (task, line) => line.Add(task.Id.Value)) { IsId = true, Priority = 1 },
+            new("ID", 18, (task, line) => line.Add(task.Id.Value))
+            {
+                IsId = true,
+                HasShortNames = true,
+                WidthMin = 14,
+            },
             new("STATE", 18, WriteStateAndMarks)
             {
                 Compare = (left, right) => (int)left.State - (int)right.State, // CompareTo boxes
@@ -73,6 +81,9 @@ internal sealed class TasksPane : TablePane<TaskView>
         }
     }
 
+    protected override string MissingRows =>
+        _unlistedCount > 0 ? $"{_unlistedCount:N0} more {TaskStateText.UnknownToMaster}" : "";
+
     protected override Placeholder NoMatchText
     {
         get
@@ -113,6 +124,8 @@ internal sealed class TasksPane : TablePane<TaskView>
     protected override IReadOnlyList<TaskView> RowsOf(ClusterView view)
     {
         _faults.Update(view);
+        _unlistedCount =
+            view.AllAgents.Sum(agent => agent.UnknownTaskCount - agent.UnknownTasks.Count);
         if (!ReferenceEquals(_findings.Lint, view.Lint))
         {
             _findings = new TaskFindings(view.Lint);
@@ -132,13 +145,18 @@ internal sealed class TasksPane : TablePane<TaskView>
     }
 
     protected override void Explain(TaskView row, ClusterView view, ConsoleContext context) =>
-        Explanations.OfTask(row, view, context);
+        TaskDescription.Open(row, view, context);
 
     protected override TaskView FindNewest(TaskView row) =>
         View is { } view ? TaskRows.FindNewest(row, view) : row;
 
     protected override Tone ProblemToneOf(TaskView row)
     {
+        if (IsUnknown(row))
+        {
+            return Tone.Dim;
+        }
+
         if (TaskStateText.IsUnhealthy(row))
         {
             return Tone.Failed;
@@ -189,18 +207,37 @@ internal sealed class TasksPane : TablePane<TaskView>
     // View is not null in OnRow, because rows come with a snapshot.
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        new("force", "f", "force", RowKeys.ForceHelp,
-            OnTargets((keys, context) => context.Open(ChaosMenus.ForStates(keys, context)))),
+        new("force", "f", RowKeys.ForceWord, RowKeys.ForceHelp, OnTargets(OpenStates)),
         new("open", "Enter", "", "explains the state and shows the whole history",
             OnRow((row, context) => Explain(row, View!, context))),
         OutputPage.KeyFor(() => SelectedTask),
-        new("all", "a", "all", "shows or hides ended tasks", ToggleEnded),
+        new("all", "a", "ended tasks", "shows or hides ended tasks", ToggleEnded),
         new("findings", "l", "", "shows the linter's findings about the object",
             OnRow((row, context) => ShowFindings(row, View!, context))),
     ];
 
+    private void OpenStates(IReadOnlyList<TargetKey> keys, ConsoleContext context)
+    {
+        if (Model.Targets().All(IsUnknown))
+        {
+            context.Notify(RowKeys.UnknownTask, Tone.Lost);
+            context.IgnoreTyping();
+            return;
+        }
+
+        context.Open(ChaosMenus.ForStates(keys, context));
+    }
+
+    private bool IsUnknown(TaskView task) => View is { } view && view.IsUnknown(task);
+
     private void WriteStateAndMarks(TaskView task, TextLine line)
     {
+        if (IsUnknown(task))
+        {
+            line.Add(Tone.Dim, TaskStateText.UnknownToMaster);
+            return;
+        }
+
         TaskStateText.WriteAligned(task.State, line, TaskStateText.IsUnhealthy(task));
         _findings.WriteMark(task, View, line);
         _faults.WriteMark(task, line);
@@ -262,11 +299,11 @@ internal sealed class TasksPane : TablePane<TaskView>
         }
 
         // The overdue action that blocks the task matters most.
-        if (View is { } view && TaskExplanation.FindWait(row, view) is { } wait)
+        if (View is { } view && TaskFacts.FindWait(row, view) is { } wait)
         {
             if (remaining == 0)
             {
-                line.Add(Tone.Changing, WaitWords.Tell(wait, view.Now));
+                line.Add(Tone.Changing, ShortNames.Of(WaitWords.Tell(wait, view.Now)));
                 return true;
             }
 
@@ -298,13 +335,18 @@ internal sealed class TasksPane : TablePane<TaskView>
             line.Add(Tone.Failed, " unhealthy");
         }
 
+        if (IsUnknown(task))
+        {
+            line.Add(Tone.Dim, $", {TaskStateText.UnknownToMaster}");
+        }
+
         line.Add(Tone.Dim, "  for ").In(Tone.Text).AddTime(SinceOf(task));
         line.Add(Tone.Dim, "  agent ").Add(Tone.Text, ShortId.Of(task.AgentId.Value));
         line.Add(' ').Add(View?.FindAgent(task.AgentId)?.Hostname ?? "");
         line.Add(Tone.Dim, "  role ").Add(Tone.Text, task.Role);
         if (task.ExecutorId is { } executor)
         {
-            line.Add(Tone.Dim, "  executor ").Add(Tone.Text, executor.Value);
+            line.Add(Tone.Dim, "  executor ").Add(Tone.Text, ShortNames.Of(executor.Value));
         }
 
         _faults.WriteNames(task, line);

@@ -50,9 +50,10 @@ internal sealed class TimelinePane(ConsoleSources sources)
         },
         new("KIND", 8, (row, line) =>
             line.In(JournalTrail.ToneOf(row.Entry)).Add(JournalTrail.WordOf(row.Entry.Kind))),
-        new("WHAT", 45, WriteText) { IsWide = true },
-        new("SUBJECT", 16, (row, line) => line.Add(ShortId.Of(row.Subject)))
+        new("WHAT", 45, WriteText) { IsWide = true, HasShortNames = true },
+        new("SUBJECT", 18, (row, line) => line.Add(ShortNames.OfAgents(row.Subject)))
         {
+            HasShortNames = true,
             Priority = 3,
         },
         new("CAUSE", 8, WriteCause)
@@ -203,7 +204,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
     protected override void WriteTitle(TimelineRow row, TextLine line) => line
         .Add(JournalTrail.WordOf(row.Entry.Kind))
-        .Add(row.Subject.Length > 0 ? " " : "").Add(ShortId.Of(row.Subject));
+        .Add(row.Subject.Length > 0 ? " " : "").Add(ShortNames.Of(row.Subject));
 
     protected override bool WriteDetail(TimelineRow row, int index, TextLine line)
     {
@@ -243,9 +244,29 @@ internal sealed class TimelinePane(ConsoleSources sources)
         return true;
     }
 
+    protected override void Describe(TimelineRow row, ConsoleContext context)
+    {
+        var entry = row.Entry;
+        var page = new DescriptionPage($"entry {row.Id}");
+        page.AddFact("Kind", JournalTrail.WordOf(entry.Kind));
+        page.AddFact("Cluster time", $"{JournalTrail.TimeOf(entry.Time):HH:mm:ss.fff}");
+        page.AddFact("Subject", row.Subject);
+        page.AddFact("What", row.Text);
+
+        List<string> events = [];
+        var line = new TextLine();
+        while (WriteDetail(row, events.Count, line.Clear()))
+        {
+            events.Add(line.ToString());
+        }
+
+        page.AddSection("Events", events);
+        context.Open(page);
+    }
+
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        new("all", "a", "all", "switches between important entries and the whole journal",
+        new("all", "a", "all entries", "switches between important entries and the whole journal",
             ToggleAll),
         KeyBinding.InMenu("cause", "", 'c', "goes to the entry that caused this one",
             OnRow(ShowCause)),

@@ -9,6 +9,9 @@ internal sealed class TrafficPane(ConsoleSources sources)
     // The room in the title for the time that an acknowledgement took.
     private const int DelayRoom = 34;
 
+    // The description of a message lists so many tasks, and so many messages about them.
+    private const int DescribedMax = 50;
+
     private readonly TrafficMeter _meter = new(sources);
     private readonly List<TrafficRow> _rows = [];
     private readonly Dictionary<Bytes, TrafficRow> _unacknowledged = [];
@@ -36,11 +39,11 @@ internal sealed class TrafficPane(ConsoleSources sources)
         new("DIR", 5, (row, line) => line.Add(row.Record.IsCall ? "→ in" : "← out")),
         new("TYPE", 12, (row, line) => line.In(ToneOf(row)).Add(row.Type)),
         new("FRAMEWORK", 12, (row, line) => line.Add(row.Framework)) { Priority = 3 },
-        new("TASK", 14, WriteTasks) { WidthMin = 11 },
+        new("TASK", 18, WriteTasks) { WidthMin = 11, HasShortNames = true },
         new("STATE", 11, (row, line) =>
             line.Add(TaskStateText.ProblemToneOf(row.State), row.State)),
         new("CODE", 4, WriteStatus) { Priority = 2 },
-        new("RESULT", 35, WriteResult) { IsWide = true },
+        new("RESULT", 35, WriteResult) { IsWide = true, HasShortNames = true },
         NumberColumn("SIZE", 8, row => row.Record.Size, priority: 4),
         new("LATENCY", 9, WriteDelay)
         {
@@ -89,7 +92,8 @@ internal sealed class TrafficPane(ConsoleSources sources)
 
     public override IEnumerable<KeyBinding> CreateGlobalBindings(PaneDeck deck) =>
     [
-        new(BreakKeys.Name, "b", "break", "stops at a message like this one, or about this task",
+        new(BreakKeys.Name, "b", "breakpoint",
+            "stops at a message like this one, or about this task",
             context => Break(deck.Focused, context)),
     ];
 
@@ -153,7 +157,9 @@ internal sealed class TrafficPane(ConsoleSources sources)
             line.Add(' ');
         }
 
-        WriteTasks(row, line);
+        var tasks = new TextLine();
+        WriteTasks(row, tasks);
+        line.Add(ShortNames.Of(tasks.ToString()));
     }
 
     protected override string? JsonOf(TrafficRow row)
@@ -202,10 +208,13 @@ internal sealed class TrafficPane(ConsoleSources sources)
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        new("open", "Enter", "open", "opens the message: JSON, headers, bytes, conversation, curl",
-            OnRow(Describe)),
-        new("routine", "a", "all", "hides or shows heartbeats, offers and declines",
-            ToggleRoutine),
+        new("open", "Enter", "open message",
+            "opens the message: JSON, headers, bytes, conversation, curl", OnRow(Open)),
+        new("routine", "a", "hide routine", "hides or shows heartbeats, offers and declines",
+            ToggleRoutine)
+        {
+            FindWord = () => _hidesRoutine ? "all messages" : null,
+        },
         KeyBinding.Rare("held", "", "opens the waiting message", BreakKeys.Open),
         new("next-of-task", "]", "", "goes to the next message of the same task",
             OnRow((row, _) => SelectNextOfTask(row, step: 1))),
@@ -238,7 +247,38 @@ internal sealed class TrafficPane(ConsoleSources sources)
         return _shown;
     }
 
-    protected override void Describe(TrafficRow row, ConsoleContext context) =>
+    protected override void Describe(TrafficRow row, ConsoleContext context)
+    {
+        var record = row.Record;
+        var format = record.Format == WireFormat.Json ? "JSON" : "protobuf";
+        var page = new DescriptionPage($"message {row.Id}");
+        page.AddFact(record.IsCall ? "Call" : "Event", row.Type);
+        page.AddFact("Time", $"{record.Time:HH:mm:ss.fff}");
+        page.AddFact("Framework", row.Framework);
+        page.AddFact("Path", record.Path);
+        page.AddFact("Stream", record.StreamId);
+        page.AddFact("Size", $"{record.Size:N0} bytes of {format}");
+        page.AddFact("Status code", TextOf(WriteStatus));
+        page.AddFact("Result", TextOf(WriteResult));
+        page.AddFact("Latency", TextOf(WriteDelay));
+        page.AddFact("State", row.State);
+
+        var unlisted = row.TaskIds.Count - DescribedMax;
+        var more = unlisted > 0 ? $"and {unlisted:N0} more" : "";
+        page.AddFact("Tasks", row.TaskIds.Take(DescribedMax).Append(more));
+        var messages = Conversation(row).TakeLast(DescribedMax).Select(TrafficTexts.LineOf);
+        page.AddSection("Events", messages.Select(StorySteps.Clip));
+        context.Open(page);
+
+        string TextOf(Action<TrafficRow, TextLine> write)
+        {
+            var line = new TextLine();
+            write(row, line);
+            return line.ToString();
+        }
+    }
+
+    private void Open(TrafficRow row, ConsoleContext context) =>
         context.Open(new MessagePage(row, Conversation(row), context.Sources.Url));
 
     private void Break(Pane focused, ConsoleContext context)

@@ -280,9 +280,13 @@ internal sealed class DataTable : View
             _line.Room = width;
             _model.Write(place, column, _line.Clear());
             var cell = _line.Finish();
-            var text = _columns[column].IsId
-                ? ToneDrawing.FitId(cell.Text, width)
-                : ToneDrawing.Fit(cell.Text, width);
+            if (_columns[column].HasShortNames)
+            {
+                cell = cell.WithShortNames();
+            }
+
+            var isId = _columns[column] is { IsId: true } or { HasShortNames: true, IsWide: false };
+            var text = ToneDrawing.Fit(isId ? IdText.Fit(cell.Text, width) : cell.Text, width);
             var runs = cell.Runs.Length > 0 ? cell.Runs : Plain;
             cells[ScreenColumnOf(column)] = new(text, Colour(runs, problemTone));
         }

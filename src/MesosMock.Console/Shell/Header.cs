@@ -8,9 +8,17 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
     private const int TitleShort = 3;
     private const int TitleMin = 2;
 
-    // The columns of a tab besides its title: "[1 Board]" or " 1Board".
-    private const int WideTabExtra = 4;
-    private const int NarrowTabExtra = 2;
+    // From the widest to the narrowest.
+    private static readonly TabStyle[] TabStyles =
+    [
+        new(pane => $" {pane.Title}", Margin: " "),
+        new(pane => $" {pane.Title}"),
+        new(pane => pane.Title),
+        new(pane => pane.ShortTitle),
+        new(pane => pane.Title[..TitleShort]),
+        new(pane => pane.Title[..TitleMin]),
+        new(_ => ""),
+    ];
 
     // No click reaches this column, so none undoes an action.
     private const int NoUndo = int.MaxValue;
@@ -24,44 +32,13 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
 
     public bool WriteTabs(TextLine line)
     {
-        var panes = app.Deck.Tabs;
-        var titlesWidth = panes.Sum(pane => pane.Title.Length);
-        var isWide = titlesWidth + (WideTabExtra * panes.Count) <= line.Room;
-        var lengthMax = TitleLengthMax(titlesWidth, panes.Count, line.Room);
-        var shortTitlesWidth = panes.Sum(pane => pane.ShortTitle.Length);
-        var fitsShortTitles = shortTitlesWidth + (NarrowTabExtra * panes.Count) < line.Room;
-        _tabs.Clear();
-        var isBracketOpen = false;
-        foreach (var pane in panes)
+        foreach (var style in TabStyles)
         {
-            var isShown = pane == app.Pane;
-            var title = pane.Title[..Math.Min(lengthMax, pane.Title.Length)];
-            if (title != pane.Title && fitsShortTitles)
+            WriteTabs(style, line.Clear());
+            if (line.Span.Length <= line.Room)
             {
-                title = pane.ShortTitle;
+                break;
             }
-
-            var tone = isShown ? Tone.Title : Tone.Dim;
-
-            // In narrow terminals, the closing bracket replaces the next tab's space.
-            var separator = isBracketOpen ? "]" : " ";
-            line.Add(Tone.Key, isShown ? "[" : separator).Add(pane.Number);
-            if (isWide)
-            {
-                line.Add(' ').Add(tone, title).Add(Tone.Key, isShown ? "]" : " ");
-            }
-            else
-            {
-                line.Add(tone, title);
-                isBracketOpen = isShown;
-            }
-
-            _tabs.Add((line.Span.Length, () => app.Show(pane)));
-        }
-
-        if (isBracketOpen)
-        {
-            line.Add(Tone.Key, "]");
         }
 
         return true;
@@ -79,26 +56,9 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
             return true;
         }
 
-        var map = app.Context.Keys;
-        var all = app.Bindings;
-        var shown = all.Where(binding => binding.Word.Length > 0 && binding.Applies())
-            .Select(binding => (Binding: binding, Key: map.KeysOf(binding, all).FirstOrDefault("")))
-            .Where(hint => hint.Key.Length > 0)
-            .ToList();
-        var help = shown.FindAll(hint => hint.Binding.Name == GlobalKeys.Help);
-        var others = shown.FindAll(hint => hint.Binding.Name != GlobalKeys.Help);
-        var end = line.Room - help.Sum(hint => WidthOf(hint.Key, hint.Binding.Word));
-        foreach (var (binding, key) in others)
+        foreach (var hint in ChooseKeys(line.Room).OrderBy(hint => hint.IsHelp))
         {
-            if (line.Span.Length + WidthOf(key, binding.Word) <= end)
-            {
-                WriteKey(key, binding.Word, () => app.Run(binding.Name), line);
-            }
-        }
-
-        foreach (var (binding, key) in help)
-        {
-            WriteKey(key, binding.Word, () => app.Run(binding.Name), line);
+            WriteKey(hint.Key, hint.Word, () => app.Run(hint.Binding.Name), line);
         }
 
         return true;
@@ -175,15 +135,63 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
         }
     }
 
-    private static int TitleLengthMax(int titlesWidth, int tabs, int room)
+    private void WriteTabs(TabStyle style, TextLine line)
     {
-        var roomForTitles = room - (NarrowTabExtra * tabs);
-        if (titlesWidth < roomForTitles)
+        _tabs.Clear();
+        foreach (var pane in app.Deck.Tabs)
         {
-            return int.MaxValue;
+            if (_tabs.Count > 0 && style.Margin.Length == 0)
+            {
+                line.Add(' ');
+            }
+
+            var title = style.TitleOf(pane);
+            if (pane == app.Pane)
+            {
+                line.Add(Tone.Key, "[").Add(pane.Number)
+                    .Add(Tone.Title, title.Length > 0 ? title : $" {pane.Title}")
+                    .Add(Tone.Key, "]");
+            }
+            else
+            {
+                line.Add(Tone.Key, style.Margin).Add(pane.Number)
+                    .Add(Tone.Dim, title).Add(Tone.Key, style.Margin);
+            }
+
+            _tabs.Add((line.Span.Length, () => app.Show(pane)));
+        }
+    }
+
+    /// <summary>The keys that fit, in the order of their bindings.</summary>
+    private List<KeyHint> ChooseKeys(int width)
+    {
+        var map = app.Context.Keys;
+        var all = app.Bindings;
+        var hints = all.Where(binding => binding.Word.Length > 0 && binding.Applies())
+            .Select(binding => new KeyHint(binding, map.KeysOf(binding, all).FirstOrDefault("")))
+            .Where(hint => hint.Key.Length > 0)
+            .ToList();
+        var mostUsefulFirst = hints.OrderByDescending(hint => hint.IsHelp)
+            .ThenBy(hint => app.Context.Everywhere.Contains(hint.Binding))
+            .ThenBy(hint => hint.Binding.FindRank())
+            .ToArray();
+
+        // The last key needs no space after it.
+        var room = width + 1;
+        foreach (var hint in mostUsefulFirst)
+        {
+            var needed = WidthOf(hint.Key, hint.Word);
+            if (needed <= room)
+            {
+                room -= needed;
+            }
+            else
+            {
+                hints.Remove(hint);
+            }
         }
 
-        return TitleShort * tabs < roomForTitles ? TitleShort : TitleMin;
+        return hints;
     }
 
     /// <summary>A short echo is left to the line of the last action.</summary>
@@ -194,8 +202,9 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
 
     private void WriteKey(string key, string word, Action click, TextLine line)
     {
-        line.Add(Tone.Text, " ").Add(Tone.Key, key).Add(Tone.Text, " ").Add(word).Add(' ');
-        _keys.Add((line.Span.Length, click));
+        var gap = _keys.Count == 0 ? " " : "  ";
+        line.Add(Tone.Text, gap).Add(Tone.Key, key).Add(Tone.Text, " ").Add(word);
+        _keys.Add((line.Span.Length + 1, click));
     }
 
     private void WriteLastAction(LastAction echo, TextLine line)
@@ -216,5 +225,16 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
             _undoStart = line.Room - echo.Undo.Length - 1;
             line.PadTo(_undoStart).Add(Tone.Key, echo.Undo);
         }
+    }
+
+    /// <param name="TitleOf">What follows the number of a tab.</param>
+    /// <param name="Margin">What stands in place of each bracket in the other tabs.</param>
+    private sealed record TabStyle(Func<Pane, string> TitleOf, string Margin = "");
+
+    private sealed record KeyHint(KeyBinding Binding, string Key)
+    {
+        public string Word => Binding.FindWord() ?? Binding.Word;
+
+        public bool IsHelp => Binding.Name == GlobalKeys.Help;
     }
 }

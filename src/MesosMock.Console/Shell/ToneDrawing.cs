@@ -55,19 +55,6 @@ internal static class ToneDrawing
         return width > 0 ? $"{text[..end]}…" : "";
     }
 
-    /// <summary>Shortens an ID in its middle.</summary>
-    public static string FitId(string id, int width)
-    {
-        if (id.Length <= width || width < 5 || !SafeText.IsPlain(id))
-        {
-            return Fit(id, width);
-        }
-
-        var tail = (width - 1) / 2;
-        var head = width - 1 - tail;
-        return $"{id[..head]}…{id[^tail..]}";
-    }
-
     /// <summary>Wraps a text to the given width, between words if possible.</summary>
     public static IReadOnlyList<string> Wrap(string text, int width) =>
         [.. text.Split('\n').SelectMany(line => Break(line, Math.Max(1, width)))];

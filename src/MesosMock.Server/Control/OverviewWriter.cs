@@ -156,6 +156,7 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
     {
         var tasks = view.Frameworks.SelectMany(framework => framework.UnreachableTasks)
             .Concat(view.Frameworks.SelectMany(framework => framework.Tasks))
+            .Concat(view.UnknownTasks)
             .Concat(view.Frameworks.SelectMany(framework => framework.CompletedTasks.Reverse()))
             .Where(Matches);
         var shown = new List<TaskView>(RowsMax);
@@ -173,8 +174,8 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         {
             Write(task);
             json.WriteString("agent_id"u8, task.AgentId.Value);
-            json.WriteString(
-                "framework"u8, Clip(view.FindFramework(task.FrameworkId)?.Info.Name ?? ""));
+            json.WriteString("framework"u8, Clip(view.FindFrameworkName(task.FrameworkId) ?? ""));
+            json.WriteBoolean("unknown"u8, view.IsUnknown(task));
             json.WriteString("launched"u8, JournalJson.TimeOf(task.LaunchedAt));
         });
     }
@@ -197,10 +198,12 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         });
     }
 
+    private Func<string, bool> MatchesTaskId => field ??= ShortNames.CreateSearch(query.Match);
+
     private bool Matches(AgentView agent) => MatchesText(agent.Hostname) || MatchesId(agent.Id);
 
     private bool Matches(TaskView task) =>
-        MatchesText(task.Id.Value)
+        MatchesTaskId(task.Id.Value)
         || MatchesText(task.Info.Name)
         || MatchesId(task.AgentId)
         || MatchesText(EnumNames<TaskState>.Name(task.State));

@@ -182,7 +182,7 @@ async function mayRun(line, warning, noTargetText) {
 function ask(line, text) {
   const dialog = byId("ask");
   setText(byId("ask-line"), shorten(line));
-  setText(byId("ask-text"), text);
+  setText(byId("ask-text"), shorten(text));
   dialog.returnValue = "";
   dialog.showModal();
   return new Promise(resolve => {
@@ -209,7 +209,7 @@ function showResult(tone, line, text) {
   clearTimeout(resultTimer);
   setClass(byId("result"), tone);
   setText(byId("result-line"), shorten(line));
-  setText(byId("result-text"), text);
+  setText(byId("result-text"), shorten(text));
   byId("result").scrollIntoView({ block: "nearest" });
 }
 

@@ -154,7 +154,7 @@ function taskCell() {
   return [node, task => {
     const count = latest.agents.items.reduce((sum, agent) => sum + agent.tasks.total, 0);
     setClass(node, task.unknown ? "cell good unknown" : `cell ${toneOf(task.state)}`);
-    setText(node, count <= NAMED_CELLS_MAX ? task.id : "");
+    setText(node, count <= NAMED_CELLS_MAX ? shorten(task.id) : "");
     node.title = `${task.id}: ${task.unknown ? "runs on, unknown to the master" : task.state}`;
     node.dataset.chosen = isChosen("task", task);
     node.onclick = () => choose("task", task);
@@ -169,8 +169,14 @@ function taskRow() {
   const node = element("tr", "", element("td", "", button), element("td", "", badge));
   node.append(agent, framework);
   return [node, task => {
-    pick(task, task.id);
-    setBadge(badge, toneOf(task.state), wordOf(task.state));
+    pick(task, shorten(task.id));
+    button.title = `Select task ${task.id}`;
+    if (task.unknown) {
+      setBadge(badge, "over", "unknown to the master");
+    } else {
+      setBadge(badge, toneOf(task.state), wordOf(task.state));
+    }
+
     setText(agent, shorten(task.agent_id));
     setText(framework, task.framework);
   }];
@@ -198,7 +204,7 @@ function waitRow() {
   const text = element("b");
   const advice = element("span", "hint");
   return [element("li", "", text, advice), wait => {
-    setText(text, wait.text);
+    setText(text, shorten(wait.text));
     setText(advice, wait.advice);
   }];
 }

@@ -4,9 +4,6 @@ const byId = id => document.getElementById(id);
 const number = value => value.toLocaleString("en-US");
 const counted = (count, noun) => `${number(count)} ${noun}${count === 1 ? "" : "s"}`;
 
-/** All ids of a run share a prefix; actions and the console use the suffix, such as S2. */
-const shorten = text => text.replace(/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}-(?=[SO]?\d)/g, "");
-
 /** A character that changes the writing direction would reverse the rest of a sentence. */
 const plain = text => String(text).replace(/[\u202a-\u202e\u2066-\u2069]/g, "·");
 

@@ -5,10 +5,12 @@ namespace MesosMock.Simulation.Words;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Glob(string Text)
 {
+    private readonly bool _mayBeShortName = ShortNames.MayBeShort(Text);
+
     /// <summary>Whether the glob has wildcards, so that it may match more than one text.</summary>
     public bool IsOpen { get; } = Text.AsSpan().IndexOfAny('*', '?') >= 0;
 
-    /// <summary>Whether a text matches the pattern.</summary>
+    /// <summary>Whether a text matches the pattern. An id also matches its short name.</summary>
     /// <param name="text">The text; null never matches.</param>
     /// <param name="ignoreCase">Whether to ignore case.</param>
     public bool Matches(string? text, bool ignoreCase = false)
@@ -24,7 +26,8 @@ public sealed record Glob(string Text)
         }
 
         var comparison = ignoreCase ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
-        return string.Equals(Text, text, comparison);
+        return string.Equals(Text, text, comparison)
+            || (_mayBeShortName && string.Equals(Text, ShortNames.Of(text), comparison));
     }
 
     /// <inheritdoc/>

@@ -30,14 +30,14 @@ public static partial class ShortId
     public static string Shorten(string line) => MasterPrefix().Replace(line, "");
 
     /// <summary>
-    /// Shortens long ids in the middle, so that the words of a sentence have room.
+    /// Gives ids their short names, and cuts other long words, so that a sentence has room.
     /// </summary>
-    public static string Words(string text) => LongWord().Replace(Shorten(text), CutMiddle);
+    public static string Words(string text) => LongWord().Replace(ShortNames.Of(text), CutMiddle);
 
     private static string CutMiddle(Match word) => $"{word.Value[..Kept]}…{word.Value[^Kept..]}";
 
-    /// <summary>At least 32 characters without a blank or a separator, such as a UUID.</summary>
-    [GeneratedRegex("[^\\s(),;:]{32,}")]
+    /// <summary>At least 32 characters without a blank or a separator, such as a path.</summary>
+    [GeneratedRegex("[^\\s(),;:='\"]{32,}")]
     private static partial Regex LongWord();
 
     /// <summary>

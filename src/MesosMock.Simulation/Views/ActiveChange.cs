@@ -77,7 +77,7 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
             return [];
         }
 
-        var which = ids.Length == 1 ? $": {ShortId.Shorten(ids[0])}" : "";
+        var which = ids.Length == 1 ? $": {ShortNames.Of(ids[0])}" : "";
         var text = $"{Counts.Of(ids.Length, "task")} paused{which}";
         var line = $"tasks resume {SelectorWriter.Write(TargetKind.Task, ids)}";
         return [new ActiveChange(ActiveChangeKind.Task, text, line)];
@@ -122,7 +122,7 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
     private static ActiveChange DescribeFault(FaultView fault)
     {
         var text = $"fault {fault.Number} {fault.FaultId}";
-        var target = fault.Target is null ? "" : $"on {ShortId.Shorten(fault.Target)}, ";
+        var target = fault.Target is null ? "" : $"on {ShortNames.Of(fault.Target)}, ";
         return new ActiveChange(ActiveChangeKind.Fault, text, $"fault heal {fault.Number}")
         {
             Rule = fault.Number,

@@ -23,6 +23,7 @@ internal sealed record BreakpointView(int Number, string Expression, int Hits, i
             note += $", drops the retries of {Counts.Of(LostUpdates, "update")}";
         }
 
-        return new(ActiveChangeKind.Breakpoint, $"break {Expression}", ClearLine) { Note = note };
+        var text = $"break {ShortNames.Of(Expression)}";
+        return new(ActiveChangeKind.Breakpoint, text, ClearLine) { Note = note };
     }
 }

@@ -52,6 +52,8 @@ public sealed partial class ClusterView
         FrameworkFlags = simulator.Observers.Scheduler.Flags;
         ServiceRatios = [.. overrides.ServiceRatios];
         UnknownFrameworks = [.. simulator.FrameworkTable.Unrecovered.Select(one => one.Info.Name)];
+        UnrecoveredFrameworks = ViewList<FrameworkView>.Of(
+            simulator.FrameworkTable.Unrecovered, static framework => framework.View);
         Breaks = simulator.Breakpoints.View;
     }
 
@@ -63,6 +65,16 @@ public sealed partial class ClusterView
 
     /// <summary>The names of frameworks that a new master has yet to learn of.</summary>
     internal IReadOnlyList<string> UnknownFrameworks { get; }
+
+    /// <summary>The frameworks of <see cref="UnknownFrameworks"/>; none from an older mock.
+    /// </summary>
+    internal ViewList<FrameworkView> UnrecoveredFrameworks { get; }
+
+    /// <summary>The tasks of <see cref="AgentView.UnknownTasks"/> that no framework lists.
+    /// </summary>
+    internal TaskView[] UnknownTasks => field ??= FindUnknownTasks();
+
+    private HashSet<TaskView> UnknownTaskSet => field ??= [.. UnknownTasks];
 
     /// <summary>How many tasks run on although no master knows them.</summary>
     internal int UnknownTaskCount => AllAgents.Sum(agent => agent.UnknownTaskCount);
@@ -249,6 +261,29 @@ public sealed partial class ClusterView
     {
         ArgumentNullException.ThrowIfNull(wait);
         return Now - wait.Since > FrameworkWait.UsualFor(wait.Kind) * Clock.Speed;
+    }
+
+    internal bool IsUnknown(TaskView task) => UnknownTaskSet.Contains(task);
+
+    /// <summary>The name of a framework, whether or not the master knows it.</summary>
+    internal string? FindFrameworkName(FrameworkId id) =>
+        (FindFramework(id) ?? FindUnrecovered(id))?.Info.Name;
+
+    private FrameworkView? FindUnrecovered(FrameworkId id) =>
+        UnrecoveredFrameworks.FirstOrDefault(framework => framework.Id == id);
+
+    private TaskView[] FindUnknownTasks()
+    {
+        var unknown = AllAgents.Where(agent => agent.UnknownTaskCount > 0)
+            .SelectMany(agent => agent.UnknownTasks)
+            .ToArray();
+        if (unknown.Length == 0)
+        {
+            return [];
+        }
+
+        var ended = Frameworks.SelectMany(framework => framework.CompletedTasks);
+        return [.. unknown.Except(ended).OrderBy(task => task.LaunchedAt)];
     }
 
     private Dictionary<AgentId, AgentView> AgentsById =>

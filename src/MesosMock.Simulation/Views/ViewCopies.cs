@@ -39,6 +39,7 @@ public sealed partial class ClusterView
             source?.UnknownFrameworks, (part, name) => part.Text(name, "name"));
         Breaks = codec.SharedOrNull(Shapes.Breaks, source?.Breaks);
         FrameworkFlags = codec.PartOrNull(source?.FrameworkFlags, SchedulerCopies.CopyFlags);
+        UnrecoveredFrameworks = codec.Views(Shapes.Frameworks, source?.UnrecoveredFrameworks);
     }
 
     private static ServiceRatio CopyServiceRatio(ViewCodec codec, ServiceRatio? source) => new(

@@ -9,6 +9,7 @@ public sealed class BrowserTests
     [InlineData("watching.mjs")]
     [InlineData("breaking.mjs")]
     [InlineData("guarding.mjs")]
+    [InlineData("naming.mjs")]
     public Task The_page_works_in_a_browser(string script) =>
         RunAsync(script, ("MESOSMOCK_PROGRAM", Path.GetFullPath(MockProgram.Path)));
 

@@ -97,7 +97,7 @@ test("by keyboard: focus and selection stay, and a final action asks first", asy
   assert.equal(await agent.getAttribute("aria-pressed"), "true");
 
   await button(page, "Kill agent").press("Enter");
-  await sees(page, "dialog", "kills S1 for good");
+  await sees(page, "dialog", "kills S1:");
   await assertAccessible(page);
   assert.ok(await hasFocus(button(page, "Cancel")));
   await page.keyboard.press("Escape");
@@ -107,7 +107,7 @@ test("by keyboard: focus and selection stay, and a final action asks first", asy
   assert.equal((await mock.state()).agents[1].state, "registered");
 
   await page.keyboard.press("Enter");
-  await sees(page, "dialog", "kills S1 for good");
+  await sees(page, "dialog", "kills S1:");
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
   await sees(page, "#result", "agent S1 killed");

@@ -43,9 +43,9 @@ public sealed class ForecastTests
         "cuts S0 off for 5 s: no task is lost")]
     [InlineData(
         "agents kill agent:S0",
-        "kills S0 for good: 1 task of db becomes TASK_LOST at once; 4 tasks of web become "
+        "kills S0: 1 task of db becomes TASK_LOST at once; 4 tasks of web become "
             + "TASK_UNREACHABLE after 1 s")]
-    [InlineData("agents kill agent:S1", "kills S1 for good: no task runs there")]
+    [InlineData("agents kill agent:S1", "kills S1: no task runs there")]
     [InlineData(
         "agents restart agent:S0",
         "restarts S0: 1 task of db becomes TASK_LOST at once; 4 tasks run on")]

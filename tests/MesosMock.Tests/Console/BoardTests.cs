@@ -6,10 +6,10 @@ namespace MesosMock.Tests.Console;
 public sealed class BoardTests
 {
     [Theory]
-    [InlineData("f force", "f f", "tasks force task(work-0.1) FAILED")]
-    [InlineData("f force", "f d", "tasks force task(work-0.1) DROPPED")]
-    [InlineData("c cut off", "c", "agents partition agent(S0)")]
-    [InlineData("K kill", "K y", "agents kill agent(S0)")]
+    [InlineData("f fail task", "f f", "tasks force task(work-0.1) FAILED")]
+    [InlineData("f fail task", "f d", "tasks force task(work-0.1) DROPPED")]
+    [InlineData("c cut off agent", "c", "agents partition agent(S0)")]
+    [InlineData("K kill agent", "K y", "agents kill agent(S0)")]
     [InlineData("R ratio", "R 3 0 Tab 5 s Enter", "ratio set task_failed=0.3 for 5s --every 10s")]
     public void A_key_on_the_screen_breaks_something_and_the_screen_tells_the_recovery(
         string hint, string keys, string line)
@@ -40,7 +40,7 @@ public sealed class BoardTests
         declining.Run.Act("frameworks disconnect all", 10);
 
         Assert.Equal(["offers rescind offer(agent=S0)"], holding.Lines);
-        Assert.Contains("RESCIND of O", holding.Screen);
+        Assert.Matches("RESCIND of [0-9a-f]{4}-O", holding.Screen);
         Assert.Contains(declining.Run.Journal.Entries, entry => entry.Type == "RESCIND");
     }
 
@@ -48,7 +48,7 @@ public sealed class BoardTests
     [InlineData("Up x", "chaos · agent S0")]
     [InlineData("Up Up x", "chaos · framework")]
     [InlineData("Right x", "chaos · task work-1.2")]
-    [InlineData("Right Right Left Enter", "why is work-1.2 RUNNING?")]
+    [InlineData("Right Right Left Enter", "Id:            work-1.2")]
     [InlineData("End Up x", "chaos · task work-2.3")]
     public void The_cursor_reaches_frameworks_agents_and_tasks(string keys, string title) =>
         Assert.Contains(title, new PlayedConsole().Press(keys).Screen);
@@ -107,7 +107,7 @@ public sealed class BoardTests
         console.Terminal.Time.Advance(TimeSpan.FromSeconds(30));
 
         Assert.Matches("▸.*work-0.1 .*FAILED", console.Wait(1).Screen);
-        Assert.Contains("why is work-0.1 FAILED?", console.Press("Enter").Screen);
+        Assert.Matches("(?s)Id: +work-0.1.*State: +FAILED", console.Press("Enter").Screen);
         Assert.DoesNotMatch("✖ work-0.1|work-0.1 +✖", console.Press("Esc Down z").Screen);
     }
 

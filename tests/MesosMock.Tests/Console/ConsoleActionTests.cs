@@ -153,14 +153,15 @@ public sealed class ConsoleActionTests
     {
         var screen = new DrivenConsole(80, 24).Press("3", "x").Screen();
 
-        Assert.Contains("k  kill for good !", screen);
+        Assert.Contains("k  kill agent !", screen);
         Assert.Contains("! asks first · else acts at once", screen);
         Assert.Contains("Esc close", screen);
     }
 
     [Theory]
     [InlineData("agents gone", "cannot be undone")]
-    [InlineData("agents kill", "u restores it with its old tasks.")]
+    [InlineData("agents kill", "A killed agent stays down until u restarts it.")]
+    [InlineData("agents maintenance", "u ends the window; lost tasks stay lost.")]
     public void A_final_line_that_is_typed_asks_too(string name, string expected)
     {
         using var console = new DrivenConsole().Press(":").Type($"{name} agent:S0").Press("Enter");
@@ -272,7 +273,7 @@ public sealed class ConsoleActionTests
     [Fact]
     public void The_head_line_counts_agents_that_are_away_apart()
     {
-        using var console = new DrivenConsole();
+        using var console = new DrivenConsole(width: 120);
         console.Cluster.Act("agents partition agent:S0");
         console.Cluster.Advance(5);
         console.Refresh();

@@ -85,7 +85,7 @@ public sealed class DashboardTests
         Assert.Contains("╔╡4 Tasks", screen);
         Assert.DoesNotContain("╭┤1 Board", screen);
         Assert.Contains(
-            " 1Board 2Frameworks 3Agents[4Tasks]5Offers 6Ratios 7Traffic 8Timeline 9Lint\n",
+            "1Board 2Frameworks 3Agents [4Tasks] 5Offers 6Ratios 7Traffic 8Timeline 9Lint\n",
             screen);
     }
 
@@ -99,7 +99,7 @@ public sealed class DashboardTests
     public void At_the_smallest_size_every_pane_can_be_told_and_clicked()
     {
         var console = With(40, 10).Press("4");
-        Assert.Contains(" 1Bo 2Fr 3Ag[4Ta]5Of 6Ra 7Tr 8Ti 9Li\n", console.Screen());
+        Assert.Contains("1Bo 2Fr 3Ag [4Ta] 5Of 6Ra 7Tr 8Ti 9Li\n", console.Screen());
 
         Assert.Equal("Traffic", console.Click(26, 1).App.Pane.Title);
     }

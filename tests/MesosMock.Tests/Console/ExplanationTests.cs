@@ -53,7 +53,7 @@ public sealed class ExplanationTests : IDisposable
     {
         var screen = _console.Press("4", "a", "e").Screen();
 
-        Assert.Contains("why is web-1 LOST?", screen);
+        Assert.Matches("(?s)Id: +web-1.*State: +LOST", screen);
         Assert.Contains("agents kill agent:S0", screen);
         Assert.DoesNotContain("RECONCIL", screen);
     }

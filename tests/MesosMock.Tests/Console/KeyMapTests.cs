@@ -7,7 +7,7 @@ public sealed class KeyMapTests
     {
         var console = With(("Ctrl-F", "key fail"), ("f", "key none"), ("d", "key cut-off"));
 
-        Assert.Contains(" Ctrl-F fail  d cut off  K kill", console.Screen);
+        Assert.Contains(" Ctrl-F fail task  d cut off agent  K kill agent", console.Screen);
         Assert.Matches("d c +partitions the agent", console.Press("? Enter").Screen);
         Assert.Equal(
             ["tasks force task(work-0.1) FAILED", "agents partition agent(S0)"],

@@ -38,7 +38,7 @@ public sealed class LintPaneTests : IDisposable
     {
         MakeMistakes();
 
-        var console = Open().Press("9");
+        var console = Open(100, 24).Press("9");
 
         Assert.Matches(
             @"✖ error +CALL-STREAM-ID +shop +REVIVE +2 \d\d:\d\d:\d\d.*\n"
@@ -58,10 +58,10 @@ public sealed class LintPaneTests : IDisposable
 
         var screen = Open().Press(keys).Screen();
 
-        Assert.Contains("REVIVE of shop was refused, since it has no Mesos-Stream-Id", screen);
-        Assert.Matches("(?s)remedy: Take Mesos-Stream-Id.*all other calls", screen);
-        Assert.Contains("source: ", screen);
-        Assert.Matches(@"evidence:.*\n.*\d\d:\d\d:\d\d\.\d{3} call .*REVIVE", screen);
+        Assert.Matches(@"REVIVE of shop was refused, since it has no\W+Mesos-Stream-Id", screen);
+        Assert.Matches("(?si)remedy: +Take Mesos-Stream-Id.*all\\W+other\\W+calls", screen);
+        Assert.Matches("[Ss]ource: ", screen);
+        Assert.Matches(@"[Ee]vidence:.*\n.*\d\d:\d\d:\d\d\.\d{3} call .*REVIVE", screen);
     }
 
     [Fact]
@@ -193,6 +193,16 @@ public sealed class LintPaneTests : IDisposable
     }
 
     [Fact]
+    public void A_description_has_aligned_facts_and_then_the_evidence()
+    {
+        CallWithoutStreamId(_shop);
+
+        var screen = Open().Press("9", "d").Screen();
+
+        Assert.Matches("(?s)Rule: {10}CALL-STREAM-ID.*Framework: {5}shop.*Evidence:", screen);
+    }
+
+    [Fact]
     public void The_smallest_terminal_has_list_and_page_and_counts_dropped_findings()
     {
         var offer = _shop.Offers.First();
@@ -206,7 +216,7 @@ public sealed class LintPaneTests : IDisposable
 
         Assert.Contains($"1 · {_linter.View.Dropped} dropped", console.Screen());
         Assert.Matches("✖ error +LAUNCH-SAME-ID", console.Screen());
-        Assert.Contains("t-0 is in use", console.Press("Enter").Screen());
+        Assert.Matches(@"t-0\W+is\W+in\W+use", console.Press("Enter").Screen());
         Assert.Contains("1,000", console.Press("Esc", "a").Screen().Split('\n')[2]);
     }
 

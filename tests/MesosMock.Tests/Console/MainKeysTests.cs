@@ -69,8 +69,8 @@ public sealed class MainKeysTests
     }
 
     [Theory]
-    [InlineData("d", "why is work-0.1 RUNNING?")]
-    [InlineData("4 d", "why is work-0.1 RUNNING?")]
+    [InlineData("d", "Id:            work-0.1")]
+    [InlineData("4 d", "Id:            work-0.1")]
     [InlineData("/ c K y", "nothing matches the filter")]
     [InlineData("8 c", "nothing to cut off here")]
     [InlineData("9 c", "nothing to cut off here")]
@@ -100,7 +100,7 @@ public sealed class MainKeysTests
         console.Terminal.App.Context.Facts = ConsoleSession.FactsOf(settings.Console, seed: 0);
 
         Assert.Contains(hint, console.Screen);
-        Assert.DoesNotContain("f force", console.Screen);
+        Assert.Equal(1, console.Screen.AsSpan().Count("fail task"));
         Assert.Equal([$"tasks force task(work-0.1) {end}"], console.Press(key).Lines);
     }
 

@@ -102,7 +102,7 @@ public sealed class QuestionTests
         var screen = console.Press("k").Screen();
 
         Assert.Contains("on agent S0", screen);
-        Assert.Contains("old tasks.", screen);
+        Assert.Contains("restarts it.", screen);
         Assert.Contains("y confirm", screen);
     }
 

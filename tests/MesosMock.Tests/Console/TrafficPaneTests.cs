@@ -133,7 +133,7 @@ public sealed class TrafficPaneTests : IDisposable
     public void A_message_tells_its_keys()
     {
         _console.Press("Enter");
-        Assert.Contains("Tab other view · Enter folds · b breaks", _console.Screen());
+        Assert.Contains("Tab other view · Enter folds · b breakpoint", _console.Screen());
 
         Assert.Contains("[headers]", _console.Press("Tab").Screen());
     }

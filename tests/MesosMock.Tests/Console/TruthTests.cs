@@ -12,7 +12,7 @@ public sealed class TruthTests
 
         var page = console.Terminal.Type("/work-0.1").Press("Enter", "Enter").Screen();
 
-        Assert.Matches("(?s)why is work-0.1 KILLED.*because [\\d:.]+ call KILL work-0.1", page);
+        Assert.Matches("(?s)State: +KILLED.*because [\\d:.]+ call KILL work-0.1", page);
         Assert.DoesNotMatch("because [\\d:.]+ call ACKNOWLEDGE", page);
         Assert.Matches(@"RUNNING \S+ → UNREACHABLE 8.0s → RUNNING \S+ → .*KILLED", page);
     }

@@ -38,7 +38,7 @@ public sealed class ExportTests
               #   seen: back after 10.0 s, 1 of 1 running; not steady yet
               { after = "14s", do = "agents partition agent(S1)", id = "partition" },
               #   +1s S1 is marked unreachable
-              #   +1s told web: RESCIND of O1
+              #   +1s told web: RESCIND of 5192-O1
               #   +1s told web: FAILURE of S1
               #   +3.4s undo
               #   +3.4s S1 is back

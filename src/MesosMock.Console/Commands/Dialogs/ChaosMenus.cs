@@ -270,7 +270,7 @@ internal static class ChaosMenus
     }
 
     private static string Describe(string noun, IReadOnlyList<TargetKey> ids) =>
-        ids.Count == 1 ? $"{noun} {ShortId.Of(ids[0].Id)}" : $"{ids.Count:N0} {noun}s";
+        ids.Count == 1 ? $"{noun} {ShortNames.Of(ids[0].Id)}" : $"{ids.Count:N0} {noun}s";
 
     private static string Note(IReadOnlyList<TargetKey> ids) => ids.Count > 1
         ? "asks once · Shift+letter: form"
@@ -297,10 +297,10 @@ internal sealed record ChaosRequest(
         {
             if (Targets.Count == 1)
             {
-                return $"on {Kind} {ShortId.Of(Targets[0].Id)}";
+                return $"on {Kind} {ShortNames.Of(Targets[0].Id)}";
             }
 
-            var names = Targets.Take(NamesMax).Select(key => $"{ShortId.Of(key.Id)}");
+            var names = Targets.Take(NamesMax).Select(key => ShortNames.Of(key.Id));
             var more = Targets.Count > NamesMax ? ", …" : "";
             return $"on {Targets.Count:N0} {Kind}s: {string.Join(", ", names)}{more}";
         }

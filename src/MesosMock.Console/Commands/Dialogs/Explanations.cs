@@ -3,12 +3,6 @@ namespace MesosMock.Console.Commands;
 /// <summary>Opens the pages that say why a task, an agent or a framework is as it is.</summary>
 internal static class Explanations
 {
-    public static void OfTask(TaskView task, ClusterView view, ConsoleContext context) => Open(
-        TaskExplanation.Of(task, view, context.Sources.Journal),
-        FindingText.About(task, view),
-        view,
-        context);
-
     /// <param name="name">Its name in the journal.</param>
     /// <param name="findings">What the linter has found about it.</param>
     /// <param name="view">The cluster.</param>

@@ -21,7 +21,7 @@ internal sealed class HeldMessagePage(ConsoleContext console) : Page
             }
 
             var state = _shown.IsAtBreakpoint ? "stopped at" : "held:";
-            var title = $"{state} {_shown.Text} {_shown.Way}";
+            var title = $"{state} {ShortNames.Of(_shown.Text)} {_shown.Way}";
             var others = console.View?.HeldMessages.Count - 1;
             return others > 0 ? $"{title} · {others:N0} more" : title;
         }

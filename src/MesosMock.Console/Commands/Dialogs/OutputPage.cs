@@ -23,7 +23,7 @@ internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
         get
         {
             var state = _isFollowing ? "following ▼" : "End follows";
-            return $"output of {task.Id.Value} · {state}";
+            return $"output of {ShortNames.Of(task.Id.Value)} · {state}";
         }
     }
 
@@ -50,7 +50,7 @@ internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
     public static KeyBinding KeyFor(Func<TaskView?> selected)
     {
         var help = "shows stdout and stderr of a real task";
-        return new KeyBinding("output", "o", "output", help, OpenOutput)
+        return new KeyBinding("output", "o", "task output", help, OpenOutput)
         {
             Applies = () => selected()?.Process is not null,
         };

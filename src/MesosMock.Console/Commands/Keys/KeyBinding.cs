@@ -16,6 +16,11 @@ internal sealed record KeyBinding(
     /// <summary>Whether it is enabled now. If not, its key goes to a later binding.</summary>
     public Func<bool> Applies { get; init; } = () => true;
 
+    /// <summary>Finds a word that replaces <see cref="Word"/> for now; null for none.</summary>
+    public Func<string?> FindWord { get; init; } = () => null;
+
+    public Func<KeyRank> FindRank { get; init; } = () => KeyRank.Usual;
+
     /// <summary>Whether the help lists it last, because few users need it.</summary>
     public bool IsRare { get; init; }
 
@@ -53,4 +58,12 @@ internal sealed record KeyBinding(
         Rare("first", "Home g", "moves to the start", context => select(0, context)),
         Rare("last", "End G", "moves to the end", context => select(EndOfList, context)),
     ];
+}
+
+/// <summary>The order in which the keys of a pane get room in the key bar.</summary>
+internal enum KeyRank
+{
+    First,
+    Usual,
+    Last,
 }

@@ -35,7 +35,7 @@ internal static class MainKeys
         new("a", "all rows", ["all", "routine"],
             "no more rows to show here; 4 Tasks has the ended tasks"),
         new("s", "sort or group", ["sort", "group-by"], $"nothing to sort here; {InLists}"),
-        new("y", "copy", ["copy"], $"nothing to copy here; {InLists}"),
+        new("y", "copy the row", ["copy"], $"nothing to copy here; {InLists}"),
         new("w", "write to a file", ["write"], $"nothing to write here; {InLists}"),
         new("z", "zoom", ["zoom"]),
     ]);
@@ -44,7 +44,7 @@ internal static class MainKeys
     [
         new("f", "force a task state", ["force"],
             "no task to force here; select one in 1 Board or 4 Tasks"),
-        new("c", "cut off", ["cut-off"],
+        new("c", "cut off the agent", ["cut-off"],
             "nothing to cut off here; select an agent or a framework in panes 1 to 3"),
         new("K", "kill the agent", ["kill"],
             "no agent to kill here; select one in 1 Board or 3 Agents"),
@@ -53,7 +53,7 @@ internal static class MainKeys
         new("R", "ratio of failures", ["ratio"]),
         new("m", "master failover", ["master"]),
         new("x", "other actions", ["chaos"]),
-        new("Space", "mark", ["mark"], $"nothing to mark here; {InLists}"),
+        new("Space", "mark the row", ["mark"], $"nothing to mark here; {InLists}"),
     ]);
 
     public static readonly KeyGroup Mend = new("mend",

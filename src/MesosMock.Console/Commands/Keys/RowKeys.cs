@@ -8,28 +8,45 @@ namespace MesosMock.Console.Commands;
 internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, Selection?> select)
 {
     public const string Describe = "describe";
+    public const string ForceWord = "fail task";
     public const string ForceHelp = "forces a task state: then f fails, d drops";
+    public const string UnknownTask =
+        "nothing was done: the master does not know this task until its agent re-registers";
 
     public static KeyBinding CreateDescribe(Action<ConsoleContext> run) =>
-        new(Describe, "d", "describe", "describes the row, with its cause and findings", run);
+        new(Describe, "d", "describe", "describes the row, with its cause and findings", run)
+        {
+            FindRank = () => KeyRank.First,
+        };
 
     public KeyBinding[] Create() =>
     [
-        OnAgents("force", "f", "force", ForceHelp, OpenStates) with { TakesOnlyFreeKeys = true },
-        OnRows("cut-off", "c", "cut off",
-            "partitions the agent for a minute; disconnects a framework", CutOff),
-        OnAgents("kill", "K", "kill", "kills the agent, also that of a task; asks first",
+        OnAgents("force", "f", ForceWord, ForceHelp, OpenStates) with
+        {
+            TakesOnlyFreeKeys = true,
+            FindRank = RankFor(TargetKind.Task),
+        },
+        OnRows("cut-off", "c", "cut off agent",
+            "partitions the agent for a minute; disconnects a framework", CutOff) with
+        {
+            FindWord = () => findKind() == TargetKind.Framework ? "disconnect framework" : null,
+            FindRank = RankFor(TargetKind.Agent, TargetKind.Framework),
+        },
+        OnAgents("kill", "K", "kill agent", "kills the agent, also that of a task; asks first",
             (rows, context) => ActOnAgents("agents kill", rows, context)),
-        OnRows("rescind", "r", "rescind",
-            "rescinds the offer, or those of the agent or framework", Rescind),
+        OnRows("rescind", "r", "rescind offers",
+            "rescinds the offer, or those of the agent or framework", Rescind) with
+        {
+            FindRank = RankFor(TargetKind.Offer),
+        },
     ];
 
     /// <summary>Bindings that force a state without the menu.</summary>
     public KeyBinding[] CreateShortcuts() =>
     [
-        OnAgents("fail", "", "fail", "fails the task; on an agent, its first running task",
+        OnAgents("fail", "", "fail task", "fails the task; on an agent, its first running task",
             (rows, context) => Force("FAILED", rows, context)),
-        OnAgents("drop", "", "drop", "drops the task: TASK_DROPPED",
+        OnAgents("drop", "", "drop task", "drops the task: TASK_DROPPED",
             (rows, context) => Force("DROPPED", rows, context)),
     ];
 
@@ -52,6 +69,10 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
             $"rescinds one of {id}",
             $"offers rescind offer(agent={id})"));
     }
+
+    /// <summary>A key that acts on the selected row itself gets room before others.</summary>
+    private Func<KeyRank> RankFor(params TargetKind?[] kinds) =>
+        () => kinds.Contains(findKind()) ? KeyRank.Usual : KeyRank.Last;
 
     private KeyBinding OnAgents(
         string name, string key, string word, string help, Action<Selection, ConsoleContext> run) =>
@@ -105,6 +126,7 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
     private static string? FindForceProblem(Selection rows) => rows.Tasks switch
     {
         [] => "nothing was done: no task was running on this agent",
+        [var task] when rows.View.IsUnknown(task) => UnknownTask,
 
         // Its id may already belong to a new task on another agent.
         [var task] when task.State.IsTerminal() =>

@@ -60,7 +60,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     private bool IsFollowing => Follows && Model.IsAtEnd;
 
     // The key bar offers marks only where an action can use them.
-    private string MarkWord => Targets is null ? "" : "mark";
+    private string MarkWord => Targets is null ? "" : $"mark {Noun}";
 
     private string Noun => Targets is { } kind ? ChaosMenus.NounOf(kind) : "";
 
@@ -156,7 +156,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     }
 
     protected string NameOf(FrameworkId framework) =>
-        View?.FindFramework(framework)?.Info.Name ?? framework.Value;
+        View?.FindFrameworkName(framework) ?? ShortNames.Of(framework.Value);
 
     protected static TableColumn<TRow> NumberColumn(
         string title,
@@ -178,7 +178,8 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
 
     protected abstract bool WriteDetail(TRow row, int index, TextLine line);
 
-    protected virtual void WriteTitle(TRow row, TextLine line) => line.Add(ShortId.Of(IdOf(row)));
+    protected virtual void WriteTitle(TRow row, TextLine line) =>
+        line.Add(ShortNames.Of(IdOf(row)));
 
     /// <summary>The whole row as JSON for files; null if the columns contain everything.</summary>
     protected virtual string? JsonOf(TRow row) => null;
@@ -331,6 +332,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         new("chaos", "x", "more", "opens the menu of actions", OpenMenu)
         {
             TakesOnlyFreeKeys = Targets is null,
+            FindRank = () => KeyRank.First,
         };
 
     private void OpenMenu(ConsoleContext context)

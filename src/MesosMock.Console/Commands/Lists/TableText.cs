@@ -37,8 +37,8 @@ internal sealed class TableText<TRow>(
             entries.Add(new('k', "selector for ctl", () => Copy(selector)));
         }
 
-        var title = rows.Count == 1 ? $"copy {idOf(rows[0])}" : $"copy {rows.Count} rows";
-        return new(title, "to the clipboard, if the terminal supports it", entries);
+        var what = rows.Count == 1 ? ShortNames.Of(idOf(rows[0])) : $"{rows.Count} rows";
+        return new($"copy {what}", "to the clipboard, if the terminal supports it", entries);
     }
 
     /// <summary>The form that asks for the file name.</summary>

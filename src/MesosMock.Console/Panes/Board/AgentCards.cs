@@ -1,5 +1,4 @@
 using System.Drawing;
-using MesosMock.Protocol.V1;
 
 namespace MesosMock.Console.Panes;
 
@@ -9,9 +8,6 @@ namespace MesosMock.Console.Panes;
 /// <param name="kept">The task under the cursor, which stays although it may have ended.</param>
 internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView? kept)
 {
-    /// <summary>Stands before a task that runs as a process, like a shell's prompt.</summary>
-    private const string RealMark = "$ ";
-
     private const int BarWidthMax = 20;
     private const int WidthMin = 15;
     private const int HeightMin = 5;
@@ -51,16 +47,6 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
         }
 
         return best;
-    }
-
-    public static string LabelOf(TaskView task)
-    {
-        const int SuffixMax = 8;
-        var id = task.Id.Value;
-        var name = task.Info.Name;
-        var isNameWithSuffix = id.StartsWith(name, StringComparison.Ordinal)
-            && id.Length <= name.Length + SuffixMax;
-        return isNameWithSuffix || name.Length == 0 ? id : name;
     }
 
     public void Draw(int columns, Rectangle area)
@@ -103,9 +89,10 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
 
         var all = WithKept(data.TasksOf(agent), agent);
         var shown = Choose(all, rows);
+        var taskRows = new CardTaskRows(picture, data.View, shown, inner.Width);
         foreach (var (place, task) in shown.Index())
         {
-            DrawTask(task, agent, SpotAt(top + place, BoardKind.Task, TaskRows.KeyOf(task)));
+            taskRows.Draw(task, agent, SpotAt(top + place, BoardKind.Task, TaskRows.KeyOf(task)));
         }
 
         for (var y = top + shown.Count; y < bottom; y++)
@@ -280,84 +267,6 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
         var others = tasks.Index().Where(task => !BoardData.IsProblem(task.Item));
         var chosen = problems.Concat(others).Take(rows);
         return [.. chosen.OrderBy(task => task.Index).Select(task => task.Item)];
-    }
-
-    private void DrawTask(TaskView task, AgentView agent, BoardSpot spot)
-    {
-        if (agent.UnknownTasks.Contains(task))
-        {
-            picture.Put(spot, new TextLine().Add(Tone.Dim, $"● {LabelOf(task)}"));
-            return;
-        }
-
-        var isAgentDead = ActiveChangeText.ToneOf(agent.Condition) == Tone.Failed;
-        var taskTone = ToneOf(task);
-        var tone = isAgentDead ? Tone.Failed : taskTone;
-        var hasCursor = spot.Target == picture.Cursor;
-        var isAlarm = tone switch
-        {
-            Tone.Failed or Tone.Lost => true,
-            Tone.Unreachable => hasCursor,
-            _ => false,
-        };
-        var line = new TextLine().Add(tone, TaskStateText.SignOf(taskTone)).Add(' ')
-            .Add(Tone.Accent, task.Process is null ? "" : RealMark)
-            .Add(tone == Tone.Running ? Tone.Text : tone, LabelOf(task));
-
-        // The cursor's column and a margin on the right take one character each.
-        var textWidth = spot.Width - 2;
-        var room = textWidth - line.Span.Length;
-        var word = NoteOf(task) ?? FactsOf(task, room);
-        if (word.Length < room)
-        {
-            line.PadTo(textWidth - word.Length)
-                .Add(tone == Tone.Running ? Tone.Dim : tone, word);
-        }
-
-        picture.Put(spot, line, isAlarm);
-    }
-
-    private static Tone ToneOf(TaskView task)
-    {
-        if (TaskStateText.IsUnhealthy(task))
-        {
-            return Tone.Failed;
-        }
-
-        return task.Process is { IsPaused: true }
-            ? Tone.Changing
-            : TaskStateText.ToneOf(task.State);
-    }
-
-    /// <summary>The word to the right of a task's name; null for none.</summary>
-    private string? NoteOf(TaskView task)
-    {
-        if (task.Process is { IsPaused: true })
-        {
-            return "paused";
-        }
-
-        if (task.State != TaskState.Running)
-        {
-            return TaskStateText.WordOf(task.State);
-        }
-
-        if (TaskStateText.IsUnhealthy(task))
-        {
-            return "unhealthy";
-        }
-
-        var view = data.View;
-        return view.Frameworks.Count > 1 ? view.FindFramework(task.FrameworkId)?.Info.Name : null;
-    }
-
-    /// <summary>The age of a running task, which shows a replacement, and its size if that fits.
-    /// </summary>
-    private string FactsOf(TaskView task, int room)
-    {
-        var age = $"up {SpanText.Rough(data.View.Now - task.LaunchedAt)}";
-        var all = $"{task.Resources.Cpus:0.##} cpu  {task.Resources.Mem:0} MB  {age}";
-        return all.Length < room ? all : age;
     }
 
     private TextLine OffersOf(AgentView agent, int width)

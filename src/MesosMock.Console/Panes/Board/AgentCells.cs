@@ -143,7 +143,7 @@ internal sealed class AgentCells(BoardPicture picture, BoardData data)
         {
             var tone = TaskStateText.ToneOf(task.State);
             line.Add(tone, $" {TaskStateText.SignOf(tone)} ")
-                .Add(Tone.Text, AgentCards.LabelOf(task));
+                .Add(Tone.Text, ShortNames.Of(task.Id.Value));
         }
 
         return line;

@@ -169,9 +169,12 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         .. Keys.Create(),
         OutputPage.KeyFor(() => SelectedTask),
         ratios.CreateFailureBinding(),
-        new("chaos", "x", "more", "opens the menu of actions", OpenMenu),
-        new("group-by", "s", "group", "groups the agents by the next attribute, or by state",
-            _ => GroupByNext())
+        new("chaos", "x", "more", "opens the menu of actions", OpenMenu)
+        {
+            FindRank = () => KeyRank.First,
+        },
+        new("group-by", "s", "group agents",
+            "groups the agents by the next attribute, or by state", _ => GroupByNext())
         {
             Applies = () => ShowsGroups,
         },
@@ -391,7 +394,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         switch (_cursor.Kind)
         {
             case BoardKind.Task when _task is { } task:
-                Explanations.OfTask(task, view, context);
+                TaskDescription.Open(task, view, context);
                 break;
             case BoardKind.Framework when view.FindFramework(new(_cursor.Id)) is { } framework:
                 Explanations.Of(

@@ -17,7 +17,7 @@ internal sealed class AgentAction(ActionInfo info)
     [
         new(new ActionInfo(
             "agents kill",
-            "kill for good",
+            "kill agent",
             "Kills the agent's process. Its socket breaks at once, the master marks it unreachable "
             + "after the detection time, and it never returns by itself.")
         {
@@ -340,7 +340,7 @@ internal sealed class AgentAction(ActionInfo info)
 
         var when = AgentForecast.WhenUnreachable(context);
         var losses = AgentForecast.OfBreak(agents, AgentForecast.UnreachableState, when);
-        return $"kills {Names(agents)} for good: {losses}";
+        return $"kills {Names(agents)}: {losses}";
     }
 
     private static string? ForecastPartition(IReadOnlyList<Agent> agents, ActionContext context)

@@ -1,0 +1,84 @@
+namespace MesosMock.Console.Commands;
+
+/// <summary>Describes an object as <c>kubectl describe</c> does: aligned facts, and then sections.
+/// </summary>
+internal sealed class DescriptionPage(string title) : Page
+{
+    private const int LabelWidth = 15;
+    private const string Indent = "  ";
+
+    private readonly List<Row> _rows = [];
+    private List<Row>? _wrapped;
+    private int _width;
+
+    public override string Title => title;
+
+    public override int Count => Shown.Count;
+
+    /// <summary>Leaves the page for the findings that it lists; null without any.</summary>
+    public Action? ShowFindings { get; set; }
+
+    private List<Row> Shown => _wrapped ?? _rows;
+
+    /// <summary>Adds a fact with a line for each value, unless all are empty.</summary>
+    public void AddFact(string name, params IEnumerable<string?> values)
+    {
+        var label = $"{name}:";
+        foreach (var value in values.OfType<string>().Where(text => text.Length > 0))
+        {
+            _rows.Add(new Row(label.PadRight(LabelWidth), value));
+            label = "";
+        }
+    }
+
+    /// <summary>Adds a heading and its lines, unless there are none.</summary>
+    public void AddSection(string name, IEnumerable<string> lines)
+    {
+        Row[] body = [.. lines.Select(line => new Row(Indent, line))];
+        if (body.Length > 0)
+        {
+            _rows.Add(new Row($"{name}:", ""));
+            _rows.AddRange(body);
+        }
+    }
+
+    public override void Write(int place, TextLine line) =>
+        line.Add(Tone.Dim, Shown[place].Label).Add(Tone.Text, Shown[place].Text);
+
+    public override void Fit(int width, Func<string, int, IReadOnlyList<string>> wrap)
+    {
+        if (_width == width)
+        {
+            return;
+        }
+
+        _width = width;
+        _wrapped = [];
+        foreach (var (label, text) in _rows)
+        {
+            // The rest of a value stands below its start, and that of an event is indented.
+            var margin = label == Indent ? Indent + Indent : new string(' ', label.Length);
+            var beginning = text[..Math.Min(text.Length, TextLine.LengthMax)];
+            var parts = wrap(beginning, width - margin.Length);
+            _wrapped.Add(new Row(label, parts[0]));
+            _wrapped.AddRange(parts.Skip(1).Select(part => new Row(margin, part)));
+        }
+    }
+
+    protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
+    [
+        new("findings", "l", "evidence", "shows the linter's findings about the object",
+            GoToFindings)
+        {
+            Applies = () => ShowFindings is not null,
+        },
+    ];
+
+    private void GoToFindings(ConsoleContext context)
+    {
+        context.Close(this);
+        ShowFindings?.Invoke();
+    }
+
+    private sealed record Row(string Label, string Text);
+}

@@ -1,0 +1,103 @@
+using System.Text.RegularExpressions;
+
+namespace MesosMock.Tests.Console;
+
+/// <summary>What a user must be able to read without the manual.</summary>
+public sealed class ReadableScreenTests
+{
+    [Fact]
+    public void Tabs_fit_and_stand_apart_at_every_width()
+    {
+        var app = new ConsoleApp(PaneTable.Create, TimeProvider.System);
+        var header = new Header(app, _ => { });
+        foreach (var pane in app.Deck.Panes)
+        {
+            app.Show(pane);
+            for (var width = 40; width <= 200; width++)
+            {
+                var line = new TextLine { Room = width };
+                header.WriteTabs(line);
+
+                Assert.InRange(line.Span.Length, 1, width);
+                Assert.Equal(app.Deck.Tabs.Count, Regex.Count($"{line}", @"(^| )\[?\d"));
+            }
+        }
+    }
+
+    [Theory]
+    [InlineData("1", "f fail task  c cut off agent  K kill agent")]
+    [InlineData("2", "c disconnect framework")]
+    [InlineData("3", "c cut off agent  K kill agent")]
+    [InlineData("4", "f fail task  a ended tasks  K kill agent")]
+    [InlineData("5", "K kill agent  r rescind offers")]
+    public void The_key_bar_names_the_objects_at_80_columns(string pane, string labels)
+    {
+        var bar = new PlayedConsole().Press(pane).Screen.TrimEnd().Split('\n')[^1];
+
+        Assert.Contains(labels, bar);
+        Assert.Matches(@"x more .* d describe .*\? help$", bar);
+    }
+
+    [Fact]
+    public void The_status_line_says_what_its_key_ends() =>
+        Assert.Contains("F ends the outage", new PlayedConsole().Press("c").Screen);
+
+    [Theory]
+    [InlineData("4 d", "Name: {10}web-1.*State: {9}RUNNING.*Resources: {5}cpus.*Events:")]
+    [InlineData("7 d", "Event: {9}UPDATE.*Tasks: {9}web-2.*Events:.*ACKNOWLEDGE")]
+    [InlineData("4 f f 8 d", "Kind: {10}.*What: {10}.*Events:")]
+    public void A_description_has_aligned_facts_and_then_events(string keys, string pattern)
+    {
+        var console = new DrivenConsole();
+        console.App.Context.Sources.Traffic = new FakeTraffic();
+        console.Cluster.Advance(8);
+        console.Refresh();
+
+        Assert.Matches($"(?s){pattern}", console.Press(keys.Split(' ')).Screen());
+    }
+
+    [Fact]
+    public void Rows_of_a_card_keep_the_same_columns_as_they_age()
+    {
+        var cluster = new TestCluster(TestCluster.Options(agents: 2));
+        var framework = cluster.Subscribe("shop");
+        framework.Acknowledges = true;
+        var offer = framework.Offers.First();
+        framework.Accept(offer, TestFramework.LaunchOf(
+            TestFramework.TaskOf(offer, "web-1"),
+            TestFramework.TaskOf(offer, "a-longer-name.17", "cpus:1;mem:512")));
+        var console = new HeadlessConsole(100, 40);
+        foreach (var seconds in new[] { 8, 10, 100, 1_000 })
+        {
+            cluster.Advance(seconds);
+            console.App.Update(cluster.Cluster.View);
+
+            var rows = Regex.Matches(console.Screen(), "(?m)^(.*) cpu( +\\d+) MB +up ");
+
+            Assert.Equal(2, rows.Count);
+            Assert.Single(rows.DistinctBy(row => (row.Groups[1].Length, row.Groups[2].Length)));
+        }
+    }
+
+    [Theory]
+    [InlineData("1")]
+    [InlineData("4")]
+    public void A_task_that_the_master_does_not_know_cannot_be_failed(string pane)
+    {
+        var console = new PlayedConsole(120, 35).Press($"Down Up m f {pane}").Wait(1);
+
+        Assert.Contains("does not know this task", console.Press("f").Screen);
+    }
+
+    [Theory]
+    [InlineData("2", "flawed .* unknown to master +3 ")]
+    [InlineData("3", "task  work-0.1 RUNNING, unknown to master")]
+    [InlineData("4", "(?s)(unknown to master +flawed.*){3}")]
+    public void Lists_keep_what_the_new_master_does_not_know_yet(string pane, string pattern)
+    {
+        var console = new PlayedConsole(120, 35).Press($"m f {pane}").Wait(1);
+
+        Assert.Matches(pattern, console.Screen);
+        Assert.DoesNotContain("unknown to master", console.Wait(30).Screen);
+    }
+}

@@ -1,0 +1,104 @@
+using System.Text.Json;
+
+namespace MesosMock.Tests.Console;
+
+/// <summary>A task has one short name on the screen, and its id in files.</summary>
+public sealed class ShortNameTests
+{
+    private const string Id = "prod_shop_db.instance-3f2a9c1e-7b4d-11ee-b962-0242ac120002._app.1";
+    private const string Name = "db.3f2a9c1e.1";
+
+    [Fact]
+    public void Each_id_has_its_own_name_alone_and_in_a_text()
+    {
+        var path = Path.Combine(Checkout.Root, "tests/MesosMock.Tests/Console/short-names.json");
+        using var names = JsonDocument.Parse(File.ReadAllText(path));
+        var pairs = names.RootElement.EnumerateObject().ToArray();
+
+        Assert.Distinct(pairs.Select(pair => ShortId.Words(pair.Name)));
+        Assert.All(pairs, pair =>
+        {
+            var name = $"{pair.Value}";
+            Assert.Equal(name, ShortId.Words(name));
+            Assert.Equal(
+                $"task(id={name}), '{name}'",
+                ShortId.Words($"task(id={pair.Name}), '{pair.Name}'"));
+            Assert.True(new Glob(name).Matches(pair.Name) || name == "S2");
+        });
+    }
+
+    [Theory]
+    [InlineData("1")]
+    [InlineData("3 Down")]
+    [InlineData("4 Down")]
+    [InlineData("4 Down x")]
+    [InlineData("4 Down y")]
+    [InlineData("4 * f f")]
+    [InlineData("4 Down b F")]
+    [InlineData("4 Down x z 1")]
+    [InlineData("4 Down f f 1")]
+    [InlineData("4 Down f f W")]
+    [InlineData("4 Down f f 8")]
+    public void Every_screen_has_the_same_name(string keys)
+    {
+        var screen = Launch().Press(keys.Split(' ')).Screen();
+
+        Assert.Contains(Name, screen);
+        Assert.DoesNotContain("prod_", screen);
+    }
+
+    [Fact]
+    public void A_finding_has_the_same_name()
+    {
+        var cluster = new TestCluster(TestCluster.Options(agents: 2));
+        cluster.Cluster.StartLinter(new());
+        var framework = cluster.Subscribe("shop");
+        framework.Launch(framework.Offers.First(), Id);
+        framework.Launch(framework.Offers.ElementAt(1), Id);
+        var console = new HeadlessConsole(100, 40);
+        console.App.Update(cluster.Cluster.View);
+
+        var screen = console.Press("4", "l").Screen();
+
+        Assert.Matches($"LAUNCH-SAME-ID .*{Name}", screen);
+        Assert.DoesNotContain("prod_", screen);
+    }
+
+    [Theory]
+    [InlineData(Id)]
+    [InlineData($"id:={Name}")]
+    [InlineData("db.3f")]
+    public void A_filter_takes_both_and_a_file_has_the_id(string filter)
+    {
+        var console = Launch().Press("4", "/").Type(filter).Press("Enter", "w");
+
+        console.App.Press("Enter");
+
+        var write = Assert.Single(console.App.Context.TakeIntents().OfType<Intent.Write>());
+        Assert.Equal("1 row", write.What);
+        Assert.Contains($"{Id},{Id},", write.Text);
+    }
+
+    [Theory]
+    [InlineData(Name, true)]
+    [InlineData("db.3f2a9c1e.2", false)]
+    public void An_action_takes_the_name(string name, bool isFound)
+    {
+        var reply = Launch().Cluster.Apply(new Command.Act($"tasks kill task({name})"));
+
+        Assert.Equal(isFound, reply.IsSuccess);
+    }
+
+    [Fact]
+    public void The_description_has_the_id() =>
+        Assert.Contains($"Id:            {Id}", Launch().Press("4", "Down", "d").Screen());
+
+    private static DrivenConsole Launch()
+    {
+        var console = new DrivenConsole();
+        console.Framework.Launch(console.Framework.Offers.ElementAt(1), Id);
+        console.Cluster.Advance(2);
+        console.Refresh();
+        return console;
+    }
+}
