@@ -232,8 +232,10 @@ internal sealed partial class LastingNames
 
     private string RenameFramework(string name, WrittenStep step)
     {
+        bool IsCalled(string id) => RefersTo(name, id) || ShortNames.Of(id) == name;
+
         var framework = Array.Find(
-            _frameworks, known => RefersTo(name, known.Id.Value) || known.StreamId == name);
+            _frameworks, known => IsCalled(known.Id.Value) || known.StreamId == name);
         var frameworkName = framework?.Info.Name ?? name;
         if (frameworkName != Framework)
         {
@@ -246,8 +248,21 @@ internal sealed partial class LastingNames
         return hasFirstId ? _frameworkMarker : frameworkName;
     }
 
-    private string RenameTask(string id, Targets found, bool isIdField)
+    /// <summary>The id of the task with this short name; any other text as it is.</summary>
+    private string ExpandShortName(string text)
     {
+        if (_byId.Contains(text) || _byName.Contains(text))
+        {
+            return text;
+        }
+
+        var glob = new Glob(text);
+        return _byId.Select(tasks => tasks.Key).FirstOrDefault(id => glob.Matches(id), text);
+    }
+
+    private string RenameTask(string typed, Targets found, bool isIdField)
+    {
+        var id = ExpandShortName(typed);
         found.Count++;
         if (!isIdField && RenameJob(id, found) is { } job)
         {

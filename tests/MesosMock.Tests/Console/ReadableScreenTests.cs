@@ -59,7 +59,11 @@ public sealed class ReadableScreenTests
     [Fact]
     public void Rows_of_a_card_keep_the_same_columns_as_they_age()
     {
-        var cluster = new TestCluster(TestCluster.Options(agents: 2));
+        var day = DurationDistribution.Constant(TimeSpan.FromDays(1));
+        var cluster = new TestCluster(TestCluster.Options(agents: 2) with
+        {
+            TaskRules = [new() { Match = "task(*)", RunFor = day }],
+        });
         var framework = cluster.Subscribe("shop");
         framework.Acknowledges = true;
         var offer = framework.Offers.First();

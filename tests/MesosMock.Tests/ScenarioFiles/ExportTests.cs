@@ -11,6 +11,17 @@ public sealed class ExportTests
     private string FrameworkId => _world.Framework.Id.Value;
 
     [Fact]
+    public void A_short_name_is_replaced_like_its_id()
+    {
+        _world.Launch("shop_web.instance-3f2a9c1e-7b4d-11ee-b962-0242ac120002._app.1", "web");
+        _world.Act("tasks force task(web.3f2a9c1e.1) FAILED");
+
+        Export();
+
+        Assert.Contains("tasks force task(web) FAILED", _text);
+    }
+
+    [Fact]
     public void A_file_has_the_actions_between_a_start_and_a_verdict()
     {
         _world.Cluster.Cluster.StartLinter(new());
