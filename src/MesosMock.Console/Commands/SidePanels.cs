@@ -42,7 +42,7 @@ internal sealed class SidePanels(
             warningsMax = 0;
         }
 
-        List<ToneText> lines = [.. WriteWarnings(view, size.Width).Take(warningsMax)];
+        var lines = FitWarnings(view, size with { Height = warningsMax });
         if (!hasStories && lines.Count == 0)
         {
             return [.. Welcome(view).SelectMany(line => line.Wrap(size.Width, wrap))];
@@ -101,6 +101,28 @@ internal sealed class SidePanels(
 
         return [.. lines.TakeLast(height)];
     }
+
+    /// <summary>If the reasons for missing launches do not fit, the last row says where they are.
+    /// </summary>
+    private List<ToneText> FitWarnings(ClusterView view, Size size)
+    {
+        List<ToneText> lines = [.. WriteWarnings(view, size.Width).Take(size.Height)];
+        if (size.Height > 2 && WriteLaunchReasons(view, size.Width).Count() > size.Height)
+        {
+            lines[^1] = new TextLine().Add(Tone.Dim, "… ")
+                .Add(Tone.Key, app.KeyOf(RowKeys.Describe))
+                .Add(Tone.Dim, " on the framework or an agent has the rest").Finish();
+        }
+
+        return lines;
+    }
+
+    private IEnumerable<ToneText> WriteLaunchReasons(ClusterView view, int width) =>
+        (view.OfferReport?.Warnings ?? []).SelectMany(note => new TextLine()
+            .Add(Tone.Changing, note.Text)
+            .Add(Tone.Text, note.Advice is "" ? "" : $"; {note.Advice}")
+            .Finish()
+            .Wrap(width, wrap));
 
     /// <summary>A third of the rows, or all that the stories and the hint leave empty.</summary>
     private int CountRowsForWarnings(ClusterView view, Size size)
@@ -251,14 +273,9 @@ internal sealed class SidePanels(
     /// </summary>
     private IEnumerable<ToneText> WriteWarnings(ClusterView view, int width)
     {
-        foreach (var note in view.OfferReport?.Warnings ?? [])
+        foreach (var line in WriteLaunchReasons(view, width))
         {
-            var advice = note.Advice is "" ? "" : $"; {note.Advice}";
-            var text = new TextLine().Add(Tone.Changing, note.Text).Add(Tone.Text, advice);
-            foreach (var line in text.Finish().Wrap(width, wrap))
-            {
-                yield return line;
-            }
+            yield return line;
         }
 
         // The story of a disconnection already says that the framework is away.
@@ -281,7 +298,7 @@ internal sealed class SidePanels(
 
         foreach (var wait in waits)
         {
-            yield return ToneText.Of(Tone.Changing, WaitWords.Tell(wait, view.Now));
+            yield return ToneText.Of(Tone.Changing, ShortNames.Of(WaitWords.Tell(wait, view.Now)));
 
             // The advice about the longest wait usually helps most.
             if (wait == waits[0])

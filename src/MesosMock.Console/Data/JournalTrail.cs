@@ -3,14 +3,10 @@ using System.Text.RegularExpressions;
 namespace MesosMock.Console.Data;
 
 /// <summary>Why a task, an agent or a framework is in its state.</summary>
-/// <param name="Title">The question that it answers.</param>
 /// <param name="Causes">The decisive entry and its causes, or why there are none.</param>
-/// <param name="LastEvents">The paragraph that follows, with its blank line; may be empty.</param>
+/// <param name="Events">The last entries about it, the oldest first.</param>
 internal sealed record JournalExplanation(
-    string Title, IReadOnlyList<string> Causes, IReadOnlyList<string> LastEvents)
-{
-    public string Text => string.Join('\n', Causes.Concat(LastEvents));
-}
+    IReadOnlyList<string> Causes, IReadOnlyList<JournalEntry> Events);
 
 /// <summary>Finds the causes of a state in the journal.</summary>
 internal static class JournalTrail
@@ -73,16 +69,15 @@ internal static class JournalTrail
     {
         if (journal is null)
         {
-            return new("what happened?", ["no journal yet"], LastEvents: []);
+            return new(["no journal yet"], Events: []);
         }
 
-        var question = $"what happened to {ShortId.Of(name)}?";
         var found = FindNewest(
             journal, FoundMax, entry => IsAbout(entry, name) && IsDone(entry, journal));
         if (found.Count == 0)
         {
             var reason = $"the journal has no entries about {name} any more";
-            return new(question, [reason], LastEvents: []);
+            return new([reason], Events: []);
         }
 
         var isTask = found.Any(entry => entry.Task == name);
@@ -91,12 +86,6 @@ internal static class JournalTrail
             : IsEventOf(entry, name) && IsDone(entry, journal);
 
         var decisive = FindNewest(journal, countMax: 1, IsDecisive).FirstOrDefault(found[0]);
-        if (isTask && decisive.State is not null)
-        {
-            var state = decisive.State.Replace("TASK_", "", StringComparison.Ordinal);
-            question = $"why is {name} {state}?";
-        }
-
         List<string> causes = [LineOf(decisive)];
         var indent = "";
         foreach (var cause in CausesOf(decisive, journal).Skip(1))
@@ -105,7 +94,7 @@ internal static class JournalTrail
             indent += "  ";
         }
 
-        return new(question, causes, LastEvents: ["", "last events:", .. found.Select(LineOf)]);
+        return new(causes, [.. found.Reverse()]);
     }
 
     public static void WriteLine(in JournalEntry entry, string text, TextLine line)
@@ -117,7 +106,7 @@ internal static class JournalTrail
             line.Add(word).Add(' ');
         }
 
-        line.Add(ToneOf(entry), text);
+        line.Add(ToneOf(entry), ShortNames.Of(text));
     }
 
     public static string LineOf(JournalEntry entry)
@@ -143,10 +132,12 @@ internal static class JournalTrail
         _ => Tone.Text,
     };
 
-    /// <summary>Leaves out the answers to RECONCILE, which only repeat known states.</summary>
+    /// <summary>Leaves out the answers to RECONCILE, which only repeat known states. Only a task
+    /// lists its acknowledgements, and nothing lists heartbeats.</summary>
     private static bool IsAbout(in JournalEntry entry, string name)
     {
-        if (entry.Reason == Reconciliation)
+        var isRoutine = entry.Type is "ACKNOWLEDGE" or "HEARTBEAT" && entry.Task != name;
+        if (isRoutine || entry.Reason == Reconciliation)
         {
             return false;
         }

@@ -10,11 +10,12 @@ internal sealed class OffersPane : TablePane<OfferRow>
     {
         Columns =
         [
-            new("OFFER", 6, (row, line) => line.Add(ShortId.Of(row.Offer.Id.Value)))
+            new("OFFER", 9, (row, line) => line.Add(row.Offer.Id.Value))
             {
                 IsId = true,
+                HasShortNames = true,
             },
-            new("FRAMEWORK", 14, (row, line) => line.Add(NameOf(row.Offer.FrameworkId)))
+            new("FRAMEWORK", 13, (row, line) => line.Add(NameOf(row.Offer.FrameworkId)))
             {
                 Priority = 1,
             },
@@ -30,7 +31,7 @@ internal sealed class OffersPane : TablePane<OfferRow>
                 Number = row => row.HeldFor(Now).TotalMilliseconds,
                 Priority = 1,
             },
-            new("RESULT", 20, (row, line) => line.Add(row.Result)) { IsWide = true },
+            new("RESULT", 19, (row, line) => line.Add(row.Result)) { IsWide = true },
         ];
     }
 

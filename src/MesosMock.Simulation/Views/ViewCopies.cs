@@ -40,6 +40,7 @@ public sealed partial class ClusterView
         Breaks = codec.SharedOrNull(Shapes.Breaks, source?.Breaks);
         FrameworkFlags = codec.PartOrNull(source?.FrameworkFlags, SchedulerCopies.CopyFlags);
         OfferReport = codec.PartOrNull(source?.OfferReport, OfferCopies.CopyReport);
+        UnrecoveredFrameworks = codec.Views(Shapes.Frameworks, source?.UnrecoveredFrameworks);
     }
 
     private static ServiceRatio CopyServiceRatio(ViewCodec codec, ServiceRatio? source) => new(

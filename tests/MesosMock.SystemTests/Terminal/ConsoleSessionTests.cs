@@ -74,7 +74,7 @@ public sealed class ConsoleSessionTests
         // A framework that stands still keeps its offers.
         using var stop = Process.Start("kill", ["-STOP", $"{node.Id}"]);
         await screen.PressAsync("5");
-        _ = await screen.WaitForMatchAsync(@"▸ O\d");
+        _ = await screen.WaitForMatchAsync(@"▸ \w{4}-O\d");
         await screen.PressAsync("x", "r");
         await screen.WaitForAsync("offers rescind offer");
         using var go = Process.Start("kill", ["-CONT", $"{node.Id}"]);

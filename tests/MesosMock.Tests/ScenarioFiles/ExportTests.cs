@@ -11,6 +11,17 @@ public sealed class ExportTests
     private string FrameworkId => _world.Framework.Id.Value;
 
     [Fact]
+    public void A_short_name_is_replaced_like_its_id()
+    {
+        _world.Launch("shop_web.instance-3f2a9c1e-7b4d-11ee-b962-0242ac120002._app.1", "web");
+        _world.Act("tasks force task(web.3f2a9c1e.1) FAILED");
+
+        Export();
+
+        Assert.Contains("tasks force task(web) FAILED", _text);
+    }
+
+    [Fact]
     public void A_file_has_the_actions_between_a_start_and_a_verdict()
     {
         _world.Cluster.Cluster.StartLinter(new());
@@ -38,7 +49,7 @@ public sealed class ExportTests
               #   seen: back after 10.0 s, 1 of 1 running; not steady yet
               { after = "14s", do = "agents partition agent(S1)", id = "partition" },
               #   +1s S1 is marked unreachable
-              #   +1s told web: RESCIND of O1
+              #   +1s told web: RESCIND of 5192-O1
               #   +1s told web: FAILURE of S1
               #   +3.4s undo
               #   +3.4s S1 is back

@@ -1,66 +1,116 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>Describes an object as <c>kubectl describe</c> does: facts first, then events. The
-/// allocator's reasons come with a later snapshot, and stand between them.</summary>
-internal sealed class DescriptionPage(
-    string title, IReadOnlyList<(string Name, string Value)> facts, ConsoleContext context)
-    : TextPage(title, text: "")
+/// <summary>Describes an object as <c>kubectl describe</c> does: aligned facts, and then sections.
+/// </summary>
+internal sealed class DescriptionPage(string title) : Page
 {
-    private const int NameWidth = 15;
+    private const int LabelWidth = 15;
+    private const string Indent = "  ";
 
-    private OfferDescription? _offers;
+    private readonly List<Row> _rows = [];
+    private List<Row>? _wrapped;
+    private int _width;
+    private OfferQuestion? _question;
 
-    /// <summary>The id of the agent or framework whose reasons it shows; null for none.</summary>
-    public string? Subject { get; init; }
+    public override string Title => title;
 
-    /// <summary>The findings and events, which come last.</summary>
-    public string Events { get; init; } = "";
+    public override int Count => Shown.Count;
+
+    /// <summary>Leaves the page for the findings that it lists; null without any.</summary>
+    public Action? ShowFindings { get; set; }
+
+    private List<Row> Shown => _wrapped ?? _rows;
 
     /// <summary>The id for whose reasons the open page waits; null for none.</summary>
     public static string? FindQuestion(ConsoleContext context) =>
-        context is { Dialog: DescriptionPage { _offers: null } page, View.OfferReport: not null }
-            ? page.Subject
+        context is { Dialog: DescriptionPage page, View.OfferReport: not null }
+            ? page._question?.Id
             : null;
+
+    /// <summary>Adds a fact with a line for each value, unless all are empty.</summary>
+    public void AddFact(string name, params IEnumerable<string?> values)
+    {
+        var label = $"{name}:";
+        foreach (var value in values.OfType<string>().Where(text => text.Length > 0))
+        {
+            _rows.Add(new Row(label.PadRight(LabelWidth), value));
+            label = "";
+        }
+    }
+
+    /// <summary>Adds a heading and its lines, unless there are none.</summary>
+    public void AddSection(string name, IEnumerable<string> lines)
+    {
+        Row[] body = [.. lines.Select(line => new Row(Indent, line))];
+        if (body.Length > 0)
+        {
+            _rows.Add(new Row($"{name}:", ""));
+            _rows.AddRange(body);
+        }
+    }
+
+    /// <summary>Keeps this place for the filters of an agent or a framework, and for why it has no
+    /// offer. They come with a later snapshot.</summary>
+    public void AddOfferReasons(string id, ConsoleContext context) =>
+        _question = new OfferQuestion(id, _rows.Count, context);
+
+    public override void Write(int place, TextLine line) =>
+        line.Add(Tone.Dim, Shown[place].Label).Add(Tone.Text, Shown[place].Text);
 
     public override void Fit(int width, Func<string, int, IReadOnlyList<string>> wrap)
     {
-        if (_offers is null
-            && context.View?.OfferReport?.Description is { } answer
-            && answer.Id == Subject)
+        var hasGrown = TryInsertOfferReasons();
+        if (_width == width && !hasGrown)
         {
-            _offers = answer;
-            ForgetLines();
+            return;
         }
 
-        base.Fit(width, wrap);
+        _width = width;
+        _wrapped = [];
+        foreach (var (label, text) in _rows)
+        {
+            // The rest of a value stands below its start, and that of an event is indented.
+            var margin = label == Indent ? Indent + Indent : new string(' ', label.Length);
+            var beginning = text[..Math.Min(text.Length, TextLine.LengthMax)];
+            var parts = wrap(beginning, width - margin.Length);
+            _wrapped.Add(new Row(label, parts[0]));
+            _wrapped.AddRange(parts.Skip(1).Select(part => new Row(margin, part)));
+        }
     }
 
-    protected override IEnumerable<string> WrapLines(
-        int width, Func<string, int, IReadOnlyList<string>> wrap)
+    protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
+    [
+        new("findings", "l", "evidence", "shows the linter's findings about the object",
+            GoToFindings)
+        {
+            Applies = () => ShowFindings is not null,
+        },
+    ];
+
+    private bool TryInsertOfferReasons()
     {
-        List<string> lines = [];
-        var all = _offers is null ? facts : [.. facts, ("Filters", _offers.Filters)];
-        foreach (var (name, value) in all)
+        if (_question?.Context.View?.OfferReport?.Description is not { } answer
+            || answer.Id != _question.Id)
         {
-            Add($"{name}:".PadRight(NameWidth), value is "" ? "none" : value);
+            return false;
         }
 
-        if (_offers is not null)
-        {
-            lines.AddRange(["", "Why no new offer:"]);
-            foreach (var note in _offers.Reasons)
-            {
-                Add("- ", note.FullText);
-            }
-        }
-
-        return Events is "" ? lines : [.. lines, "", .. wrap(Events, width)];
-
-        void Add(string label, string text)
-        {
-            var indent = new string(' ', label.Length);
-            var parts = wrap(SafeText.Of(text), width - label.Length);
-            lines.AddRange(parts.Select((part, place) => (place == 0 ? label : indent) + part));
-        }
+        var later = _rows[_question.Place..];
+        _rows.RemoveRange(_question.Place, later.Count);
+        AddFact("Filters", answer.Filters);
+        AddSection("Why no new offer", answer.Reasons.Select(note => note.FullText));
+        _rows.AddRange(later);
+        _question = null;
+        return true;
     }
+
+    private void GoToFindings(ConsoleContext context)
+    {
+        context.Close(this);
+        ShowFindings?.Invoke();
+    }
+
+    private sealed record Row(string Label, string Text);
+
+    private sealed record OfferQuestion(string Id, int Place, ConsoleContext Context);
 }

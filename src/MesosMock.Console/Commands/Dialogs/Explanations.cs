@@ -1,46 +1,44 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>Opens the pages that say why a task, an agent or a framework is as it is.</summary>
+/// <summary>Opens the pages that describe an agent, a framework or an offer.</summary>
 internal static class Explanations
 {
-    public static void OfTask(TaskView task, ClusterView view, ConsoleContext context) => Open(
-        TaskExplanation.Of(task, view, context.Sources.Journal),
-        FindingText.About(task, view),
-        view,
-        context);
-
     public static void OfAgent(AgentView agent, ClusterView view, ConsoleContext context)
     {
         var id = agent.Id.Value;
-        var title = $"agent {ShortId.Of(id)}";
-        context.Open(new DescriptionPage(title, Descriptions.Of(agent, view), context)
-        {
-            Subject = id,
-            Events = EventsOf(id, context),
-        });
+        var page = CreatePage($"agent {ShortId.Of(id)}", Descriptions.Of(agent, view));
+        page.AddOfferReasons(id, context);
+        AddEvents(page, id, context);
+        context.Open(page);
     }
 
     public static void OfFramework(
         FrameworkView framework, ClusterView view, ConsoleContext context)
     {
         var name = framework.Info.Name;
-        Finding[] findings = [.. FindingText.About(framework, view)];
-        var facts = Descriptions.Of(framework, view);
-        context.Open(new DescriptionPage($"framework {name}", facts, context)
-        {
-            Subject = framework.Id.Value,
-            Events = FindingText.ListOf(findings) + EventsOf(name, context),
-            ShowFindings = findings is [] ? null : () => ShowFindings(findings, view, context),
-        });
+        var page = CreatePage($"framework {name}", Descriptions.Of(framework, view));
+        page.AddOfferReasons(framework.Id.Value, context);
+        AddFindings(page, [.. FindingText.About(framework, view)], view, context);
+        AddEvents(page, name, context);
+        context.Open(page);
     }
 
     public static void OfOffer(OfferRow row, ClusterView view, ConsoleContext context)
     {
-        var title = $"offer {ShortId.Of(row.Offer.Id.Value)}";
-        context.Open(new DescriptionPage(title, Descriptions.Of(row, view), context)
+        var title = $"offer {ShortNames.Of(row.Offer.Id.Value)}";
+        var page = CreatePage(title, Descriptions.Of(row, view));
+        page.AddOfferReasons(row.Offer.AgentId.Value, context);
+        context.Open(page);
+    }
+
+    public static void AddFindings(
+        DescriptionPage page, Finding[] findings, ClusterView view, ConsoleContext context)
+    {
+        if (findings.Length > 0)
         {
-            Subject = row.Offer.AgentId.Value,
-        });
+            page.AddSection("Findings", FindingText.ListOf(findings).TrimEnd().Split('\n'));
+            page.ShowFindings = () => ShowFindings(findings, view, context);
+        }
     }
 
     /// <summary>Opens the Lint pane with a filter for findings of one framework.</summary>
@@ -48,21 +46,26 @@ internal static class Explanations
         IReadOnlyList<Finding> findings, ClusterView view, ConsoleContext context) =>
         context.Goto($"lint /{FindingText.FilterOf(findings, view.Lint)}");
 
-    private static string EventsOf(string name, ConsoleContext context) =>
-        $"Cause:\n{JournalTrail.Explain(name, context.Sources.Journal).Text}";
-
-    private static void Open(
-        (string Title, string Text) page,
-        IEnumerable<Finding> found,
-        ClusterView view,
-        ConsoleContext context)
+    /// <summary>A missing role, capability or attribute may be why nothing launches, so an empty
+    /// fact is shown, too.</summary>
+    private static DescriptionPage CreatePage(string title, (string Name, string Value)[] facts)
     {
-        Finding[] findings = [.. found];
-        context.Open(new TextPage(page.Title, FindingText.ListOf(findings) + page.Text)
+        var page = new DescriptionPage(title);
+        foreach (var (name, value) in facts)
         {
-            ShowFindings = findings.Length > 0 ? OpenLintPane : null,
-        });
+            page.AddFact(name, value is "" ? "none" : value);
+        }
 
-        void OpenLintPane() => ShowFindings(findings, view, context);
+        return page;
+    }
+
+    private static void AddEvents(DescriptionPage page, string name, ConsoleContext context)
+    {
+        var explanation = JournalTrail.Explain(name, context.Sources.Journal);
+        if (explanation.Events.Count > 0)
+        {
+            page.AddSection("Last change", explanation.Causes);
+            page.AddSection("Events", explanation.Events.Select(JournalTrail.LineOf));
+        }
     }
 }

@@ -81,7 +81,7 @@ internal abstract class Page : ListDialog
     }
 }
 
-internal class TextPage(string title, string text) : Page
+internal sealed class TextPage(string title, string text) : Page
 {
     private string[] _lines = text.Split('\n');
     private int _width;
@@ -90,9 +90,6 @@ internal class TextPage(string title, string text) : Page
 
     public override int Count => _lines.Length;
 
-    /// <summary>Leaves the page for the findings that it lists; null without any.</summary>
-    public Action? ShowFindings { get; init; }
-
     public override void Write(int place, TextLine line) => line.Add(_lines[place]);
 
     public override void Fit(int width, Func<string, int, IReadOnlyList<string>> wrap)
@@ -100,30 +97,8 @@ internal class TextPage(string title, string text) : Page
         if (_width != width)
         {
             _width = width;
-            _lines = [.. WrapLines(width, wrap)];
+            _lines = [.. text.Split('\n').SelectMany(line => wrap(line, width))];
         }
-    }
-
-    protected virtual IEnumerable<string> WrapLines(
-        int width, Func<string, int, IReadOnlyList<string>> wrap) =>
-        text.Split('\n').SelectMany(line => wrap(line, width));
-
-    /// <summary>Makes the next frame wrap the lines again.</summary>
-    protected void ForgetLines() => _width = 0;
-
-    protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
-    [
-        new("findings", "l", "evidence", "shows the linter's findings about the object",
-            GoToFindings)
-        {
-            Applies = () => ShowFindings is not null,
-        },
-    ];
-
-    private void GoToFindings(ConsoleContext context)
-    {
-        context.Close(this);
-        ShowFindings?.Invoke();
     }
 }
 
