@@ -14,7 +14,7 @@ internal static class KeyTable
         [
             ("everywhere", app.Context.Everywhere),
             .. app.Deck.Panes.Select(pane => (pane.Title, pane.Bindings)),
-            ("a page", new TextPage("", "").Bindings),
+            ("a page", new DescriptionPage("").Bindings),
             ("a message", new MessagePage(row, conversation: [], url: "").Bindings),
             ("held messages", new HeldMessagePage(app.Context).Bindings),
         ];
