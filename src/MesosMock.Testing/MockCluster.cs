@@ -291,6 +291,21 @@ public sealed class MockCluster : IAsyncDisposable
         Control.ActAsync("agents add", new() { { "n", count } }, cancellationToken);
 
     /// <summary>
+    /// Takes a share of each agent's unreserved resources for a time. Tasks run on, but what they
+    /// free is taken, too. The cluster must have finite capacity.
+    /// </summary>
+    /// <param name="share">0 to 1; 0 ends a shortage.</param>
+    /// <param name="lasting">Simulated time until the resources are back; null for 1 min.</param>
+    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    public Task<ActionReport> CauseShortageAsync(
+        double share = 1,
+        TimeSpan? lasting = null,
+        CancellationToken cancellationToken = default) => Control.ActAsync(
+            "resources shortage",
+            new() { { "share", share }, { "for", lasting } },
+            cancellationToken);
+
+    /// <summary>
     /// Lets the master fail over: event streams break, offers become invalid, and agents
     /// re-register one by one.
     /// </summary>

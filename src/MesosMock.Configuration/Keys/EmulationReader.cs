@@ -9,7 +9,7 @@ internal static class EmulationReader
     {
         var requiresAcknowledgement = section.Read(
             "require_acknowledgement", cluster.RequireAcknowledgement, OptionTypes.Boolean);
-        var values = new EmulationValues(cluster.TaskState, cluster.Agent);
+        var values = EmulationValues.Of(cluster);
         values = ReadSettings(section.Section("task_state"), values, isOfAgents: false);
         return cluster with
         {
@@ -51,7 +51,7 @@ internal static class EmulationReader
         }
     }
 
-    /// <summary>Reads the keys that actions can change as well.</summary>
+    /// <summary>Reads the basic settings of a table.</summary>
     private static EmulationValues ReadSettings(
         SectionReader section, EmulationValues values, bool isOfAgents)
     {
@@ -77,15 +77,15 @@ internal static class EmulationReader
     private static ResourceEmulationOptions ReadResources(
         SectionReader section, ResourceEmulationOptions defaults, CapacityMode capacity)
     {
-        var amount = OptionTypes.Number(0, 1e9);
+        var amount = OptionTypes.Number(0, EmulationSetting.AmountMax);
+        var count = OptionTypes.Integer(0, EmulationSetting.CountMax);
         var options = new ResourceEmulationOptions
         {
             RatioLost = section.Read("ratio_lost", defaults.RatioLost, OptionTypes.Ratio),
             Interval = section.Read("interval", defaults.Interval, OptionTypes.Interval),
             DelayReturn = section.Read(
                 "delay_return", defaults.DelayReturn, OptionTypes.Distribution),
-            Competitors = section.Read(
-                "competitors", defaults.Competitors, OptionTypes.Integer(0, 10_000)),
+            Competitors = section.Read("competitors", defaults.Competitors, count),
             CompetitorCpus = section.Read("competitor_cpus", defaults.CompetitorCpus, amount),
             CompetitorMem = section.Read("competitor_mem", defaults.CompetitorMem, amount),
         };

@@ -128,7 +128,7 @@ internal static class OptionTypes
             Format: value => value is T known ? type.Format(known) : TomlText.Quote(word));
 
     /// <summary>The type of a setting that actions can change as well.</summary>
-    /// <param name="example">An example: a ratio, a delay or a switch.</param>
+    /// <param name="example">An example: a ratio, a delay, an amount or a switch.</param>
     public static OptionType<RatioValue> Emulated(RatioValue example) => example switch
     {
         RatioValue.Share => Wrap(
@@ -139,6 +139,14 @@ internal static class OptionTypes
             Distribution,
             delay => new RatioValue.Delay(delay),
             value => ((RatioValue.Delay)value).Value),
+        RatioValue.Amount { IsWhole: true } => Wrap(
+            Integer(0, int.MaxValue),
+            count => new RatioValue.Amount(count, IsWhole: true),
+            value => (int)((RatioValue.Amount)value).Value),
+        RatioValue.Amount => Wrap(
+            Number(0, int.MaxValue),
+            amount => new RatioValue.Amount(amount, IsWhole: false),
+            value => ((RatioValue.Amount)value).Value),
         _ => Wrap(
             Boolean,
             isOn => new RatioValue.Switch(isOn),

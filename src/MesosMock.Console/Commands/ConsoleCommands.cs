@@ -6,28 +6,6 @@ internal sealed class ConsoleCommands(
 {
     private const int TargetsMax = 8;
 
-    // Common words for actions, so that users find them without knowing the names.
-    private static readonly Dictionary<string, string> Synonyms = new(StringComparer.Ordinal)
-    {
-        ["agents partition"] = "network cut disconnect unplug isolate",
-        ["agents kill"] = "crash stop shutdown node",
-        ["agents restart"] = "reboot",
-        ["tasks force"] = "fail crash end state oom",
-        ["tasks kill"] = "stop end",
-        ["tasks message"] = "executor send data",
-        ["frameworks disconnect"] = "close connection stream",
-        ["frameworks reset"] = "connection network drop",
-        ["frameworks silence"] = "hang half-open freeze stall",
-        ["frameworks throttle"] = "slow bandwidth",
-        [BreakActions.Noun] = "breakpoint debug hold intercept edit change inject",
-        ["master failover"] = "leader election restart crash",
-        ["offers rescind"] = "withdraw take revoke",
-        ["ratio set"] = "percent share probability chance fail",
-        [HealAllAction.Name] = "panic reset all fix stop",
-        ["time pause"] = "freeze halt",
-        ["time speed"] = "fast slow clock",
-    };
-
     private readonly List<string> _history = [];
 
     public void OpenPalette() => context.Open(new Palette(
@@ -211,18 +189,21 @@ internal sealed class ConsoleCommands(
             pane.Title.ToLowerInvariant(), "pane; add /words to filter it", $"{pane.Number}"));
         var selector = deck.Focused.SelectedSelector;
         PaletteEntry[] actions =
-            [.. ActionCatalogue.Infos.Select(info => EntryOf(info, selector))];
+            [.. ActionCatalogue.Infos.SelectMany(info => EntriesOf(info, selector))];
         context.Check(actions);
         List<PaletteEntry> entries =
         [
-            .. panes, .. actions,
+            .. panes, .. actions, .. FaultCatalogue.All.Select(EntryOf),
             .. context.Facts.Themes.Select(name =>
                 new PaletteEntry($"theme {name}", "use this theme")),
             new("theme", "selects a theme by name or file") { NeedsMore = true },
-            new("demo", "starts the demo framework", KeyOf(GlobalKeys.Demo)),
+            new("demo", "starts the demo framework", KeyOf(GlobalKeys.Demo))
+            {
+                IsHidden = context.Facts.IsRemote,
+            },
             new(ScenarioExport.Command, "writes the run as a test", KeyOf(GlobalKeys.Export))
             {
-                Synonyms = "save test regression",
+                Keywords = "save, regression test",
             },
             new("log", "shows the log of the process"),
         ];
@@ -238,19 +219,58 @@ internal sealed class ConsoleCommands(
 
     private string KeyOf(string name) => context.KeyOf(name, context.Everywhere);
 
-    private PaletteEntry EntryOf(ActionInfo info, string? selector)
+    /// <summary>The entry of an action, and one for each of its cases.</summary>
+    private IEnumerable<PaletteEntry> EntriesOf(ActionInfo info, string? selector)
     {
         var keys = info is { Key: { } key, Targets: not null, IsInMenu: true } ? $"x {key}" : "";
         var appliesToPane = info.Targets is not null && info.Targets == deck.Focused.Targets;
         var selected = appliesToPane ? selector : null;
         var targets = selected ?? "all";
-        return new PaletteEntry(info.Name, info.Help, keys)
+        var start = $"{info.Name} {ProposeTargets(info, selected is not null)}".TrimEnd();
+        var needsArguments = info.Parameters.Any(parameter => parameter.IsRequired);
+        var needsMore = info.Targets is not null || info.TakesPairs || needsArguments;
+        var isWhole = needsMore && (!needsArguments || info.Example.Length > 0);
+        var line = $"{start} {info.Example}".TrimEnd();
+        yield return new PaletteEntry(info.Name, info.Help, keys)
         {
-            Synonyms = Synonyms.GetValueOrDefault(info.Name, ""),
-            NeedsMore = info.Targets is not null || info.TakesPairs
-                || info.Parameters.Any(parameter => parameter.IsRequired),
+            Keywords = $"{info.Keywords}, {info.Title.TrimEnd('…')}",
+            IsHidden = !info.Needs.IsIn(context.View),
+            NeedsMore = needsMore,
+            Proposal = isWhole ? line : null,
             Tail = selected is null ? "" : "selected ",
             Check = info.Targets is null ? info.Name : $"{info.Name} {targets}",
+        };
+        foreach (var (arguments, keywords) in info.Cases)
+        {
+            yield return new PaletteEntry($"{info.Name} {arguments}", keywords)
+            {
+                Keywords = keywords,
+                IsHidden = true,
+                Proposal = $"{start} {arguments}",
+            };
+        }
+    }
+
+    /// <summary>What is selected, the agent of the selected task, or else a random one.</summary>
+    private string ProposeTargets(ActionInfo info, bool takesSelection) => info.Targets switch
+    {
+        null => "",
+        _ when takesSelection => "selected",
+        TargetKind.Agent when deck.Focused.SelectedTask is { } task =>
+            $"agent:{ShortId.Of(task.AgentId.Value)}",
+        _ => "all --mode one",
+    };
+
+    private PaletteEntry EntryOf(FaultDefinition fault)
+    {
+        var line = $"{PaletteEntry.AddFault} {fault.Id}";
+        var missing = context.View is { } view ? fault.FindMissingRequirement(view.Options) : null;
+        return new PaletteEntry(line, $"{fault.Title}. {fault.Does}")
+        {
+            Keywords = $"{fault.Keywords}, {fault.Title}",
+            IsHidden = true,
+            Proposal = $"{line} ",
+            Reason = missing ?? "",
         };
     }
 

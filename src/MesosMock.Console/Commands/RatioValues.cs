@@ -1,5 +1,3 @@
-using MesosMock.Protocol.V1;
-
 namespace MesosMock.Console.Commands;
 
 /// <summary>Current values of ratios, delays and switches, including requested changes, and the
@@ -50,7 +48,8 @@ internal sealed class RatioValues(TimeProvider time)
         _ => value.ToString(),
     };
 
-    public bool IsSwitch(RatioRow row) => _values[row.Key] is RatioValue.Switch;
+    /// <summary>Null for the remaining ratio, and for a setting that an older mock lacks.</summary>
+    public RatioValue? ValueOf(RatioRow row) => _values.GetValueOrDefault(row.Key);
 
     public void Update(ClusterView view)
     {
@@ -58,7 +57,7 @@ internal sealed class RatioValues(TimeProvider time)
         var awaitsAnswer = _changeSentAt is { } sent && time.GetElapsedTime(sent) <= AnswerTime;
         if (!awaitsAnswer)
         {
-            foreach (var (key, value) in view.RatioValues)
+            foreach (var (key, value) in view.RatioValues.Concat(view.Amounts))
             {
                 _values[key] = value;
             }
@@ -67,6 +66,10 @@ internal sealed class RatioValues(TimeProvider time)
 
     /// <summary>Forgets the earlier values, because another row is selected.</summary>
     public void Leave() => _valuesBeforeEdit.Clear();
+
+    /// <summary>Whether a row needs finite capacity, which this run does not have.</summary>
+    public bool LacksCapacity(RatioRow row) =>
+        row.IsOfResources && _view?.Options.Capacity == CapacityMode.Infinite;
 
     public bool IsLocked(RatioRow row) => _locked.Contains(row);
 
@@ -86,7 +89,7 @@ internal sealed class RatioValues(TimeProvider time)
             return null;
         }
 
-        foreach (var ratio in _view.TemporaryRatios)
+        foreach (var ratio in _view.TemporaryRatios.Concat(_view.TemporaryAmounts))
         {
             if (ratio.Name == row.Key)
             {
@@ -112,8 +115,8 @@ internal sealed class RatioValues(TimeProvider time)
     /// <summary>The permanent value that follows a temporary one.</summary>
     public string LastingOf(RatioRow row) => TextOf(TemporaryOf(row)?.Lasting ?? BeforeOf(row));
 
-    /// <summary>Changes a value by tenths of a percent or of a second; turns a switch on or
-    /// off.</summary>
+    /// <summary>Changes a value by tenths of a percent, of a second or of the row's step; turns a
+    /// switch on or off.</summary>
     public void Step(RatioRow row, int tenths, ConsoleContext context)
     {
         switch (_values[row.Key])
@@ -129,7 +132,12 @@ internal sealed class RatioValues(TimeProvider time)
                 var current = delay.Sample(0);
                 var addedTicks = tenths * TimeSpan.TicksPerSecond / 10;
                 var ticks = current.Ticks + addedTicks;
-                SetValue(row, Constant(Math.Clamp(ticks, 0, DurationText.Max.Ticks)), context);
+                SetTime(row, Math.Clamp(ticks, 0, DurationText.Max.Ticks), context);
+                break;
+            case RatioValue.Amount amount:
+                var steps = amount.IsWhole && Math.Abs(tenths) < 10 ? tenths : tenths / 10.0;
+                var next = Math.Round(amount.Value + (steps * row.Step), digits: 3);
+                SetValue(row, amount with { Value = Math.Max(0, next) }, context);
                 break;
             default:
                 context.Notify("press Enter to type a random delay", Tone.Lost);
@@ -140,29 +148,38 @@ internal sealed class RatioValues(TimeProvider time)
     /// <summary>Sets a value to 0 or off.</summary>
     public void Clear(RatioRow row, ConsoleContext context)
     {
-        RatioValue zero = _values[row.Key] switch
+        switch (_values[row.Key])
         {
-            RatioValue.Share => new RatioValue.Share(0),
-            RatioValue.Switch => new RatioValue.Switch(false),
-            _ => Constant(0),
-        };
-        SetValue(row, zero, context);
+            case RatioValue.Share:
+                SetValue(row, new RatioValue.Share(0), context);
+                break;
+            case RatioValue.Switch:
+                SetValue(row, new RatioValue.Switch(false), context);
+                break;
+            case RatioValue.Amount amount:
+                SetValue(row, amount with { Value = 0 }, context);
+                break;
+            default:
+                SetTime(row, ticks: 0, context);
+                break;
+        }
     }
 
     /// <summary>Sets a ratio, limited to what the others leave of 100%.</summary>
     public void Set(RatioRow row, int value, ConsoleContext context)
     {
-        var takenByOthers = row.IsShare ? Shares.Sum() - WholeOf(row) : 0;
+        var takenByOthers = row.Rivals.Sum(WholeOf);
+        var hint = row.IsShare ? "+ takes from the others" : "lower another one first";
         var room = Whole - takenByOthers;
         var fitting = Math.Clamp(value, 0, room);
         var isAtLimit = WholeOf(row) == room;
         if (value > room && isAtLimit)
         {
-            context.Notify("the ratios add up to 100%; + takes from the others", Tone.Lost);
+            context.Notify($"the ratios add up to 100%; {hint}", Tone.Lost);
             return;
         }
 
-        context.Remark = fitting < value ? "limited to what was left; + takes from the others" : "";
+        context.Remark = fitting < value ? $"limited to what was left; {hint}" : "";
         SetValue(row, ToShare(fitting), context);
     }
 
@@ -246,6 +263,17 @@ internal sealed class RatioValues(TimeProvider time)
     private RatioValue BeforeOf(RatioRow row) =>
         _valuesBeforeEdit.GetValueOrDefault(row.Key, _values[row.Key]);
 
+    private void SetTime(RatioRow row, long ticks, ConsoleContext context)
+    {
+        if (ticks == 0 && row.IsInterval)
+        {
+            context.Notify("an interval must be above 0; a ratio of 0 turns it off", Tone.Lost);
+            return;
+        }
+
+        SetValue(row, Constant(ticks), context);
+    }
+
     private void SetValue(RatioRow row, RatioValue value, ConsoleContext context)
     {
         if (value != _values[row.Key])
@@ -256,7 +284,7 @@ internal sealed class RatioValues(TimeProvider time)
 
     private void Act((RatioRow Row, RatioValue Value)[] changes, ConsoleContext context)
     {
-        if (!context.IsReadOnly)
+        if (!context.IsReadOnly && !changes.Any(change => LacksCapacity(change.Row)))
         {
             foreach (var (row, value) in changes)
             {
@@ -271,81 +299,5 @@ internal sealed class RatioValues(TimeProvider time)
         var every = changes.Select(change => IntervalOf(change.Row))
             .FirstOrDefault(interval => !string.IsNullOrEmpty(interval));
         context.Act(ActionRequest.ToLine("ratio set", targets: null, pairs) + EveryOption(every));
-    }
-}
-
-/// <summary>A row of the ratios pane. The remaining ratio has no key for action lines, and only an
-/// outcome has a state.</summary>
-internal sealed record RatioRow(string Name, string Key, TaskState? State = null)
-{
-    /// <summary>The six ratios that share 100%.</summary>
-    public static IReadOnlyList<RatioRow> Shares { get; } =
-    [
-        new("FAILED", "task_failed", TaskState.Failed),
-        new("DROPPED", "task_dropped", TaskState.Dropped),
-        new("LOST", "task_lost", TaskState.Lost),
-        new("GONE", "task_gone", TaskState.Gone),
-        new("GONE_BY_OPERATOR", "task_gone_by_operator", TaskState.GoneByOperator),
-        new("UNREACHABLE", "task_unreachable", TaskState.Unreachable),
-    ];
-
-    /// <summary>The ratio that remains of the 100%.</summary>
-    public static RatioRow Rest { get; } = new("= FINISHED", "", TaskState.Finished);
-
-    /// <summary>Ratio of tasks that fail with TASK_ERROR at launch.</summary>
-    public static RatioRow Error { get; } = new("ERROR (at launch)", "task_error")
-    {
-        ShortName = "ERROR",
-    };
-
-    public static IReadOnlyList<RatioRow> All { get; } =
-    [
-        .. Shares, Rest, Error,
-        new("recovery of LOST", "task_lost_recovered"),
-        new("delay: staging", "delay_task_staging"),
-        new("delay: starting", "delay_task_starting"),
-        new("delay: next state", "delay_task_next_state"),
-        new("delay: recovery", "delay_task_lost_recovered"),
-        new("send TASK_STAGING", "send_task_staging"),
-        new("follow capabilities", "follow_capabilities"),
-    ];
-
-    /// <summary>The name without its explanation.</summary>
-    public string ShortName { get; private init; } = Name;
-
-    public bool IsShare => State is not null && this != Rest;
-}
-
-/// <summary>Ratios to set together: percentages of <see cref="RatioRow.Shares"/>, then of
-/// ERROR.</summary>
-internal sealed record RatioPreset(char Letter, string Name, int[] Percents)
-{
-    private const int NamedMax = 3;
-
-    public static IReadOnlyList<RatioPreset> All { get; } =
-    [
-        new('c', "calm", [0, 0, 0, 0, 0, 0, 0]),
-        new('f', "flaky", [5, 1, 1, 0, 0, 1, 1]),
-        new('s', "storm", [20, 5, 10, 5, 5, 10, 5]),
-    ];
-
-    public IEnumerable<(RatioRow Row, int Value)> Values => RatioRow.Shares.Append(RatioRow.Error)
-        .Zip(Percents, (row, percent) => (row, percent * RatioShares.Percent));
-
-    public string Note
-    {
-        get
-        {
-            var count = Percents.Count(percent => percent > 0);
-            if (count == 0)
-            {
-                return "every task finishes";
-            }
-
-            var largest = Values.OrderByDescending(share => share.Value)
-                .Take(NamedMax)
-                .Select(share => $"{share.Row.ShortName} {share.Value / RatioShares.Percent}%");
-            return $"{string.Join(", ", largest)} and {count - NamedMax} more";
-        }
     }
 }

@@ -30,12 +30,12 @@ internal sealed class AgentsPane : TablePane<AgentView>
                 Priority = 1,
             },
             new("STATE", 23, WriteStateAndMark) { WidthMin = StateColumns },
-            new("CPU", 16, (agent, line) => WriteShare(line, agent.Used.Cpus, agent.Total.Cpus))
+            new("CPU", 16, (agent, line) => WriteShare(line, AgentLoad.OfCpus(agent, View)))
             {
                 Priority = 2,
                 Number = row => row.Used.Cpus,
             },
-            new("MEM", 16, (agent, line) => WriteShare(line, agent.Used.Mem, agent.Total.Mem))
+            new("MEM", 16, (agent, line) => WriteShare(line, AgentLoad.OfMemory(agent, View)))
             {
                 Priority = 3,
                 Number = row => row.Used.Mem,
@@ -131,6 +131,11 @@ internal sealed class AgentsPane : TablePane<AgentView>
                 return true;
             case 2:
                 line.Add(Tone.Dim, "used  ").Add(Tone.Text, ResourceWords.Of(row.Used));
+                if (AgentLoad.TakenOf(row, View) is { IsEmpty: false } taken)
+                {
+                    line.Add(Tone.Dim, "  ▒ taken ").Add(Tone.Lost, ResourceWords.Of(taken));
+                }
+
                 var attributes = AgentFacts.AttributesOf(row);
                 if (attributes.Length > 0)
                 {
@@ -235,9 +240,16 @@ internal sealed class AgentsPane : TablePane<AgentView>
         }
     }
 
-    private static void WriteShare(TextLine line, double used, double total)
+    private static void WriteShare(TextLine line, AgentLoad load)
     {
-        var share = total > 0 ? used / total : 0;
+        if (load.Taken > 0)
+        {
+            load.WriteBar(line, BarColumns, usedSymbol: '█');
+            line.Add(Tone.Lost, " ").Add((load.Used + load.Taken) / load.Total, "0%");
+            return;
+        }
+
+        var share = load.UsedShare;
         var tone = share > 0.9 ? Tone.Changing : Tone.Running;
         line.AddBar(BarColumns, share, tone).Add(Tone.Text, " ").Add(share, "0%");
     }

@@ -1,7 +1,9 @@
+using MesosMock.Simulation.Master;
+
 namespace MesosMock.Console.Panes;
 
-/// <summary>The ratios of task outcomes as sliders, and the delays. The observed outcomes stand
-/// beside the configured ones.</summary>
+/// <summary>The emulation of tasks, agents and resources, with its ratios as sliders. The observed
+/// outcomes of tasks stand beside the configured ones.</summary>
 internal sealed class RatiosPane : TablePane<RatioRow>
 {
     private const int BarColumn = 1;
@@ -13,6 +15,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
 
     private readonly RatioValues _values;
     private readonly ObservedOutcomes _seen = new();
+    private RatioRow[] _rows = [];
 
     public RatiosPane(ConsoleSources sources)
         : base('6', "Ratios", targets: null)
@@ -20,9 +23,9 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         _values = new(sources.Time);
         Columns =
         [
-            new("SHARE OF TASKS", 21, WriteName),
+            new("SETTING", 21, WriteName),
             new("", 8, WriteBar) { IsWide = true, Priority = 1 },
-            new("HOLDS", 16, WriteTime) { IsRight = true, Priority = 2 },
+            new("TIME", 16, WriteTime) { IsRight = true, Priority = 2 },
             new("SEEN%", 6, (row, line) => WritePercent(SeenOf(row), Tone.Dim, line))
             {
                 IsRight = true,
@@ -47,15 +50,21 @@ internal sealed class RatiosPane : TablePane<RatioRow>
 
     public override void WriteNote(TextLine line)
     {
+        if (_rows.ElementAtOrDefault(Model.Selected) is { State: null } row)
+        {
+            line.Add(_values.LacksCapacity(row) ? FiniteCapacity.Needed : row.Meaning);
+            return;
+        }
+
         var percentSet = _values.Shares.Sum() / (double)RatioShares.Percent;
         var noun = _seen.Total == 1 ? " outcome" : " outcomes";
-        line.Add(percentSet, "0.##").Add("% set · ");
+        line.Add(percentSet, "0.##").Add("% of tasks set · ");
         line.Add("┃ marks the ").AddCount(_seen.Total).Add(noun).Add(" drawn");
     }
 
     public override void Point(int place, int column, double share, ConsoleContext context)
     {
-        var row = RatioRow.All[place];
+        var row = _rows[place];
         if (column == BarColumn && row != RatioRow.Rest && _values.ShareOf(row) is not null)
         {
             _values.Set(row, (int)Math.Round(share * 100) * RatioShares.Percent, context);
@@ -80,7 +89,10 @@ internal sealed class RatiosPane : TablePane<RatioRow>
     protected override IReadOnlyList<RatioRow> RowsOf(ClusterView view)
     {
         _values.Update(view);
-        return RatioRow.All;
+        _rows = [.. RatioRow.All.Where(IsKnown)];
+        return _rows;
+
+        bool IsKnown(RatioRow row) => row == RatioRow.Rest || _values.ValueOf(row) is not null;
     }
 
     protected override string IdOf(RatioRow row) => row.Name;
@@ -204,14 +216,15 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         var duration = first == DurationField ? "30s" : "";
         var span = $"how long: 30s, 5m; then back to {_values.LastingOf(row)}{unit}; "
             + "empty: permanent";
-        List<FormField> fields = [CreateValueField(row, value), new("for", span, duration)];
+        List<FormField> fields = [CreateValueField(row, value), new("duration", span, duration)];
         if (_values.IntervalOf(row) is { } every)
         {
-            var help = "how often it hits running services; empty: never";
-            fields.Add(new("every", help, every.Length > 0 ? every : usualEvery));
+            var help = "how often it also ends that share of the running services; empty: never";
+            fields.Add(new("hit services every", help, every.Length > 0 ? every : usualEvery));
         }
 
-        context.Open(new Form($"{row.Name} {value}{unit}", [.. fields], Submit) { First = first });
+        var title = $"{row.Meaning} · now {value}{unit}";
+        context.Open(new Form(title, [.. fields], Submit) { First = first });
 
         void Submit(IReadOnlyList<string> texts)
         {
@@ -220,22 +233,19 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         }
     }
 
-    private FormField CreateValueField(RatioRow row, string value)
+    private FormField CreateValueField(RatioRow row, string value) => _values.ValueOf(row) switch
     {
-        if (_values.ShareOf(row) is not null)
-        {
-            return new FormField("percent", "percent, from 0 to 100", value);
-        }
-
-        var help = _values.IsSwitch(row)
-            ? "on or off"
-            : "2s, 500ms, 5s +- 2s, uniform(1s,9s), exp(mean=10s)";
-        return new FormField("value", help, value);
-    }
+        RatioValue.Share => new("share in percent", "from 0 to 100", value),
+        RatioValue.Switch => new("on or off", "on or off", value),
+        RatioValue.Amount { IsWhole: true } => new("number", "a whole number", value),
+        RatioValue.Amount => new("amount", "a number; 0 for all that is offered", value),
+        _ when row.IsInterval => new("interval", "10s, 5m", value),
+        _ => new("delay", "2s, 500ms, 5s +- 2s, uniform(1s,9s), exp(mean=10s)", value),
+    };
 
     private void WriteName(RatioRow row, TextLine line)
     {
-        line.Add(_values.ShareOf(row) is null ? Tone.Dim : Tone.Text, row.Name);
+        line.Add(_values.LacksCapacity(row) ? Tone.Dim : Tone.Text, row.Name);
         if (_values.IsLocked(row))
         {
             line.Add(Tone.Key, " lock");
@@ -268,6 +278,10 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         {
             line.In(Tone.Changing).AddTime(held.Until - view.Now).Add(" → ")
                 .Add(RatioValues.TextOf(held.Lasting));
+        }
+        else if (row.Interval is { } interval && _values.ValueOf(interval) is { } every)
+        {
+            line.Add(Tone.Dim, $"every {every}");
         }
     }
 

@@ -212,7 +212,8 @@ internal sealed class QuestionView : DialogView
 
 internal sealed class FormView : DialogView
 {
-    private const int NameColumns = 16;
+    private const int NameColumnsMin = 16;
+    private const int NameColumnsMax = 28;
 
     private readonly Form _form;
     private readonly TextField[] _fields;
@@ -222,13 +223,15 @@ internal sealed class FormView : DialogView
         : base(form, look)
     {
         _form = form;
+        var longestName = form.Fields.Max(field => field.Name.Length);
+        var nameColumns = Math.Clamp(longestName, NameColumnsMin, NameColumnsMax);
         _fields = new TextField[form.Fields.Count];
         for (var i = 0; i < _fields.Length; i++)
         {
             var place = i;
             _fields[i] = new TextField
             {
-                X = NameColumns + 2,
+                X = nameColumns + 2,
                 Y = i,
                 Width = Dim.Fill(1),
                 Text = form.Texts[i],
@@ -245,7 +248,7 @@ internal sealed class FormView : DialogView
             {
                 X = 1,
                 Y = i,
-                Width = NameColumns,
+                Width = nameColumns,
             };
             Add(name, _fields[i]);
         }
@@ -307,6 +310,8 @@ internal sealed class ChooserView : DialogView
 
     private readonly Chooser _chooser;
     private readonly TextField _field;
+    private readonly LineView _noMatch;
+    private readonly DataTable _list;
 
     public ChooserView(Chooser chooser, ConsoleApp app, Func<Look> look)
         : base(chooser, look)
@@ -322,7 +327,7 @@ internal sealed class ChooserView : DialogView
                 chooser.Type(_field.Text);
             }
         };
-        var list = new DataTable(chooser, look, hasTitles: false)
+        _list = new DataTable(chooser, look, hasTitles: false)
         {
             TakesFirstClick = true,
             RowPointed = (_, _, _) => chooser.Enter(app.Context),
@@ -332,7 +337,8 @@ internal sealed class ChooserView : DialogView
         Height = AllRows;
         var detail = TextOf(
             () => (chooser.Detail, Tone.Text), y: Pos.AnchorEnd(DetailRows), height: DetailRows);
-        Add(prompt, _field, list, detail);
+        _noMatch = TextOf(() => (chooser.NoMatchText, Tone.Lost), y: 2, height: 2);
+        Add(prompt, _field, _list, _noMatch, detail);
     }
 
     protected override int WidthWanted => 110;
@@ -345,6 +351,8 @@ internal sealed class ChooserView : DialogView
             _field.MoveEnd();
         }
 
+        _noMatch.Visible = _chooser.Count == 0;
+        _list.Visible = !_noMatch.Visible;
         base.Show();
     }
 

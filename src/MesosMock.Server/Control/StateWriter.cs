@@ -103,6 +103,11 @@ internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int off
             }
         }
 
+        if (view.Shortage is { } shortage)
+        {
+            json.WriteNumber("shortage"u8, shortage.Share);
+        }
+
         json.WriteEndObject();
     }
 

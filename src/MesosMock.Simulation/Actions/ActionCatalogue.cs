@@ -20,6 +20,7 @@ public static class ActionCatalogue
         .. ReadinessActions.All,
         .. OfferAction.All,
         .. AgentAction.OnOffers,
+        new ShortageAction(),
         .. FrameworkAction.All,
         .. SchedulerActions.All,
         ClusterActions.FailOverMaster,
@@ -75,7 +76,7 @@ public static class ActionCatalogue
 
 /// <summary>Describes an action: one entry of the catalogue.</summary>
 /// <param name="Name">Noun and verb, such as <c>agents partition</c>.</param>
-/// <param name="Title">A few words for a menu.</param>
+/// <param name="Title">A few words for a menu, which name its object.</param>
 /// <param name="Help">One sentence.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ActionInfo(string Name, string Title, string Help)
@@ -119,6 +120,18 @@ public sealed record ActionInfo(string Name, string Title, string Help)
     /// <summary>False if only the control API still lists its key.</summary>
     internal bool IsInMenu { get; init; } = true;
 
+    /// <summary>What a run must have for menus to list the action.</summary>
+    internal RunFeature Needs { get; init; }
+
+    /// <summary>What people in the field call it, with commas between the terms.</summary>
+    internal string Keywords { get; init; } = "";
+
+    /// <summary>The arguments that a search proposes; empty if the defaults will do.</summary>
+    internal string Example { get; init; } = "";
+
+    /// <summary>Failures with names of their own, which it causes with certain arguments.</summary>
+    internal IReadOnlyList<ActionCase> Cases { get; init; } = [];
+
     /// <summary>The first word of the name, such as <c>agents</c> or <c>undo</c>.</summary>
     internal string Noun => Name.Split(' ')[0];
 
@@ -126,6 +139,9 @@ public sealed record ActionInfo(string Name, string Title, string Help)
     public bool Takes(TargetKind? kind) =>
         kind is not null && (Targets == kind || TargetsToo == kind);
 }
+
+/// <summary>Arguments of an action, and what people in the field call their failure.</summary>
+internal sealed record ActionCase(string Arguments, string Keywords);
 
 /// <summary>An action of the catalogue: its description and its code.</summary>
 internal abstract class ClusterAction

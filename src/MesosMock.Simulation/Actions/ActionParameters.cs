@@ -33,6 +33,9 @@ public sealed record ActionParameter(string Name, ParameterType Type, string Hel
     /// <summary>Whether the value is an expression, with its own rules for quotes.</summary>
     internal bool HasOwnQuotes { get; init; }
 
+    /// <summary>What a run must have for it to mean anything.</summary>
+    internal RunFeature Needs { get; init; }
+
     /// <summary>What a text must be; null if any will do.</summary>
     internal TextType<string>? Meaning { get; init; }
 }
@@ -192,6 +195,8 @@ internal sealed class ActionArguments
     public int Integer(string name) => Read(TextTypes.Integer(0, int.MaxValue), name);
 
     public double Number(string name) => ParameterValues.Number(_values[name]);
+
+    public double Ratio(string name) => Read(TextTypes.Ratio, name);
 
     public TimeSpan Duration(string name) => Read(TextTypes.Duration, name);
 

@@ -7,22 +7,19 @@ namespace MesosMock.Simulation.Emulation;
 internal sealed class AgentEmulation : Timer
 {
     private long _round;
-    private bool _isRunning;
 
     /// <summary>Starts the random draws, unless all ratios are 0.</summary>
     public void Start(Simulator simulator)
     {
         var ratios = simulator.AgentRatios;
-        if (!_isRunning && ratios.RatioSum > 0)
+        if (!IsWaiting && ratios.RatioSum > 0)
         {
-            _isRunning = true;
             simulator.Timers.Set(this, simulator.Now + ratios.Interval);
         }
     }
 
     public override void Fire(Simulator simulator)
     {
-        _isRunning = false;
         _round++;
         for (var index = 0; index < simulator.AgentTable.Count; index++)
         {

@@ -1,6 +1,6 @@
 namespace MesosMock.Simulation.Emulation;
 
-/// <summary>One value that may change at runtime: a ratio, a delay or a switch.</summary>
+/// <summary>One value that may change at runtime: a ratio, time, amount or switch.</summary>
 /// <param name="Name">Its name in lines and answers, such as <c>task_failed</c>.</param>
 /// <param name="Kind">The kind of value.</param>
 /// <param name="IsShare">Whether it is one of the ratios that exclude each other.</param>
@@ -13,31 +13,48 @@ internal sealed record EmulationSetting(
     Func<EmulationValues, RatioValue> Read,
     Func<EmulationValues, RatioValue, EmulationValues> Write)
 {
+    public const int CountMax = 10_000;
+    public const double AmountMax = 1e9;
+
     private const string RatioPrefix = "ratio_";
     private const string DelayPrefix = "delay_";
     private const string TaskPrefix = "task_";
 
+    private static readonly TextType<int> CountType = TextTypes.Integer(0, CountMax);
+    private static readonly TextType<double> AmountType = TextTypes.Number(0, AmountMax);
+    private static readonly TextType<TimeSpan> IntervalType =
+        TextTypes.DurationFrom(TimeSpan.FromMilliseconds(1));
+
     /// <summary>
     /// The setting's key in the configuration's tables, such as <c>ratio_task_failed</c>.
     /// </summary>
-    public string ConfigurationName =>
+    public string ConfigurationName { get; init; } =
         Kind == EmulationSettingKind.Share ? RatioPrefix + Name : Name;
 
-    public string FullKey => IsOfAgents
-        ? $"emulation.agent.{ConfigurationName}"
-        : $"emulation.task_state.{ConfigurationName}";
+    public EmulationTable Table { get; init; }
 
-    /// <summary>Whether the setting belongs to <c>[emulation.agent]</c>, not to tasks.</summary>
-    public bool IsOfAgents => Name.StartsWith("agent_", StringComparison.Ordinal);
+    public string FullKey => Table switch
+    {
+        EmulationTable.Agent => $"emulation.agent.{ConfigurationName}",
+        EmulationTable.Resources => $"emulation.resources.{ConfigurationName}",
+        _ => $"emulation.task_state.{ConfigurationName}",
+    };
+
+    public bool IsOfAgents => Table == EmulationTable.Agent;
+
+    public bool IsOfResources => Table == EmulationTable.Resources;
 
     /// <summary>Whether it is the share of tasks that end in some state.</summary>
-    public bool EndsTasks => IsShare && !IsOfAgents;
+    public bool EndsTasks => IsShare && Table == EmulationTable.TaskState;
 
     /// <summary>The allowed values, for messages.</summary>
     public string Allowed => Kind switch
     {
         EmulationSettingKind.Share => "a fraction from 0 to 1",
         EmulationSettingKind.Delay => DurationText.DistributionAllowed,
+        EmulationSettingKind.Interval => IntervalType.Allowed,
+        EmulationSettingKind.Count => CountType.Allowed,
+        EmulationSettingKind.Amount => AmountType.Allowed,
         _ => "true, false",
     };
 
@@ -51,7 +68,7 @@ internal sealed record EmulationSetting(
         switch (Kind)
         {
             case EmulationSettingKind.Share:
-                return written == ConfigurationName
+                return written == RatioPrefix + Name
                     || written == Name
                     || written == WithoutTaskPrefix(Name);
             case EmulationSettingKind.Delay:
@@ -75,6 +92,16 @@ internal sealed record EmulationSetting(
             case EmulationSettingKind.Delay:
                 var isDelay = DurationText.TryParse(text, out DurationDistribution? delay, out _);
                 return isDelay ? new RatioValue.Delay(delay!) : null; // parsed above
+            case EmulationSettingKind.Interval:
+                return IntervalType.Read(text, out var interval) is null
+                    ? new RatioValue.Delay(DurationDistribution.Constant(interval))
+                    : null;
+            case EmulationSettingKind.Count:
+                var isCount = CountType.Read(text, out var count) is null;
+                return isCount ? new RatioValue.Amount(count, IsWhole: true) : null;
+            case EmulationSettingKind.Amount:
+                var isAmount = AmountType.Read(text, out var amount) is null;
+                return isAmount ? new RatioValue.Amount(amount, IsWhole: false) : null;
             default:
                 var error = TextTypes.Boolean.Read(text, out var isOn);
                 return error is null ? new RatioValue.Switch(isOn) : null;
@@ -138,7 +165,10 @@ internal sealed record EmulationSetting(
             (ratios, value) => ratios with
             {
                 Agents = write(ratios.Agents, ((RatioValue.Share)value).Value),
-            });
+            })
+        {
+            Table = EmulationTable.Agent,
+        };
 
     private static string WithoutTaskPrefix(string name) =>
         name.StartsWith(TaskPrefix, StringComparison.Ordinal) ? name[TaskPrefix.Length..] : name;
@@ -155,7 +185,8 @@ internal static class EmulationSettings
         "task_lost", "task_lost_recovered",
     ];
 
-    public static IReadOnlyList<EmulationSetting> All { get; } =
+    /// <summary>The settings of tasks, and the ratios of agents.</summary>
+    public static IReadOnlyList<EmulationSetting> Basic { get; } =
     [
         EmulationSetting.OfTasks(
             "task_failed",
@@ -243,9 +274,12 @@ internal static class EmulationSettings
             (options, value) => options with { RatioAgentGone = value }),
     ];
 
-    /// <summary>All settings in the order of the configuration's tables.</summary>
+    public static IReadOnlyList<EmulationSetting> All { get; } =
+        [.. Basic, .. ClusterSettings.AgentTimes, .. ClusterSettings.Resources];
+
+    /// <summary>The basic settings in the order of the configuration's tables.</summary>
     public static IReadOnlyList<EmulationSetting> InFiles { get; } =
-        [.. All.OrderBy(PositionInFiles)];
+        [.. Basic.OrderBy(PositionInFiles)];
 
     public static IReadOnlyList<string> Names { get; } = [.. All.Select(key => key.Name)];
 
@@ -269,17 +303,41 @@ internal enum EmulationSettingKind
 
     /// <summary>On or off.</summary>
     Switch,
+
+    /// <summary>A constant duration above 0.</summary>
+    Interval,
+
+    /// <summary>A whole number.</summary>
+    Count,
+
+    /// <summary>An amount of a resource.</summary>
+    Amount,
 }
 
-/// <summary>The settings of tasks and of agents together.</summary>
+/// <summary>The tables below <c>[emulation]</c>.</summary>
+internal enum EmulationTable
+{
+    TaskState,
+    Agent,
+    Resources,
+}
+
+/// <summary>The settings of tasks, agents and resources together.</summary>
 /// <param name="Tasks">How tasks run and end.</param>
 /// <param name="Agents">How agents fail by themselves.</param>
-internal sealed record EmulationValues(TaskStateOptions Tasks, AgentEmulationOptions Agents)
+/// <param name="Resources">Which resources vanish, and who competes for them.</param>
+internal sealed record EmulationValues(
+    TaskStateOptions Tasks, AgentEmulationOptions Agents, ResourceEmulationOptions Resources)
 {
     // Twenty steps of 0.05 add up to slightly more than 1.
     private const double Tolerance = 1e-9;
 
+    public static EmulationValues Defaults { get; } = new(new(), new(), new());
+
     public bool IsValid => FitsInOne(Tasks.EndRatioSum) && FitsInOne(Agents.RatioSum);
+
+    public static EmulationValues Of(ClusterOptions options) =>
+        new(options.TaskState, options.Agent, options.Resources);
 
     public EmulationValues With(IEnumerable<SettingValue> changes) =>
         changes.Aggregate(this, (values, change) => change.Key.Write(values, change.Value));

@@ -13,23 +13,32 @@ internal static class Reconfiguration
         {
             TaskState = options.TaskState,
             Agent = options.Agent,
-            Resources = options.Resources with
-            {
-                // Background frameworks exist from the start or never.
-                Competitors = before.Resources.Competitors,
-                CompetitorCpus = before.Resources.CompetitorCpus,
-                CompetitorMem = before.Resources.CompetitorMem,
-            },
+            Resources = KeepCompetitors(options.Resources, simulator),
             Faults = options.Faults,
             TaskRules = options.TaskRules,
             ExecutorRules = options.ExecutorRules ?? [],
             RealTasks = options.RealTasks ?? before.RealTasks,
         };
-        simulator.SettingOverrides.Configure(new EmulationValues(options.TaskState, options.Agent));
+        simulator.SettingOverrides.Configure(EmulationValues.Of(simulator.Options));
         simulator.TaskRules = new(simulator.Options);
         simulator.ExecutorRules = new(simulator.Options);
         simulator.RealTasks?.Reconfigure();
-        simulator.ResourcePressure.Continue();
         simulator.Faults.Reconfigure(options.Faults);
+    }
+
+    /// <summary>A file starts and stops no background framework. Its values count only if they are
+    /// already in use, as after <c>ratio save</c>.</summary>
+    private static ResourceEmulationOptions KeepCompetitors(
+        ResourceEmulationOptions inFile, Simulator simulator)
+    {
+        var isInUse = inFile == WithCompetitorsOf(simulator.SettingOverrides.Lasting.Resources);
+        return isInUse ? inFile : WithCompetitorsOf(simulator.Options.Resources);
+
+        ResourceEmulationOptions WithCompetitorsOf(ResourceEmulationOptions other) => inFile with
+        {
+            Competitors = other.Competitors,
+            CompetitorCpus = other.CompetitorCpus,
+            CompetitorMem = other.CompetitorMem,
+        };
     }
 }

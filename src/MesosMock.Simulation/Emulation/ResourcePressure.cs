@@ -3,46 +3,89 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Emulation;
 
 /// <summary>
-/// Background frameworks and lost resources. Only with finite capacity: with an infinite one,
-/// frameworks do not compete.
+/// Background frameworks, lost resources and shortages. Only with finite capacity: with an infinite
+/// one, frameworks do not compete.
 /// </summary>
 internal sealed class ResourcePressure(Simulator simulator) : Timer
 {
+    public const string TimerName = "ResourceEmulation";
+
+    private readonly Stack<BackgroundFramework> _competitors = new();
+    private readonly ShortageEnd _shortageEnd = new();
+    private long _competitorsStarted;
     private long _round;
 
     /// <inheritdoc/>
-    public override string Name => "ResourceEmulation";
+    public override string Name => TimerName;
 
-    private ResourceEmulationOptions Options => simulator.Options.Resources;
+    /// <summary>The active settings.</summary>
+    public ResourceEmulationOptions Options { get; private set; } = simulator.Options.Resources;
 
-    public void Start()
+    /// <summary>The resource shortage; null without one.</summary>
+    public Shortage? Shortage { get; private set; }
+
+    public void Start() => Use(Options);
+
+    /// <summary>Applies settings. Competitors of another size replace those that run.</summary>
+    public void Use(ResourceEmulationOptions options)
     {
+        var keepsSize = options.CompetitorCpus.Equals(Options.CompetitorCpus)
+            && options.CompetitorMem.Equals(Options.CompetitorMem);
+        Options = options;
         if (simulator.Options.Capacity != CapacityMode.Finite)
         {
             return;
         }
 
-        for (var number = 1; number <= Options.Competitors; number++)
+        var staying = keepsSize ? options.Competitors : 0;
+        while (_competitors.Count > staying)
         {
-            var competitor = new BackgroundFramework(
-                $"competitor-{number}",
-                FixedPoint.FromDouble(Options.CompetitorCpus),
-                FixedPoint.FromDouble(Options.CompetitorMem),
-                simulator);
-            competitor.Subscribe();
+            _competitors.Pop().Leave();
+        }
+
+        while (_competitors.Count < options.Competitors)
+        {
+            AddCompetitor();
         }
 
         Continue();
     }
 
-    public void Continue()
+    /// <summary>Begins a shortage in place of any other one.</summary>
+    /// <returns>The number of offers that it has rescinded.</returns>
+    public int BeginShortage(Shortage shortage)
     {
-        if (simulator.Options.Capacity == CapacityMode.Finite && Options.RatioLost > 0
-            && !IsWaiting)
+        Shortage = shortage;
+        simulator.Timers.Set(_shortageEnd, shortage.Until);
+        var rescinded = 0;
+        foreach (var agent in simulator.AgentTable.All)
         {
-            simulator.Timers.Set(this, simulator.Now + Options.Interval);
+            var claim = shortage.ClaimOn(agent.Total);
+            foreach (var offer in agent.Offers.ToArray())
+            {
+                var lacking = claim.Subtract(agent.Unallocated);
+                if (lacking.Overlaps(offer.Resources))
+                {
+                    simulator.Offers.Rescind(offer);
+                    rescinded++;
+                }
+            }
         }
+
+        simulator.Allocator.ReconsiderAll();
+        return rescinded;
     }
+
+    public void EndShortage()
+    {
+        Shortage = null;
+        simulator.Timers.Cancel(_shortageEnd);
+        simulator.Allocator.ReconsiderAll();
+    }
+
+    /// <summary>What a shortage leaves of the unallocated resources of an agent.</summary>
+    public ResourceSet LeftOf(Agent agent) =>
+        Shortage?.LeftOf(agent.Unallocated, agent.Total) ?? agent.Unallocated;
 
     public override void Fire(Simulator simulator)
     {
@@ -56,6 +99,26 @@ internal sealed class ResourcePressure(Simulator simulator) : Timer
         }
 
         Continue();
+    }
+
+    private void AddCompetitor()
+    {
+        _competitorsStarted++;
+        var competitor = new BackgroundFramework(
+            $"competitor-{_competitorsStarted}",
+            FixedPoint.FromDouble(Options.CompetitorCpus),
+            FixedPoint.FromDouble(Options.CompetitorMem),
+            simulator);
+        _competitors.Push(competitor);
+        competitor.Subscribe();
+    }
+
+    private void Continue()
+    {
+        if (Options.RatioLost > 0 && !IsWaiting)
+        {
+            simulator.Timers.Set(this, simulator.Now + Options.Interval);
+        }
     }
 
     /// <summary>
@@ -92,7 +155,9 @@ internal sealed class ResourcePressure(Simulator simulator) : Timer
         simulator.Note(agent, AgentChange.LostResources($"{lost}"));
         var delay = Options.DelayReturn.Sample(
             simulator.Random.Uniform("resources_return", (ulong)agent.Index, _round));
-        simulator.Timers.Set(new Comeback(agent, lost), simulator.Now + delay);
+        var back = simulator.Now + delay;
+        agent.Loss = agent.Loss?.Add(lost, back) ?? new ResourceLoss(new(lost), back);
+        simulator.Timers.Set(new Comeback(agent, lost), back);
     }
 
     private ResourceSet LostShareOf(ResourceSet free)
@@ -112,6 +177,15 @@ internal sealed class ResourcePressure(Simulator simulator) : Timer
 
     private sealed class Comeback(Agent agent, ResourceSet lost) : Timer
     {
-        public override void Fire(Simulator simulator) => simulator.Allocator.Grow(agent, lost);
+        public override void Fire(Simulator simulator)
+        {
+            agent.Loss = agent.Loss?.Subtract(lost);
+            simulator.Allocator.Grow(agent, lost);
+        }
+    }
+
+    private sealed class ShortageEnd : Timer
+    {
+        public override void Fire(Simulator simulator) => simulator.ResourcePressure.EndShortage();
     }
 }

@@ -6,23 +6,30 @@ namespace MesosMock.Simulation.Emulation;
 /// </summary>
 internal sealed class SettingOverrides(Simulator simulator)
 {
-    private EmulationValues _configured = new(simulator.Options.TaskState, simulator.Options.Agent);
+    private EmulationValues _configured = EmulationValues.Of(simulator.Options);
     private readonly SortedDictionary<string, Temporary> _temporary = new(StringComparer.Ordinal);
 
     // The permanent ratios that also apply to services, by name, with their intervals.
     private readonly Dictionary<string, TimeSpan> _lastingIntervals = [];
     private readonly List<ServiceDraws> _serviceDraws = [];
+    private readonly HashSet<string> _everSet = [];
 
     /// <summary>The settings that random draws are compared with.</summary>
-    public EmulationValues Active => new(simulator.Ratios, simulator.AgentRatios);
+    public EmulationValues Active =>
+        new(simulator.Ratios, simulator.AgentRatios, simulator.ResourcePressure.Options);
 
     /// <summary>The settings without temporary ones.</summary>
-    public EmulationValues Lasting { get; private set; } =
-        new(simulator.Options.TaskState, simulator.Options.Agent);
+    public EmulationValues Lasting { get; private set; } = EmulationValues.Of(simulator.Options);
 
     /// <summary>Settings that were permanently changed from their configured value.</summary>
     public IEnumerable<EmulationSetting> PermanentlyChanged => EmulationSettings.All
         .Where(key => key.Read(Lasting) != key.Read(_configured));
+
+    /// <summary>The settings to save: the basic ones, and the others if an action has set them. A
+    /// value that follows from other keys, such as the detection time, stays out of the file.
+    /// </summary>
+    public IEnumerable<EmulationSetting> ToSave => EmulationSettings.Basic
+        .Union(EmulationSettings.All.Where(key => _everSet.Contains(key.Name)));
 
     /// <summary>The temporary settings, and when they end.</summary>
     public IEnumerable<(EmulationSetting Key, Instant Until)> Temporaries =>
@@ -64,6 +71,7 @@ internal sealed class SettingOverrides(Simulator simulator)
             else
             {
                 Lasting = key.Write(Lasting, value);
+                _everSet.Add(key.Name);
                 SetLastingInterval(key, interval);
             }
         }
@@ -97,7 +105,7 @@ internal sealed class SettingOverrides(Simulator simulator)
 
         _configured = configured;
         Lasting = lasting.IsValid ? lasting : configured;
-        Apply();
+        Apply(restartsIntervals: false);
     }
 
     public void Reset()
@@ -158,7 +166,9 @@ internal sealed class SettingOverrides(Simulator simulator)
     /// When one temporary setting ends before another, the rest may be invalid together: then all
     /// of them end.
     /// </summary>
-    private void Apply()
+    /// <param name="restartsIntervals">Whether a changed interval counts from now, and not from the
+    /// next round.</param>
+    private void Apply(bool restartsIntervals = true)
     {
         var ratios = Lasting.With(_temporary.Values.Select(temporary => temporary.Change));
         if (!ratios.IsValid)
@@ -167,11 +177,31 @@ internal sealed class SettingOverrides(Simulator simulator)
             return;
         }
 
+        if (restartsIntervals)
+        {
+            CancelChangedIntervals(ratios);
+        }
+
         simulator.Ratios = ratios.Tasks;
         simulator.AgentRatios = ratios.Agents;
         foreach (var key in TaskRatios)
         {
             ScheduleServiceDraws(key);
+        }
+
+        simulator.ResourcePressure.Use(ratios.Resources);
+    }
+
+    private void CancelChangedIntervals(EmulationValues next)
+    {
+        if (next.Agents.Interval != Active.Agents.Interval)
+        {
+            simulator.Timers.Cancel(simulator.AgentEmulation);
+        }
+
+        if (next.Resources.Interval != Active.Resources.Interval)
+        {
+            simulator.Timers.Cancel(simulator.ResourcePressure);
         }
     }
 

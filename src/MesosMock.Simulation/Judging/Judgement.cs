@@ -207,6 +207,9 @@ internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLin
     public static Doubt OfSpeed(double speed) => new(
         DoubtKind.ClockChanged, string.Create(CultureInfo.InvariantCulture, $"at {speed:0.###}x"));
 
+    public static Doubt OfShortage(string task) =>
+        new(DoubtKind.NoRoom, $"{task} during the shortage", ShortageAction.EndLine);
+
     public static Doubt OfRatio(string name) =>
         new(DoubtKind.FaultActive, $"the ratio {name}", $"ratio set {name}=0");
 }

@@ -99,6 +99,11 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
             return lastObstacle;
         }
 
+        if (simulator.ResourcePressure.Shortage is not null && active.Any())
+        {
+            return Doubt.OfShortage(samples.Count > 0 ? samples[0].Info.Name : "a task");
+        }
+
         // Without a subject, the doubt says that no agent is alive and active.
         var subject = samples.Count > 0 && active.Any() ? Describe(samples[0]) : "";
         return new(DoubtKind.NoRoom, subject, FindWayToRoom());

@@ -139,6 +139,13 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
         }
     } = total;
 
+    /// <summary>What is missing from <see cref="Total"/> for a time; null for nothing.</summary>
+    public ResourceLoss? Loss
+    {
+        get;
+        set => Set(ref field, value);
+    }
+
     public bool HasGpus { get; private set; } = total.Scalar("gpus") > 0;
 
     /// <summary>

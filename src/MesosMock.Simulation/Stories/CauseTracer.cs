@@ -113,6 +113,11 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
             return FindByRatio(key => key.IsOfAgents);
         }
 
+        if (entry is { Kind: JournalKind.Timer, Type: ResourcePressure.TimerName })
+        {
+            return FindByRatio(key => key.IsOfResources);
+        }
+
         return FindRememberedCause(entry.Cause);
     }
 

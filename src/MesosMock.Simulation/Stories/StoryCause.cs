@@ -12,6 +12,9 @@ internal sealed class StoryCause(Simulator simulator)
     /// <summary>The outages that it has begun.</summary>
     public required IReadOnlyList<(Agent Agent, AgentOutage Outage)> Outages { get; init; }
 
+    /// <summary>The resource shortage that it has begun; null for none.</summary>
+    public Shortage? Shortage { get; init; }
+
     /// <summary>Whether it is a partition for which the user gave no time.</summary>
     public bool HasDefaultReturn { get; init; }
 
@@ -153,6 +156,11 @@ internal sealed class StoryCause(Simulator simulator)
 
     private PlannedStep? FindEnd()
     {
+        if (Shortage is not null && ReferenceEquals(Shortage, simulator.ResourcePressure.Shortage))
+        {
+            return new("the shortage has yet to end", Shortage.Until);
+        }
+
         if (Scheduled is not [])
         {
             var hasWindow = Scheduled.Any(agent => MaintenanceAction.HasWindow(agent, simulator));

@@ -54,6 +54,9 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
 
         var name = action.Action.Info.Name;
         var setsNoRatioAboveZero = action.Action is SetRatios && ratios is [];
+        var shortage = simulator.ResourcePressure.Shortage;
+        var isOfShortage = action.Action is ShortageAction;
+        var endsShortage = isOfShortage && shortage is null;
         var cause = new StoryCause(simulator)
         {
             Rules = rules,
@@ -66,10 +69,12 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             ],
             HasDefaultReturn = name == "agents partition"
                 && !action.Arguments.Given.Contains(AgentAction.ReturnAfter),
-            EndsAt = rules is [] ? simulator.Now + FindLength() : null,
+            Shortage = isOfShortage ? shortage : null,
+            EndsAt = rules is [] && !isOfShortage ? simulator.Now + FindLength() : null,
             Scheduled = name == MaintenanceAction.Name ? agents : [],
-            IsRepair = Repairs.Contains(name) || setsNoRatioAboveZero,
-            NeedsTask = ratios is not [] || AgentFailures.Contains(name)
+            IsRepair = Repairs.Contains(name) || setsNoRatioAboveZero || endsShortage,
+            NeedsTask = ratios.Any(ratio => !ratio.Key.IsOfResources)
+                || AgentFailures.Contains(name)
                 || rules.Any(rule => rule.Definition.Target == FaultTargetKind.Agent),
             HasReachedTask = rules is [] && agents.Exists(agent => agent.Tasks.Count > 0),
         };

@@ -34,6 +34,7 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
             HealAllAction.Name or HealAllAction.ReleasedName => "heal all",
             "undo" => "undo",
             "master failover" => "fail the master over",
+            ShortageAction.Name => "resource shortage",
             "agents gone" => $"mark {targets} as gone",
             "agents new-id" => $"give {targets} a new id",
             MaintenanceAction.Name => $"schedule maintenance of {targets}",

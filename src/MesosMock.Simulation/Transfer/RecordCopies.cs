@@ -112,10 +112,12 @@ internal static class RecordCopies
         const int Share = 0;
         const int Delay = 1;
         const int Switch = 2;
+        const int Amount = 3;
         var kind = codec.Number<int>(source switch
         {
             RatioValue.Delay => Delay,
             RatioValue.Switch => Switch,
+            RatioValue.Amount => Amount,
             _ => Share,
         });
 
@@ -124,9 +126,22 @@ internal static class RecordCopies
         {
             Share => new RatioValue.Share(codec.Real((source as RatioValue.Share)?.Value)),
             Delay => new RatioValue.Delay(codec.Distribution((source as RatioValue.Delay)?.Value)),
+            Amount => CopyAmount(codec, source as RatioValue.Amount),
             _ => new RatioValue.Switch(codec.Flag((source as RatioValue.Switch)?.IsOn)),
         };
     }
+
+    private static RatioValue.Amount CopyAmount(ViewCodec codec, RatioValue.Amount? source) => new(
+        codec.Real(source?.Value),
+        codec.Flag(source?.IsWhole));
+
+    public static Shortage CopyShortage(ViewCodec codec, Shortage? source) => new(
+        codec.Real(source?.Share),
+        codec.Number(source?.Until));
+
+    public static ResourceLoss CopyLoss(ViewCodec codec, ResourceLoss? source) => new(
+        codec.Resources(source?.Resources),
+        codec.Number(source?.Until));
 
     /// <summary>Weights and quotas by role.</summary>
     public static RoleSettings Of(ViewCodec codec, RoleSettings? source)

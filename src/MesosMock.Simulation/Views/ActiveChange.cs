@@ -35,6 +35,7 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
         .. view.Faults.Where(IsActive).Select(DescribeFault),
         .. FindHeldMessages(view),
         .. view.Breaks?.Breakpoints.Select(breakpoint => breakpoint.ToActiveChange()) ?? [],
+        .. FindShortage(view.Shortage),
         .. FindRatios(view),
         .. FindClockChanges(view.Clock),
     ];
@@ -139,12 +140,24 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
     private static ActiveChange DescribeHeld(int rule, int count) =>
         new(ActiveChangeKind.Held, $"{Counts.Of(count, "message")} held", $"fault heal {rule}");
 
-    /// <summary>Ratios above 0, and delays and switches that differ from the configuration.
+    private static IEnumerable<ActiveChange> FindShortage(Shortage? shortage)
+    {
+        if (shortage is not null)
+        {
+            var text = $"shortage {shortage.Percent}";
+            yield return new(ActiveChangeKind.Ratio, text, ShortageAction.EndLine)
+            {
+                Until = shortage.Until,
+            };
+        }
+    }
+
+    /// <summary>Ratios above 0, and all other settings that differ from the configuration.
     /// </summary>
     private static IEnumerable<ActiveChange> FindRatios(ClusterView view)
     {
-        var configured = new EmulationValues(view.Options.TaskState, view.Options.Agent);
-        foreach (var (name, value) in view.RatioValues)
+        var configured = EmulationValues.Of(view.Options);
+        foreach (var (name, value) in view.RatioValues.Concat(view.Amounts))
         {
             var usual = FindUsualValue(name, value, configured);
             if (value.ToString() == usual.ToString())
@@ -162,7 +175,8 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
 
             var reset = KeyValuePair.Create(name, $"{usual}");
             var line = ActionRequest.ToLine("ratio set", targets: null, [reset]);
-            var temporaries = view.TemporaryRatios.Where(ratio => ratio.Name == name);
+            var temporaries = view.TemporaryRatios.Concat(view.TemporaryAmounts)
+                .Where(ratio => ratio.Name == name);
             yield return new(ActiveChangeKind.Ratio, text, line)
             {
                 Until = temporaries.Max(ratio => (Instant?)ratio.Until),

@@ -34,6 +34,7 @@ public sealed partial class AgentView : HolderView
         Unavailability = agent.Unavailability;
         Total = new(agent.Total);
         Unallocated = new(agent.Unallocated);
+        Loss = agent.Loss;
         Tasks = agent.TrackedTasks;
         var trackedExecutors = agent.Executors.Where(executor => executor.IsTracked);
         Executors = new([.. trackedExecutors.Select(executor => executor.View)]);
@@ -141,6 +142,9 @@ public sealed partial class AgentView : HolderView
 
     /// <summary>Everything it has, reservations and volumes included.</summary>
     public ResourcesView Total { get; }
+
+    /// <summary>What is missing from <see cref="Total"/> for a time; null for nothing.</summary>
+    internal ResourceLoss? Loss { get; }
 
     /// <summary>
     /// Resources that are neither offered nor used. With infinite capacity only what exists once,

@@ -33,12 +33,18 @@ public sealed partial class ClusterView
         OperatorStreams = simulator.OperatorSubscribers.Count;
         Clock = simulator.Clock;
         var overrides = simulator.SettingOverrides;
-        var activeValues = EmulationSettings.All.Select(
-            key => KeyValuePair.Create(key.Name, key.Read(overrides.Active)));
-        RatioValues = [.. activeValues];
-        var temporaryValues = overrides.Temporaries.Select(change =>
+        var active = overrides.Active;
+        var valuesByIsAmount = EmulationSettings.All
+            .Select(key => KeyValuePair.Create(key.Name, key.Read(active)))
+            .ToLookup(pair => pair.Value is RatioValue.Amount);
+        RatioValues = [.. valuesByIsAmount[false]];
+        Amounts = [.. valuesByIsAmount[true]];
+        var temporaries = overrides.Temporaries.Select(change =>
             new TemporaryRatio(change.Key.Name, change.Key.Read(overrides.Lasting), change.Until));
-        TemporaryRatios = [.. temporaryValues];
+        var temporariesByIsAmount = temporaries.ToLookup(one => one.Lasting is RatioValue.Amount);
+        TemporaryRatios = [.. temporariesByIsAmount[false]];
+        TemporaryAmounts = [.. temporariesByIsAmount[true]];
+        Shortage = simulator.ResourcePressure.Shortage;
         TaskEnds = [.. simulator.Tasks.Ends.Ends];
         DrawnEnds = [.. simulator.Tasks.Ends.Draws];
         Faults = [.. simulator.Faults.Rules.Select(rule => new FaultView(rule))];
@@ -157,6 +163,16 @@ public sealed partial class ClusterView
 
     /// <summary>The temporary settings, with the values that they return to.</summary>
     public IReadOnlyList<TemporaryRatio> TemporaryRatios { get; }
+
+    /// <summary>The settings of competitors. They stand apart from <see cref="RatioValues"/>,
+    /// because released consoles cannot read their type.</summary>
+    internal IReadOnlyList<KeyValuePair<string, RatioValue>> Amounts { get; }
+
+    /// <summary>Those of <see cref="Amounts"/> that are temporary.</summary>
+    internal IReadOnlyList<TemporaryRatio> TemporaryAmounts { get; }
+
+    /// <summary>The resource shortage; null without one.</summary>
+    internal Shortage? Shortage { get; }
 
     /// <summary>The number of tasks in each terminal state, and of unreachable ones.</summary>
     public IReadOnlyList<KeyValuePair<TaskState, long>> TaskEnds { get; }

@@ -33,6 +33,15 @@ public abstract record RatioValue
         /// <inheritdoc/>
         public override string ToString() => IsOn ? "true" : "false";
     }
+
+    /// <summary>A count, or an amount of a resource.</summary>
+    /// <param name="Value">The number.</param>
+    /// <param name="IsWhole">Whether its setting takes only whole numbers.</param>
+    internal sealed record Amount(double Value, bool IsWhole) : RatioValue
+    {
+        /// <inheritdoc/>
+        public override string ToString() => Value.ToString(CultureInfo.InvariantCulture);
+    }
 }
 
 /// <summary>A value to save in the configuration file.</summary>

@@ -39,6 +39,9 @@ public sealed partial class ClusterView
             source?.UnknownFrameworks, (part, name) => part.Text(name, "name"));
         Breaks = codec.SharedOrNull(Shapes.Breaks, source?.Breaks);
         FrameworkFlags = codec.PartOrNull(source?.FrameworkFlags, SchedulerCopies.CopyFlags);
+        Amounts = codec.List(source?.Amounts, RecordCopies.Of);
+        TemporaryAmounts = codec.List(source?.TemporaryAmounts, RecordCopies.Of);
+        Shortage = codec.PartOrNull(source?.Shortage, RecordCopies.CopyShortage);
     }
 
     private static ServiceRatio CopyServiceRatio(ViewCodec codec, ServiceRatio? source) => new(
@@ -104,6 +107,7 @@ public sealed partial class AgentView
         _outage = codec.NumberOrNull(source?._outage);
         UnknownTaskCount = codec.Number(source?.UnknownTaskCount);
         UnknownTasks = codec.Views(Shapes.Tasks, source?.UnknownTasks);
+        Loss = codec.PartOrNull(source?.Loss, RecordCopies.CopyLoss);
     }
 }
 

@@ -98,6 +98,7 @@ internal sealed class RatioFile(string path)
     private static string TextOf(RatioValue value, TomlValue? written) => value switch
     {
         RatioValue.Share share => Number(share.Value),
+        RatioValue.Amount { IsWhole: false } amount => Number(amount.Value),
         RatioValue.Delay delay when delay.Value.IsConstant && written is not TomlString =>
             Number(delay.Value.Sample(0).TotalSeconds),
         RatioValue.Delay delay => OptionTypes.Distribution.Format(delay.Value),

@@ -38,7 +38,7 @@ public sealed class ClickTests
         var console = new HeadlessConsole(100, 24).Press("6");
         console.App.Update(new DrivenConsole().Cluster.Cluster.View);
 
-        ClickOn(console, "SHARE OF TASKS");
+        ClickOn(console, "SETTING");
 
         Assert.Equal(-1, console.App.Deck.List.Table.Query.SortColumn);
     }

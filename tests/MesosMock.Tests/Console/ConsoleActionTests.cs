@@ -153,7 +153,7 @@ public sealed class ConsoleActionTests
     {
         var screen = new DrivenConsole(80, 24).Press("3", "x").Screen();
 
-        Assert.Contains("k  kill for good !", screen);
+        Assert.Contains("k  kill agent !", screen);
         Assert.Contains("! asks first · else acts at once", screen);
         Assert.Contains("Esc close", screen);
     }

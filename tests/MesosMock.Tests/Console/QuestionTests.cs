@@ -75,7 +75,7 @@ public sealed class QuestionTests
 
         var screen = console.Press("4", "*", "f", "f").Screen();
 
-        Assert.Contains("force state: FAILED", screen);
+        Assert.Contains("force task state: FAILED", screen);
         Assert.Contains("on 1,001 tasks: ", screen);
     }
 

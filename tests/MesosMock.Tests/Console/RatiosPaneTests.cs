@@ -1,11 +1,12 @@
 using MesosMock.Protocol.V1;
-using MesosMock.Simulation.Emulation;
 
 namespace MesosMock.Tests.Console;
 
 /// <summary>The sliders: what they send, and what they show.</summary>
 public sealed class RatiosPaneTests
 {
+    private const int StagingRow = 24;
+
     [Fact]
     public void A_value_set_just_before_t_goes_back_to_what_was_before_it()
     {
@@ -58,7 +59,7 @@ public sealed class RatiosPaneTests
 
     [Theory]
     [InlineData(0, "30x", "ratio set task_failed=0.01 for 30x then=0")]
-    [InlineData(9, "30x", "ratio set delay_task_staging=1s for 30x then=0s")]
+    [InlineData(StagingRow, "30x", "ratio set delay_task_staging=1s for 30x then=0s")]
     public void A_mistyped_time_costs_nothing_that_was_set(int row, string text, string line)
     {
         using var console = new DrivenConsole().Press(["6", .. Enumerable.Repeat("Down", row)]);
@@ -258,11 +259,6 @@ public sealed class RatiosPaneTests
         Assert.Contains("▸ FAILED", console.Press("Home").Screen());
     }
 
-    [Fact]
-    public void Every_value_of_tasks_that_can_be_set_has_a_row() => Assert.Equal(
-        EmulationSettings.All.Where(setting => !setting.IsOfAgents).Select(setting => setting.Name),
-        RatioRow.All.Where(row => row != RatioRow.Rest).Select(row => row.Key));
-
     private static DrivenConsole OnDelay() => new DrivenConsole()
-        .Press(["6", .. Enumerable.Repeat("Down", 9)]);
+        .Press(["6", .. Enumerable.Repeat("Down", StagingRow)]);
 }

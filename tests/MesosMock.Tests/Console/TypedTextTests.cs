@@ -29,7 +29,7 @@ public sealed class TypedTextTests
     [Theory]
     [InlineData("tasks message", "4 x M", "text")]
     [InlineData("tasks force", "4 f F", "message")]
-    [InlineData("tasks disconnect", "4 x X", "error")]
+    [InlineData("tasks disconnect", "4 x X", "error text")]
     [InlineData("frameworks error", "2 x E", "text")]
     public void A_text_of_a_form_arrives(string action, string keys, string name)
     {
@@ -56,7 +56,7 @@ public sealed class TypedTextTests
         console.Press([.. downs, "Right"]);
 
         var form = Assert.IsType<Form>(console.App.Context.Dialog);
-        Assert.Equal("exit-status", Assert.Single(form.Fields).Name);
+        Assert.Equal("exit status", Assert.Single(form.Fields).Name);
     }
 
     private static void Submit(DrivenConsole console)

@@ -25,7 +25,9 @@ public sealed class FailurePageTests
         framework: `mesosmock grade --only agent-returns -- ./scheduler '{url}'`.
 
         Their defaults can differ. The master notices `agents partition` after 1 s, and
-        `agent.partition-return` after 75 s. This table is generated.
+        `agent.partition-return` after 75 s. In [the console](CONSOLE.md#break-something), `:`
+        finds a failure by its common names, such as "shortage", "OOM" or "netsplit".
+        This table is generated.
 
         | failure | action | fault | ratio | check |
         |---|---|---|---|---|
@@ -64,6 +66,7 @@ public sealed class FailurePageTests
         new("An offer that the framework holds is rescinded", "offers rescind", "offer-held"),
         new("offer.timeout", "offers expire"),
         new("offer.drought", "frameworks no-offers", "offer-drought"),
+        new("A resource shortage", "resources shortage", Ratios: "resources_lost"),
         new("message.held", "messages hold"),
     ];
 

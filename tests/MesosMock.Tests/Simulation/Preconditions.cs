@@ -22,7 +22,8 @@ internal static class Preconditions
         },
         "ratio save" => usual with { HasFile = true },
         "auth.expire" => usual with { HostFlags = [new("authenticate_http_frameworks", "true")] },
-        "offer.hoard-pressure" => usual with { Capacity = CapacityMode.Finite },
+        "offer.hoard-pressure" or "resources shortage" =>
+            usual with { Capacity = CapacityMode.Finite },
         "tls.expire" => usual with { HasTls = true },
         "zookeeper.away" => usual with { ZooKeeperRelayPort = 2182 },
         "master.follower-lost" or "master.split-brain" =>

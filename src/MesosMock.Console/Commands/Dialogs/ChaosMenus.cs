@@ -12,6 +12,29 @@ internal static class ChaosMenus
         ["time speed"] = "10",
     };
 
+    // Names of fields whose parameter is clear only within a line.
+    private static readonly Dictionary<string, string> FieldNames = new(StringComparer.Ordinal)
+    {
+        ["for"] = "duration",
+        ["in"] = "starts in",
+        ["after"] = "expires after",
+        ["max"] = "hits at most",
+        ["to"] = "next leader",
+        ["gap"] = "time without leader",
+        ["down"] = "downtime",
+        ["detect"] = "detection time",
+        ["agents-back"] = "agents back after",
+        ["grace"] = "grace period",
+        ["next"] = "message to drop",
+        ["seq"] = "story number",
+        ["rate"] = "updates per second",
+        ["illegal"] = "also ended tasks",
+        ["silent"] = "without RESCIND",
+        ["revocable"] = "revocable resources",
+        ["error"] = "error text",
+        ["share"] = "share taken",
+    };
+
     // With more targets, a menu opens without checking what is possible.
     private const int ChecksMax = 100;
 
@@ -52,21 +75,42 @@ internal static class ChaosMenus
         params MenuEntry[] others)
     {
         var noun = NounOf(kind);
-        var withKey = ActionCatalogue.Infos
+        var byIsListed = ActionCatalogue.Infos
             .Where(info => info.Takes(kind) && info.Key is not null && info.IsInMenu)
-            .ToArray();
-        var usual = withKey.Where(info => !RareActions.Contains(info.Name));
-        var rare = withKey.Where(info => RareActions.Contains(info.Name));
+            .ToLookup(info => info.Needs.IsIn(context.View));
+        var usual = byIsListed[true].Where(info => !RareActions.Contains(info.Name));
+        var rare = byIsListed[true].Where(info => RareActions.Contains(info.Name));
         var infos = usual.Concat(rare).ToArray();
         var note = infos.Any(info => info.Danger == Danger.Final)
             ? $"! asks first · else {Note(ids)}"
             : Note(ids);
         MenuEntry[] entries = [.. infos.Select(info => EntryOf(info, noun, ids, context))];
-        context.Check(entries);
         var title = $"chaos · {Describe(noun, ids)}";
         var usualCount = usual.Count();
         MenuEntry[] all = [.. entries[..usualCount], .. others, .. entries[usualCount..]];
-        return Fold(title, note, all, shown: usualCount + others.Length, selected: 0, context);
+        context.Check(all);
+
+        // The letter of an action that is left out still says what the action needs.
+        var whole = new Menu(title, note, all)
+        {
+            Unlisted = [.. byIsListed[false].Select(info => EntryOf(info, noun, ids, context))],
+        };
+        return Fold(whole, shown: usualCount + others.Length, context);
+    }
+
+    /// <summary>The entry is there under infinite capacity, too, to say what to change.</summary>
+    public static MenuEntry ShortageEntryOf(ConsoleContext context)
+    {
+        var info = ActionCatalogue.Infos.Single(action => action.Name == ShortageAction.Name);
+        return EntryOf(info, NoTargets, [], context);
+    }
+
+    /// <summary>The board's menu while no target is under the cursor.</summary>
+    public static Menu ForCluster(ConsoleContext context)
+    {
+        MenuEntry[] entries = [ShortageEntryOf(context)];
+        context.Check(entries);
+        return new("chaos · cluster", "acts at once · Right: form", entries);
     }
 
     public static Menu ForStates(IReadOnlyList<TargetKey> ids, ConsoleContext context)
@@ -85,9 +129,8 @@ internal static class ChaosMenus
         MenuEntry[] entries = [.. States.Select(state => CreateEntry(state.Letter, state.State))];
         context.Check(entries);
         var selected = Array.FindIndex(entries, entry => entry.Title == lastState);
-        return Fold(
-            $"force state · {Describe("task", ids)}",
-            Note(ids), entries, UsualStates, selected, context);
+        var title = $"force state · {Describe("task", ids)}";
+        return Fold(new(title, Note(ids), entries) { First = selected }, UsualStates, context);
 
         MenuEntry CreateEntry(char letter, string state)
         {
@@ -121,26 +164,29 @@ internal static class ChaosMenus
     }
 
     /// <summary>A menu that shows its first entries, and the others on request.</summary>
-    private static Menu Fold(
-        string title, string note, MenuEntry[] entries, int shown, int selected,
-        ConsoleContext context)
+    private static Menu Fold(Menu menu, int shown, ConsoleContext context)
     {
+        MenuEntry[] entries = [.. menu.Entries];
         var foldedCount = entries.Length - shown;
-        var wouldHideSelection = selected >= shown;
+        var wouldHideSelection = menu.Selected >= shown;
         if (foldedCount < 2 || wouldHideSelection)
         {
-            return new(title, note, entries) { First = selected };
+            return menu;
         }
 
-        var whole = new Menu(title, note, entries) { First = shown };
+        var whole = new Menu(menu.Title, menu.Note, entries)
+        {
+            Unlisted = menu.Unlisted,
+            First = shown,
+        };
         var more = new MenuEntry(More, "more…", () => context.Open(whole))
         {
             Help = string.Join(", ", entries[shown..].Select(row => $"{row.Letter} {row.Title}")),
         };
-        return new(title, note, [.. entries[..shown], more])
+        return new(menu.Title, menu.Note, [.. entries[..shown], more])
         {
-            Unlisted = entries[shown..],
-            First = selected,
+            Unlisted = [.. entries[shown..], .. menu.Unlisted],
+            First = menu.Selected,
         };
     }
 
@@ -183,12 +229,17 @@ internal static class ChaosMenus
             .Where(parameter => parameter is { Default: not null, Type: not ParameterType.Mode })
             .Select(parameter => $"{parameter.Name} {parameter.Default}");
         var letter = info.Key ?? ' ';
+        var note = string.Join(' ', defaults.Take(2));
+        if (!char.IsLetter(letter) && info.Parameters.Count > 0 && !opensDialog)
+        {
+            // Only a letter has a capital with which to open its form.
+            note = note.Length > 0 ? $"{note} · Right: form" : "Right: form";
+        }
+
         return new MenuEntry(letter, title, Run)
         {
             Help = info.Help,
-
-            // A digit has no capital with which to open its form.
-            Note = char.IsDigit(letter) ? "Right: form" : string.Join(' ', defaults.Take(2)),
+            Note = note,
             Check = kind == NoTargets ? info.Name : CheckLineOf(request),
             Tone = isFinal ? Tone.Danger : Tone.Text,
             Edit = info.Parameters.Count > 0 ? OpenForm : null,
@@ -202,16 +253,18 @@ internal static class ChaosMenus
         ConsoleContext context,
         string firstValue)
     {
-        FormField[] fields = [.. info.Parameters.Select(parameter => FieldOf(info, parameter))];
+        var parameters = info.Parameters.Where(one => one.Needs.IsIn(context.View)).ToArray();
+        FormField[] fields = [.. parameters.Select(parameter => FieldOf(info, parameter))];
         if (firstValue.Length > 0 && fields.Length > 0)
         {
             fields[0] = fields[0] with { Preset = firstValue };
         }
 
-        var title = kind == NoTargets ? info.Title : $"{info.Title} · {Describe(kind, ids)}";
+        var deed = info.Title.TrimEnd('…');
+        var title = kind == NoTargets ? deed : $"{deed} · {Describe(kind, ids)}";
         return new Form(title, fields, filled =>
         {
-            var arguments = ArgumentsOf(info, filled);
+            var arguments = ArgumentsOf(parameters, filled);
             if (kind == NoTargets)
             {
                 context.Act($"{info.Name} {arguments}".TrimEnd());
@@ -226,7 +279,9 @@ internal static class ChaosMenus
     private static FormField FieldOf(ActionInfo info, ActionParameter parameter)
     {
         var hasReadableName = parameter.Name.Length > 1;
-        var name = hasReadableName ? parameter.Name : parameter.Help;
+        var name = hasReadableName
+            ? FieldNames.GetValueOrDefault(parameter.Name, parameter.Name.Replace('-', ' '))
+            : parameter.Help;
         var help = parameter.Help;
         if (parameter.Range is { } range)
         {
@@ -244,10 +299,10 @@ internal static class ChaosMenus
     private static string CheckLineOf(ChaosRequest request) =>
         request.Targets.Count > ChecksMax ? "" : request.Line;
 
-    private static string ArgumentsOf(ActionInfo info, IReadOnlyList<string> texts)
+    private static string ArgumentsOf(ActionParameter[] parameters, IReadOnlyList<string> texts)
     {
         List<string> words = [];
-        foreach (var (parameter, text) in info.Parameters.Zip(texts))
+        foreach (var (parameter, text) in parameters.Zip(texts))
         {
             var isDefaultOption = text == parameter.Default && !parameter.IsPositional;
             if (text.Length == 0 || isDefaultOption)

@@ -10,6 +10,11 @@ internal abstract class Chooser : ListDialog
     /// <summary>Full text of the selected row, which may be cut in the list.</summary>
     public abstract string Detail { get; }
 
+    /// <summary>What stands in place of an empty list.</summary>
+    public string NoMatchText => string.IsNullOrWhiteSpace(Text)
+        ? ""
+        : $"nothing matches \"{Text.Trim()}\"; Ctrl-U clears the search";
+
     public virtual void Type(string text)
     {
         Text = text;
@@ -48,7 +53,17 @@ internal abstract class Chooser : ListDialog
 
 internal sealed record PaletteEntry(string Name, string Help, string Keys = "") : Choice
 {
-    public string Synonyms { get; init; } = "";
+    public const string AddFault = "fault add";
+
+    /// <summary>Other terms for it, with commas between them.</summary>
+    public string Keywords { get; init; } = "";
+
+    /// <summary>Whether it is listed only if its name or its keywords are typed.</summary>
+    public bool IsHidden { get; init; }
+
+    /// <summary>The whole line that Enter proposes after a search by words; null for none.
+    /// </summary>
+    public string? Proposal { get; init; }
 
     /// <summary>Whether Enter completes the name instead of running it.</summary>
     public bool NeedsMore { get; init; }
@@ -70,11 +85,9 @@ internal sealed class Palette(
 {
     private const int HistoryMax = 200;
 
-    // A synonym ranks below a prefix of the name, and above scattered letters.
-    private const int SynonymScore = 2_000;
-
     private readonly IReadOnlyList<PaletteEntry> _all = entries;
-    private IReadOnlyList<PaletteEntry> _found = entries;
+    private IReadOnlyList<PaletteEntry> _found = [.. entries.Where(entry => !entry.IsHidden)];
+    private PaletteEntry? _proposed;
     private int _historyIndex = history.Count;
 
     public override string Title => "command";
@@ -85,6 +98,12 @@ internal sealed class Palette(
     {
         get
         {
+            if (_proposed is { } proposed)
+            {
+                var text = proposed.Reason.Length > 0 ? proposed.Reason : proposed.Help;
+                return $"Enter runs this line. {text}";
+            }
+
             if (Selected >= Count)
             {
                 return "";
@@ -148,6 +167,7 @@ internal sealed class Palette(
     public override void Type(string text)
     {
         _historyIndex = history.Count;
+        _proposed = null;
         base.Type(text);
     }
 
@@ -160,13 +180,15 @@ internal sealed class Palette(
             return;
         }
 
-        var isCommand = _all.Any(entry => line == entry.Name
-            || line.StartsWith(entry.Name + " ", StringComparison.Ordinal));
-        var hasSelector = line.Contains('(');
-        var runsAsTyped = isCommand || hasSelector;
-        if (!runsAsTyped && Selected < Count)
+        if (_found.ElementAtOrDefault(Selected) is { } chosen && !RunsAsTyped(line, chosen))
         {
-            var chosen = _found[Selected];
+            if (chosen.Proposal is { } proposal && IsFoundByWords(line, chosen))
+            {
+                Type(proposal);
+                _proposed = chosen;
+                return;
+            }
+
             if (chosen.NeedsMore)
             {
                 Type($"{chosen.Name} {chosen.Tail}");
@@ -191,7 +213,7 @@ internal sealed class Palette(
         }
     }
 
-    /// <summary>Searches by the first two words, the action's name; the rest are its arguments.
+    /// <summary>Searches names by the first two words, and keywords by all of them.
     /// Without a match, the most similar names are shown.</summary>
     protected override void Search()
     {
@@ -211,6 +233,39 @@ internal sealed class Palette(
         }
     }
 
+    /// <summary>A search may begin with a command, as "agents down" and "fault add conn" do. But a
+    /// valid line never gives way to an entry of another action.</summary>
+    private bool RunsAsTyped(string line, PaletteEntry chosen)
+    {
+        if (line.Contains('(') || line == chosen.Name || _proposed is not null)
+        {
+            return true;
+        }
+
+        var commands = _all.Where(entry => Begins(line, entry.Name)).ToArray();
+        if (commands.Length == 0)
+        {
+            return false;
+        }
+
+        var isName = commands.Any(entry => entry.Name == line && !entry.NeedsMore);
+        var choosesFault = line.StartsWith(PaletteEntry.AddFault, StringComparison.Ordinal)
+            && chosen.IsHidden;
+        var isAction = ActionCatalogue.Read(line, out _) is not null && !choosesFault;
+        return isName || isAction || !IsFoundByWords(line, chosen);
+    }
+
+    private static bool Begins(string line, string name) =>
+        line == name || line.StartsWith(name + " ", StringComparison.Ordinal);
+
+    /// <summary>Who types the start of a name wants it completed, and writes the rest.</summary>
+    private static bool IsFoundByWords(string line, PaletteEntry entry)
+    {
+        var isStartOfName = entry.Name.StartsWith(line, StringComparison.OrdinalIgnoreCase);
+        return (entry.IsHidden || !isStartOfName)
+            && Fuzzy.ScoreWords(line, entry.Name, entry.Keywords) > 0;
+    }
+
     private void AddToHistory(string line)
     {
         history.Remove(line);
@@ -221,11 +276,18 @@ internal sealed class Palette(
         }
     }
 
-    private static int ScoreOf(string typed, PaletteEntry entry)
+    private int ScoreOf(string firstWords, PaletteEntry entry)
     {
-        var score = Fuzzy.Score(typed, entry.Name);
-        var matchesSynonym = typed.Length > 2 && entry.Synonyms.Split(' ')
-            .Any(word => word.StartsWith(typed, StringComparison.OrdinalIgnoreCase));
-        return matchesSynonym ? Math.Max(score, SynonymScore) : score;
+        var line = Text.Trim();
+        var byWords = Fuzzy.ScoreWords(line, entry.Name, entry.Keywords);
+        if (entry.IsHidden)
+        {
+            return Begins(line, entry.Name) ? int.MaxValue : byWords;
+        }
+
+        // What follows "fault add" searches the faults, so they come first.
+        var searchesFaults = entry.Name == PaletteEntry.AddFault
+            && firstWords == entry.Name && line != entry.Name;
+        return searchesFaults ? 1 : Math.Max(byWords, Fuzzy.Score(firstWords, entry.Name));
     }
 }

@@ -5,9 +5,15 @@ internal static class Fuzzy
 {
     private const int Exact = 10_000;
     private const int Prefix = 5_000;
+    private const int WholeTerm = 4_000;
+    private const int WithinTerm = 3_000;
+    private const int AcrossTerms = 2_500;
     private const int Scattered = 1_000;
     private const int WordStart = 80;
     private const int Adjacent = 40;
+    private const int SearchLengthMin = 3;
+
+    private static readonly char[] Separators = [' ', ',', '-', '.', '_'];
 
     /// <summary>Rates a name: an exact match is best, then a prefix; 0 if the characters do not
     /// occur in order.</summary>
@@ -59,6 +65,39 @@ internal static class Fuzzy
 
         return Math.Max(1, score);
     }
+
+    /// <summary>Rates a search by words, each of which must begin a word of the name or of the
+    /// keywords. It ranks below a prefix of a name, and above scattered letters.</summary>
+    public static int ScoreWords(string typed, string name, string keywords)
+    {
+        var wanted = WordsOf(typed);
+        var isTooShort = typed.Length < SearchLengthMin || wanted.Length == 0;
+        if (isTooShort || !HasAll(WordsOf($"{name} {keywords}")))
+        {
+            return 0;
+        }
+
+        var terms = keywords.Split(',').Select(WordsOf).ToArray();
+        if (terms.Any(term => term.SequenceEqual(wanted)))
+        {
+            return WholeTerm;
+        }
+
+        if (HasAll(WordsOf(name)))
+        {
+            return WithinTerm + WordStart;
+        }
+
+        return terms.Any(HasAll) ? WithinTerm : AcrossTerms;
+
+        bool HasAll(string[] words) => wanted.All(one => words.Any(word => IsFormOf(one, word)));
+    }
+
+    private static bool IsFormOf(string typed, string word) =>
+        word.StartsWith(typed, StringComparison.Ordinal) || typed == $"{word}s";
+
+    private static string[] WordsOf(string text) =>
+        text.ToLowerInvariant().Split(Separators, StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Finds the next position of a character, preferably at a word's start.</summary>
     private static int Find(string name, char character, int from)

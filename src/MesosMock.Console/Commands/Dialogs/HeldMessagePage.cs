@@ -103,12 +103,12 @@ internal sealed class HeldMessagePage(ConsoleContext console) : Page
     {
         List<MenuEntry> entries =
         [
-            new('e', "edit, then deliver", () => Edit(held)),
-            new('d', "drop", () => Drop(held)),
+            new('e', "edit message, then deliver", () => Edit(held)),
+            new('d', "drop message", () => Drop(held)),
         ];
         if (held.Message is TrafficMessage.ToScheduler { ResentUuid: not null })
         {
-            entries.Add(new MenuEntry('r', "drop with retries", () => DropWithRetries(held)));
+            entries.Add(new('r', "drop message and retries", () => DropWithRetries(held)));
         }
 
         console.Open(new Menu($"{held.Text} {held.Way}", "Esc closes", entries));

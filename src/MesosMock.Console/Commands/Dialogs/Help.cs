@@ -171,6 +171,7 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOvervie
         [
             .. ActionCatalogue.Infos
                 .Where(info => info.Takes(app.Pane.Targets) && info.IsInMenu)
+                .Where(info => info.Needs.IsIn(app.Context.View))
                 .Select(info => new HelpLine($"{menu} {info.Key}", $"{info.Title}: {info.Help}")
                 {
                     ActionTitle = info.Title,

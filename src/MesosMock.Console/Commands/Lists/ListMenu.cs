@@ -6,6 +6,23 @@ internal static class ListMenu
     /// <summary>Its letter in a menu of actions.</summary>
     public const char Letter = 'v';
 
+    // For the keys whose names do not say what they act on.
+    private static readonly Dictionary<string, string> Titles = new(StringComparer.Ordinal)
+    {
+        ["zero"] = "clear value",
+        ["reset"] = "reset values",
+        ["for-a-time"] = "set value for a time",
+        ["only"] = "only this ratio",
+        ["even"] = "even out ratios",
+        ["raise"] = "raise ratio",
+        ["lock"] = "lock ratio",
+        ["repeat"] = "repeat action",
+        ["freeze"] = "freeze list",
+        ["reverse"] = "reverse order",
+        ["mark-all"] = "mark all rows",
+        ["add"] = "add agents",
+    };
+
     public static MenuEntry EntryOf(Pane pane, ConsoleContext context) =>
         new(Letter, "this list…", () => Open(pane, context))
         {
@@ -21,7 +38,7 @@ internal static class ListMenu
         {
             if (binding.MenuLetter is { } letter)
             {
-                var title = binding.Name.Replace('-', ' ');
+                var title = Titles.GetValueOrDefault(binding.Name, binding.Name.Replace('-', ' '));
                 yield return new MenuEntry(letter, title, () => binding.Run(context))
                 {
                     Note = binding.Help,

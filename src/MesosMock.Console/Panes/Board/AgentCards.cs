@@ -26,8 +26,6 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
     private const int AttributesHeight = 10;
     private const int MemoryHeight = 12;
 
-    private const double MegabytesPerGigabyte = 1024;
-
     private static readonly FrameSigns UsualFrame = new(('╭', '╮'), ('╰', '╯'), '─', '│');
     private static readonly FrameSigns DeadFrame = new(('╔', '╗'), ('╚', '╝'), '═', '║');
     private static readonly FrameSigns CutFrame = new(('┌', '┐'), ('└', '┘'), '╌', '╎');
@@ -193,11 +191,10 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
             return 0;
         }
 
-        List<ToneText> rows = [LoadOf(agent.Used.Cpus, agent.Total.Cpus, "cpu", inner.Width)];
+        List<ToneText> rows = [LoadOf(AgentLoad.OfCpus(agent, data.View), "cpu", inner.Width)];
         if (height >= MemoryHeight)
         {
-            var used = agent.Used.Mem / MegabytesPerGigabyte;
-            rows.Add(LoadOf(used, agent.Total.Mem / MegabytesPerGigabyte, "GB", inner.Width));
+            rows.Add(LoadOf(AgentLoad.OfMemory(agent, data.View), "GB", inner.Width));
         }
 
         var attributes = AgentFacts.AttributesOf(agent);
@@ -215,20 +212,33 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
     }
 
     /// <summary>Amounts say more than a percentage, which is near 0 for small tasks.</summary>
-    private static ToneText LoadOf(double used, double total, string unit, int width)
+    private static ToneText LoadOf(AgentLoad load, string unit, int width)
     {
         const int BarWidthMin = 4;
         var line = new TextLine();
         var barWidth = Math.Min(BarWidthMax, width - "  10.5/16 cpu".Length);
+        if (load.Taken > 0)
+        {
+            var free = $" {TextOf(load.Free)} {unit} free";
+            barWidth = Math.Min(barWidth, width - free.Length - 1);
+            if (barWidth >= BarWidthMin)
+            {
+                load.WriteBar(line.Add(' '), barWidth, usedSymbol: '■');
+            }
+
+            return line.Add(Tone.Lost, free).Finish();
+        }
+
         if (barWidth >= BarWidthMin)
         {
             // Any use fills at least one cell.
-            var share = used > 0 && total > 0 ? Math.Max(used / total, 1.0 / barWidth) : 0;
+            var share = load.UsedShare > 0 ? Math.Max(load.UsedShare, 1.0 / barWidth) : 0;
             line.Add(' ').AddHeatBar(barWidth, share);
         }
 
-        var amount = used < 1 ? $"{used:0.##}" : $"{used:0.#}";
-        return line.Add(Tone.Dim, $" {amount}/{total:0.#} {unit}").Finish();
+        return line.Add(Tone.Dim, $" {TextOf(load.Used)}/{load.Total:0.#} {unit}").Finish();
+
+        static string TextOf(double amount) => amount < 1 ? $"{amount:0.##}" : $"{amount:0.#}";
     }
 
     /// <summary>Fills an empty row, so that a lost agent stands out.</summary>

@@ -363,20 +363,20 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
 
     private void OpenMenu(ConsoleContext context)
     {
-        if (Choose(context) is not { } selection || Targets is not { } kind)
+        var selection = Picture.Selected is null ? null : Choose(context);
+        if (Targets is { } kind && selection?.KeysOf(kind) is { Count: > 0 } keys)
         {
+            var shortage = ChaosMenus.ShortageEntryOf(context);
+            context.Open(ChaosMenus.ForTargets(kind, keys, context, shortage));
             return;
         }
 
-        var keys = selection.KeysOf(kind);
-        if (keys.Count > 0)
-        {
-            context.Open(ChaosMenus.ForTargets(kind, keys, context));
-        }
-        else if (kind == TargetKind.Offer)
+        if (Targets == TargetKind.Offer && selection is not null)
         {
             RowKeys.SuggestOffer(selection, context);
         }
+
+        context.Open(ChaosMenus.ForCluster(context));
     }
 
     private void Open(ConsoleContext context)

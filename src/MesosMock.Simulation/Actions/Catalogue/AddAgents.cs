@@ -6,7 +6,7 @@ internal sealed class AddAgents : ClusterAction
 
     public override ActionInfo Info { get; } = new(
         "agents add",
-        "add…",
+        "add agents…",
         "Adds agents like those of the first group in the configuration.")
     {
         Parameters =
@@ -21,6 +21,7 @@ internal sealed class AddAgents : ClusterAction
         Danger = Danger.None,
         Undo = UndoKind.Healing,
         Key = '+',
+        Keywords = "scale up, scale out, new node",
     };
 
     public override ActionRefusal? WhyNot(ActionContext context) => ActionRefusal.FromReason(

@@ -17,7 +17,7 @@ internal sealed class AgentAction(ActionInfo info)
     [
         new(new ActionInfo(
             "agents kill",
-            "kill for good",
+            "kill agent",
             "Kills the agent's process. Its socket breaks at once, the master marks it unreachable "
             + "after the detection time, and it never returns by itself.")
         {
@@ -25,6 +25,7 @@ internal sealed class AgentAction(ActionInfo info)
             Danger = Danger.Final,
             Undo = UndoKind.Healing,
             Key = 'k',
+            Keywords = "node down, node failure, host down, crash, stop, shutdown, kernel panic",
         })
         {
             Refuse = (agent, _) => agent.Outage?.Kind == AgentOutageKind.Killed
@@ -38,7 +39,7 @@ internal sealed class AgentAction(ActionInfo info)
         },
         new(new ActionInfo(
             "agents partition",
-            "partition, return after…",
+            "partition agent…",
             "Drops the agent's packets. The master marks it unreachable when it misses its pings. "
             + "Later the agent returns with its tasks.")
         {
@@ -52,6 +53,7 @@ internal sealed class AgentAction(ActionInfo info)
             ],
             Undo = UndoKind.Healing,
             Key = 'p',
+            Keywords = "network partition, netsplit, cut off, disconnect, unplug, isolate node",
         })
         {
             Refuse = (agent, _) => agent.IsReachable ? null : $"{DescribeState(agent)} already",
@@ -68,13 +70,14 @@ internal sealed class AgentAction(ActionInfo info)
         },
         new(new ActionInfo(
             "agents restart",
-            "restart (tasks live)",
+            "restart agent (tasks live)",
             "Restarts the agent's process. Frameworks without checkpointing lose their tasks at "
             + "once.")
         {
             Parameters = [AgentParameters.Down],
             Undo = UndoKind.Healing,
             Key = 'r',
+            Keywords = "agent upgrade, agent recovery, bounce",
         })
         {
             Refuse = (agent, _) => agent.IsReachable ? null : DescribeState(agent),
@@ -87,7 +90,7 @@ internal sealed class AgentAction(ActionInfo info)
         },
         new(new ActionInfo(
             "agents new-id",
-            "return with a new id",
+            "give agent a new id",
             "Restarts the agent with a new id, but the same host, reservations and volumes. The "
             + "old agent is removed, and its tasks are lost.")
         {
@@ -95,6 +98,7 @@ internal sealed class AgentAction(ActionInfo info)
             Danger = Danger.Final,
             Key = 'n',
             WhyNoUndo = "its old id never returns",
+            Keywords = "reimage, node replacement",
         })
         {
             Refuse = RefuseStart,
@@ -106,12 +110,13 @@ internal sealed class AgentAction(ActionInfo info)
         },
         OperatorAction.Of(new(new ActionInfo(
             "agents gone",
-            "gone by operator",
+            "mark agent as gone",
             "Acts like MARK_AGENT_GONE: the agent's tasks are gone, and its id never returns.")
         {
             Danger = Danger.Final,
             Key = 'g',
             WhyNoUndo = "its id never returns",
+            Keywords = "spot instance termination, preemption, decommission, scale in",
         })
         {
             Refuse = (agent, _) => agent.IsPresent ? null : $"{DescribeState(agent)} already",
@@ -121,7 +126,7 @@ internal sealed class AgentAction(ActionInfo info)
         }),
         OperatorAction.Of(new(new ActionInfo(
             "agents drain",
-            "drain…",
+            "drain agent…",
             "Acts like DRAIN_AGENT: rescinds the agent's offers and kills its tasks.")
         {
             Parameters =
@@ -134,6 +139,7 @@ internal sealed class AgentAction(ActionInfo info)
             ],
             Undo = UndoKind.Healing,
             Key = 'd',
+            Keywords = "eviction, evacuate node",
         })
         {
             Refuse = (agent, context) => RefuseAbsent(agent) ?? RefuseScheduled(agent, context),
@@ -150,12 +156,13 @@ internal sealed class AgentAction(ActionInfo info)
         }),
         OperatorAction.Of(new(new ActionInfo(
             "agents deactivate",
-            "deactivate",
+            "deactivate agent",
             "Acts like DEACTIVATE_AGENT: the agent is no longer offered, but its tasks keep "
             + "running.")
         {
             Undo = UndoKind.Healing,
             Key = 'i',
+            Keywords = "cordon node, unschedulable",
         })
         {
             Refuse = (agent, _) => agent.IsDeactivated
@@ -170,12 +177,13 @@ internal sealed class AgentAction(ActionInfo info)
         }),
         OperatorAction.Of(new(new ActionInfo(
             "agents reactivate",
-            "reactivate",
+            "reactivate agent",
             "Acts like REACTIVATE_AGENT: a deactivated or drained agent is offered again.")
         {
             Danger = Danger.None,
             Undo = UndoKind.Healing,
             Key = 'a',
+            Keywords = "uncordon node",
         })
         {
             // Unlike the operator's call it also ends a running drain: that is how one is undone.
@@ -190,13 +198,14 @@ internal sealed class AgentAction(ActionInfo info)
         }),
         new(new ActionInfo(
             "agents remove",
-            "remove",
+            "remove agent",
             "Shuts the agent down, and it unregisters. Its tasks are TASK_LOST, even with "
             + "PARTITION_AWARE.")
         {
             Danger = Danger.Final,
             Key = 'x',
             WhyNoUndo = "its id never returns",
+            Keywords = "unregister node, scale down",
         })
         {
             Refuse = (agent, _) => agent.IsReachable ? null : DescribeState(agent),
@@ -210,7 +219,7 @@ internal sealed class AgentAction(ActionInfo info)
     /// <summary>Stands in for an agent's resource estimator and QoS controller.</summary>
     public static readonly AgentAction Oversubscribe = new(new ActionInfo(
         "agents oversubscribe",
-        "revocable resources…",
+        "set revocable resources…",
         "Sets the agent's revocable resources. Offers with revocable resources are rescinded. "
         + "Tasks that no longer fit are preempted, the newest first.")
     {
@@ -224,6 +233,8 @@ internal sealed class AgentAction(ActionInfo info)
         ],
         Key = 'o',
         WhyNoUndo = "tasks that were preempted do not come back",
+        Keywords = "preemption, overcommit, best effort, QoS",
+        Example = None,
     })
     {
         Refuse = (agent, _) => agent.IsReachable ? null : DescribeState(agent),
@@ -243,7 +254,7 @@ internal sealed class AgentAction(ActionInfo info)
 
     public static readonly AgentAction Heal = new(new ActionInfo(
         "agents heal",
-        "heal",
+        "heal agent",
         "Brings the agent back with its id and tasks, and heals the faults that affect no other "
         + "agent. It also ends the window of agents maintenance.")
     {
@@ -274,12 +285,13 @@ internal sealed class AgentAction(ActionInfo info)
     [
         new(new ActionInfo(
             "offers withhold",
-            "withhold agent",
+            "withhold agent's offers",
             "Stops offering the agent; outstanding offers stay. An offer selects its agent.")
         {
             TargetsToo = TargetKind.Offer,
             Undo = UndoKind.Exact,
             Key = 'w',
+            Keywords = "hide node, offer starvation",
         })
         {
             Refuse = (agent, _) => agent.IsWithheld
@@ -293,7 +305,7 @@ internal sealed class AgentAction(ActionInfo info)
         },
         new(new ActionInfo(
             "offers release",
-            "release agent",
+            "release agent's offers",
             "Offers a withheld agent again. An offer selects its agent.")
         {
             TargetsToo = TargetKind.Offer,

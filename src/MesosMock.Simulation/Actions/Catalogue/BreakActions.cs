@@ -15,7 +15,7 @@ internal static class BreakActions
     [
         new(new ActionInfo(
             StopTime,
-            "stop",
+            "stop cluster",
             "Pauses simulated time and the time limits of the linter and of verdicts, so that you "
             + "can debug the framework. Heartbeats go on.")
         {
@@ -28,7 +28,7 @@ internal static class BreakActions
         },
         new(new ActionInfo(
             Noun,
-            "break at…",
+            "set breakpoint…",
             "Stops time whenever an expression of wait becomes true, and holds all messages until "
             + "time resume.")
         {
@@ -43,6 +43,7 @@ internal static class BreakActions
             ],
             Danger = Danger.None,
             Undo = UndoKind.Exact,
+            Keywords = "debug, hold, intercept, edit, change, inject",
         })
         {
             Act = Add,

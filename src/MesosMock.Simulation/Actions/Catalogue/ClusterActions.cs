@@ -19,7 +19,7 @@ internal static class ClusterActions
 
     public static readonly PlainAction FailOverMaster = new(new ActionInfo(
         "master failover",
-        "failover",
+        "fail master over",
         "Fails the master over: streams break, offers become invalid, and agents reregister with "
         + "the new master one by one.")
     {
@@ -30,14 +30,19 @@ internal static class ClusterActions
             {
                 Default = "uniform(0s,2s)",
             },
-            new(To, ParameterType.Integer, "with several masters: the number of the next leader"),
+            new(To, ParameterType.Integer, "with several masters: the number of the next leader")
+            {
+                Needs = RunFeature.SeveralMasters,
+            },
             new(Down, ParameterType.Duration, "with several masters: the old leader's downtime")
             {
                 Default = "10s",
+                Needs = RunFeature.SeveralMasters,
             },
         ],
         Undo = UndoKind.Healing,
         Key = 'f',
+        Keywords = "leader election, leader change, master restart, master crash",
     })
     {
         Act = FailOver,
@@ -72,10 +77,11 @@ internal static class ClusterActions
             Act = StopRecord,
         },
         new(new ActionInfo(
-            "time pause", "pause", "Pauses simulated time, but not heartbeats or calls.")
+            "time pause", "pause time", "Pauses simulated time, but not heartbeats or calls.")
         {
             Undo = UndoKind.Exact,
             Key = 'p',
+            Keywords = "freeze, halt",
         })
         {
             Refuse = context => context.Simulator.Clock.IsPaused ? "time is paused already" : null,
@@ -85,7 +91,8 @@ internal static class ClusterActions
                 return ActionOutcome.Done("time is paused") with { UndoAction = "time resume" };
             },
         },
-        new(new ActionInfo("time resume", "resume", "Resumes simulated time at its previous speed.")
+        new(new ActionInfo(
+            "time resume", "resume time", "Resumes simulated time at its previous speed.")
         {
             Danger = Danger.None,
             Undo = UndoKind.Exact,
@@ -97,7 +104,7 @@ internal static class ClusterActions
         },
         new(new ActionInfo(
             "time step",
-            "step…",
+            "advance time…",
             "Advances simulated time; all timers that are due fire in order.")
         {
             Parameters = [ClusterAction.Required(Span, ParameterType.Duration, "time to skip")],
@@ -109,7 +116,7 @@ internal static class ClusterActions
         },
         new(new ActionInfo(
             "time next",
-            "next event",
+            "skip to next event",
             "Advances simulated time to the next timer, such as the next state of a task.")
         {
             Key = 'n',
@@ -126,7 +133,7 @@ internal static class ClusterActions
         },
         new(new ActionInfo(
             "time speed",
-            "speed…",
+            "set speed of time…",
             "Sets the speed of simulated time; heartbeats stay in real time.")
         {
             Parameters =
@@ -139,6 +146,7 @@ internal static class ClusterActions
             ],
             Undo = UndoKind.Exact,
             Key = '>',
+            Keywords = "fast, slow, clock",
         })
         {
             Act = ChangeSpeed,

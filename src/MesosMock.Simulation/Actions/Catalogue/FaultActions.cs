@@ -6,7 +6,7 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
 
     public static readonly FaultAction[] All =
     [
-        new("fault arm", "arm", "Arms the rule: it fires at its times or opportunities.")
+        new("fault arm", "arm fault", "Arms the rule: it fires at its times or opportunities.")
         {
             AppliesTo = rule => rule.State != FaultState.Armed,
             Act = rule =>
@@ -18,7 +18,7 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
         },
         new(
             "fault fire",
-            "fire",
+            "fire fault",
             "Fires the rule now, or at its next opportunity, whatever its probability.")
         {
             Act = rule =>
@@ -30,7 +30,7 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
             },
             UndoneBy = "fault heal",
         },
-        new("fault disarm", "disarm", "Stops the rule from firing; its effects stay.")
+        new("fault disarm", "disarm fault", "Stops the rule from firing; its effects stay.")
         {
             AppliesTo = rule => rule.State != FaultState.Disarmed,
             Act = rule =>
@@ -42,7 +42,7 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
         },
         new(
             "fault heal",
-            "heal",
+            "heal fault",
             "Stops the rule, and undoes its effects as far as possible.")
         {
             Act = rule =>
@@ -54,7 +54,7 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
     ];
 
     public static readonly PlainAction List = new(new ActionInfo(
-        "fault list", "list", "Lists the rules that are neither healed nor expired.")
+        "fault list", "list faults", "Lists the rules that are neither healed nor expired.")
     {
         Danger = Danger.None,
         IsQuestion = true,
@@ -256,10 +256,13 @@ internal sealed class FaultShortcut(
             "Sends the task's updates more than once."),
         new(
             new ActionInfo(
-                "tasks stick", "stuck in staging", "Keeps the task in TASK_STAGING: a slow pull.")
+                "tasks stick",
+                "stall task in staging",
+                "Keeps the task in TASK_STAGING: a slow pull.")
             {
                 Targets = TargetKind.Task,
                 Key = 's',
+                Keywords = "slow image pull, stuck, pending task",
             },
             "task.stuck-staging",
             new ActionParameter(
@@ -267,7 +270,7 @@ internal sealed class FaultShortcut(
         new(
             new ActionInfo(
                 "tasks drop",
-                "drop the next…",
+                "drop task's next message…",
                 "Drops the task's next launch, KILL or update.")
             {
                 Targets = TargetKind.Task,
@@ -280,21 +283,22 @@ internal sealed class FaultShortcut(
                         Range = string.Join('|', FaultsByMessage.Keys),
                     },
                 ],
+                Keywords = "packet loss, message loss",
             },
             FaultsByMessage["launch"]),
-        Create("tasks ignore-kill", "ignore KILL", TargetKind.Task, 'z', "kill.lost",
+        Create("tasks ignore-kill", "ignore task's KILL", TargetKind.Task, 'z', "kill.lost",
             "Drops the framework's KILL for the task."),
-        Create("tasks hold", "hold back", TargetKind.Task, 'o', "update.reorder",
+        Create("tasks hold", "hold updates back", TargetKind.Task, 'o', "update.reorder",
             "Holds the task's updates until later updates have overtaken them."),
-        Create("tasks crash-loop", "crash loop", TargetKind.Task, 'c', "task.crash-loop",
+        Create("tasks crash-loop", "crash-loop task", TargetKind.Task, 'c', "task.crash-loop",
             "Makes the task fail soon after each start."),
-        Create("tasks flap-health", "flap health", TargetKind.Task, 'h', "task.health-flap",
+        Create("tasks flap-health", "flap task's health", TargetKind.Task, 'h', "task.health-flap",
             "Makes the task alternate between healthy and unhealthy."),
-        Create("agents black-hole", "black hole", TargetKind.Agent, 'b', "agent.black-hole",
-            "Makes every launch on the agent fail at once."),
-        Create("frameworks throttle", "throttle", TargetKind.Framework, 't', "conn.slow",
+        Create("agents black-hole", "make agent a black hole", TargetKind.Agent, 'b',
+            "agent.black-hole", "Makes every launch on the agent fail at once."),
+        Create("frameworks throttle", "throttle connection", TargetKind.Framework, 't', "conn.slow",
             "Slows the framework's stream down."),
-        Create("frameworks silence", "silence (half-open)", TargetKind.Framework, 's',
+        Create("frameworks silence", "silence connection", TargetKind.Framework, 's',
             "conn.silent", "Keeps the framework's stream open, but sends nothing on it."),
         new(
             new ActionInfo(
@@ -307,6 +311,7 @@ internal sealed class FaultShortcut(
 
                 // The console holds messages with breakpoints.
                 IsInMenu = false,
+                Keywords = "intercept, delay",
             },
             "message.held",
             new("type", ParameterType.Text, "types to hold, such as UPDATE,KILL; default: all"),
@@ -413,6 +418,15 @@ internal sealed class FaultShortcut(
         && definition.Parameters.Any(parameter => parameter.Name == For);
 
     private static FaultShortcut Create(
-        string name, string title, TargetKind kind, char key, string fault, string help) =>
-        new(new ActionInfo(name, title, help) { Targets = kind, Key = key }, fault);
+        string name, string title, TargetKind kind, char key, string fault, string help)
+    {
+        var definition = FaultCatalogue.Find(fault)!; // every action here has a fault
+        var info = new ActionInfo(name, title, help)
+        {
+            Targets = kind,
+            Key = key,
+            Keywords = definition.Keywords,
+        };
+        return new(info, fault);
+    }
 }

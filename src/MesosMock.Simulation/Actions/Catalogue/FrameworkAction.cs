@@ -14,11 +14,12 @@ internal sealed class FrameworkAction(ActionInfo info)
     [
         new(new ActionInfo(
             "frameworks disconnect",
-            "disconnect (FIN)",
+            "disconnect framework (FIN)",
             "Closes the event stream; the failover timeout starts.")
         {
             Key = 'd',
             WhyNoUndo = "the stream is over",
+            Keywords = "close connection, end of stream, EOF",
         })
         {
             Refuse = RefuseDisconnected,
@@ -28,11 +29,12 @@ internal sealed class FrameworkAction(ActionInfo info)
         },
         new(new ActionInfo(
             "frameworks reset",
-            "reset (RST)",
+            "reset connection (RST)",
             "Resets the event stream's connection; the failover timeout starts.")
         {
             Key = 'r',
             WhyNoUndo = "the stream is over",
+            Keywords = "connection reset, network drop, broken pipe, ECONNRESET",
         })
         {
             Refuse = RefuseDisconnected,
@@ -43,12 +45,13 @@ internal sealed class FrameworkAction(ActionInfo info)
         },
         new(new ActionInfo(
             "frameworks no-offers",
-            "no offers…",
+            "stop framework's offers…",
             "Stops making offers to the framework; outstanding offers stay.")
         {
             Parameters = [new(For, ParameterType.Duration, "time until offers resume")],
             Undo = UndoKind.Exact,
             Key = 'o',
+            Keywords = "offer starvation, drought",
         })
         {
             Refuse = (framework, _) => framework.IsStarved
@@ -72,13 +75,15 @@ internal sealed class FrameworkAction(ActionInfo info)
         },
         new(new ActionInfo(
             "frameworks error",
-            "ERROR event…",
+            "send ERROR to framework…",
             "Sends an ERROR event and closes the stream, as a master does.")
         {
             Parameters = [Required(Text, ParameterType.Text, "the message") with { IsRest = true }],
             Danger = Danger.Final,
             Key = 'e',
             WhyNoUndo = "the stream is over",
+            Keywords = "abort, fatal error",
+            Example = "Framework has been removed",
         })
         {
             Refuse = RefuseDisconnected,
@@ -89,13 +94,14 @@ internal sealed class FrameworkAction(ActionInfo info)
         },
         new(new ActionInfo(
             "frameworks expire",
-            "expire failover",
+            "expire failover timeout",
             "Disconnects the framework and ends its failover timeout at once. It is removed, its "
             + "tasks are killed, and its id becomes invalid.")
         {
             Danger = Danger.Final,
             Key = 'f',
             WhyNoUndo = "the id is refused from now on",
+            Keywords = "session expiry, stale framework id",
         })
         {
             Forecast = ForecastRemoval,
@@ -108,13 +114,14 @@ internal sealed class FrameworkAction(ActionInfo info)
         },
         new(new ActionInfo(
             "frameworks remove",
-            "remove now",
+            "remove framework",
             "Acts like an operator's TEARDOWN: closes the stream and kills the tasks. The "
             + "framework id becomes invalid.")
         {
             Danger = Danger.Final,
             Key = 'x',
             WhyNoUndo = "the id is refused from now on",
+            Keywords = "teardown, unregister",
         })
         {
             Forecast = ForecastRemoval,
@@ -123,7 +130,7 @@ internal sealed class FrameworkAction(ActionInfo info)
         },
         new(new ActionInfo(
             "frameworks heal",
-            "heal",
+            "heal framework",
             "Resumes offers to the framework, and heals the faults that affect no other framework.")
         {
             Danger = Danger.None,

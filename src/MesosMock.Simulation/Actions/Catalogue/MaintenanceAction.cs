@@ -12,7 +12,7 @@ internal static class MaintenanceAction
 
     public static readonly AgentAction Action = new(new ActionInfo(
         Name,
-        "maintenance window…",
+        "schedule agent maintenance…",
         "Schedules maintenance of the agent's machine, which sends inverse offers. In the window "
         + "the machine is down and its tasks are lost. Then the agent returns with a new id.")
     {
@@ -24,6 +24,7 @@ internal static class MaintenanceAction
         Danger = Danger.Final,
         Key = 'm',
         Undo = UndoKind.Healing,
+        Keywords = "planned downtime, inverse offer, patching",
     })
     {
         Refuse = Refuse,

@@ -27,7 +27,7 @@ internal static class MessageActions
         },
         new(new ActionInfo(
             "messages send",
-            "send on",
+            "send message on",
             "Delivers a held message, or the given JSON instead.")
         {
             Parameters =
@@ -47,7 +47,7 @@ internal static class MessageActions
         },
         new(new ActionInfo(
             "messages drop",
-            "drop",
+            "drop message",
             "Drops a held message. The agent's retry of an update still arrives, unless --for-good "
             + "drops retries until the fault heals or the breakpoint is removed.")
         {

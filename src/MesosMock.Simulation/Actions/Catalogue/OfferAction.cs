@@ -13,12 +13,13 @@ internal sealed class OfferAction(ActionInfo info)
     [
         new(new ActionInfo(
             "offers rescind",
-            "rescind",
+            "rescind offer",
             "Rescinds the offer; its resources are offered again.")
         {
             Parameters = [new(Silent, ParameterType.Flag, "do not send the RESCIND event")],
             Key = 'r',
             WhyNoUndo = "the offer is gone",
+            Keywords = "withdraw, take back, revoke",
         })
         {
             Forecast = (offers, context) => context.Arguments.Flag(Silent)
@@ -40,13 +41,14 @@ internal sealed class OfferAction(ActionInfo info)
         },
         new(new ActionInfo(
             "offers expire",
-            "expire",
+            "expire offer",
             "Rescinds the offer after a time unless it is used first, as --offer_timeout does.")
         {
             Parameters =
                 [new(After, ParameterType.Duration, "time until it expires") { Default = "0s" }],
             Key = 'e',
             WhyNoUndo = "the offer has its time",
+            Keywords = "offer timeout, stale offer",
         })
         {
             Forecast = (offers, context) =>

@@ -12,7 +12,7 @@ internal static class ProcessActions
     [
         new(new ActionInfo(
             "tasks crash",
-            "crash the process",
+            "crash task's process",
             "Sends SIGKILL to the task's process, or to that of its custom executor. A simulated "
             + "task ends in the same way.")
         {
@@ -26,6 +26,7 @@ internal static class ProcessActions
             Danger = Danger.Lasting,
             Key = '9',
             WhyNoUndo = "the process is gone",
+            Keywords = "segfault, SIGKILL, exit code, executor crash",
         })
         {
             Refuse = RefuseCrash,
@@ -34,12 +35,14 @@ internal static class ProcessActions
         },
         new(new ActionInfo(
             "tasks pause",
-            "pause the process",
+            "pause task's process",
             "Sends SIGSTOP to the processes of a real task, or of its custom executor.")
         {
             Parameters = [new(For, ParameterType.Duration, "time until they are resumed")],
             Key = 'p',
             Undo = UndoKind.Healing,
+            Keywords = "freeze, hang, SIGSTOP",
+            Needs = RunFeature.RealTasks,
         })
         {
             Refuse = (task, context) => RefuseUnlessRunning(task, context) ?? RefuseIfPaused(task),
@@ -51,10 +54,11 @@ internal static class ProcessActions
             UndoneBy = _ => "tasks resume",
         },
         new(new ActionInfo(
-            "tasks resume", "resume the process", "Sends SIGCONT to paused processes.")
+            "tasks resume", "resume task's process", "Sends SIGCONT to paused processes.")
         {
             Danger = Danger.None,
             Key = 'r',
+            Needs = RunFeature.RealTasks,
         })
         {
             Refuse = (task, context) =>
@@ -64,13 +68,15 @@ internal static class ProcessActions
         },
         new(new ActionInfo(
             "tasks disconnect",
-            "end the executor's stream",
+            "end executor's stream",
             "Ends the stream of a real custom executor. Its events are lost until it subscribes "
             + "again.")
         {
             Parameters = [new(Error, ParameterType.Text, "sends an ERROR with this text first")],
             Key = 'x',
             WhyNoUndo = "the executor has to subscribe again",
+            Keywords = "executor connection loss",
+            Needs = RunFeature.RealTasks,
         })
         {
             Refuse = (task, context) =>

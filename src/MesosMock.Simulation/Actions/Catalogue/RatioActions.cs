@@ -25,6 +25,7 @@ internal static class RatioLines
             "Writes the permanent values, and nothing else, into the configuration file.")
         {
             Danger = Danger.None,
+            Needs = RunFeature.ConfigurationFile,
         })
         {
             Refuse = context => context.Simulator.Options.HasFile
@@ -68,8 +69,8 @@ internal static class RatioLines
     private static ActionOutcome Save(ActionContext context)
     {
         var lasting = context.Simulator.SettingOverrides.Lasting;
-        var defaults = new EmulationValues(new TaskStateOptions(), new AgentEmulationOptions());
-        var ratios = EmulationSettings.All
+        var defaults = EmulationValues.Defaults;
+        var ratios = context.Simulator.SettingOverrides.ToSave
             .Select(key => new SavedRatio(key.FullKey, key.Read(lasting), key.Read(defaults)));
         var refusal = context.Simulator.Write(new Effect.SaveRatios([.. ratios]));
         return refusal ?? ActionOutcome.Done("the lasting ratios are in the configuration file");
@@ -101,6 +102,8 @@ internal sealed class SetRatios : ClusterAction
         ],
         TakesPairs = true,
         Undo = UndoKind.Exact,
+        Keywords = "failure rate, percent, share, probability, chance, flaky, chaos monkey",
+        Example = "task_failed=0.3 --every 10s",
     };
 
     /// <summary>Whether a line sets ratios that go on ending services.</summary>
@@ -123,6 +126,7 @@ internal sealed class SetRatios : ClusterAction
         var every = context.Arguments.OptionalDuration(Every);
         var invalid = ReadThen(context, changes, out var laterValues);
         invalid ??= Check(overrides, changes, span) ?? CheckInterval(every, changes);
+        invalid ??= CheckCapacity(changes.Concat(laterValues), context.Simulator.Options);
         if (invalid is not null)
         {
             return invalid;
@@ -253,6 +257,23 @@ internal sealed class SetRatios : ClusterAction
         }
 
         changes.Add(new(key, value));
+        return null;
+    }
+
+    /// <summary>A return to the default or the configured value is always possible.</summary>
+    private static ActionRefusal? CheckCapacity(
+        IEnumerable<SettingValue> changes, ClusterOptions options)
+    {
+        foreach (var change in changes.Where(change => change.Key.IsOfResources))
+        {
+            var isReturn = HasValue(EmulationValues.Defaults, change)
+                || HasValue(EmulationValues.Of(options), change);
+            if (options.Capacity == CapacityMode.Infinite && !isReturn)
+            {
+                return ActionRefusal.Impossible($"{change.Key.Name} {FiniteCapacity.Needed}");
+            }
+        }
+
         return null;
     }
 

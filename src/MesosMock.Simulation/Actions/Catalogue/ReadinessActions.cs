@@ -9,13 +9,14 @@ internal static class ReadinessActions
     [
         new(new ActionInfo(
             "tasks unready",
-            "fail the readiness check",
+            "fail task's readiness check",
             "Fails the task's check with exit code 1, status 503 or no connection. The task keeps "
             + "running.")
         {
             Parameters = [new(For, ParameterType.Duration, "time until it passes again")],
             Key = 'n',
             Undo = UndoKind.Healing,
+            Keywords = "not ready, readiness probe",
         })
         {
             Refuse = (task, _) => RefuseUnchecked(task) ?? RefuseIfFailing(task),
@@ -25,7 +26,7 @@ internal static class ReadinessActions
             UndoneBy = _ => "tasks ready",
         },
         new(new ActionInfo(
-            "tasks ready", "pass the readiness check", "Lets the task's failing check pass.")
+            "tasks ready", "pass task's readiness check", "Lets the task's failing check pass.")
         {
             Danger = Danger.None,
             Key = 'y',

@@ -17,7 +17,7 @@ internal static class ReconfigureAgents
 
     public static readonly AgentAction Action = new(new ActionInfo(
         "agents reconfigure",
-        "reconfigure…",
+        "reconfigure agent…",
         "Restarts the agent with other resources, attributes or host name. As in Mesos, it keeps "
         + "its id, gets a new one, or refuses to start. Reservations and volumes stay.")
     {
@@ -56,6 +56,9 @@ internal static class ReconfigureAgents
         Key = 'c',
         WhyNoUndo = "its old settings are gone",
         AsksFirst = true,
+        Keywords = "resize node, change attributes, config drift",
+        Example = "--attributes rack:r2",
+        Cases = [new("--reboot", "reboot, host reboot, node restart, power cycle")],
     })
     {
         Refuse = RefuseRestart,

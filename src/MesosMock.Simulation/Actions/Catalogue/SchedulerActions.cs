@@ -22,40 +22,50 @@ internal static class SchedulerActions
     public static readonly PlainAction[] All =
     [
         new(new ActionInfo(
-            Restart, "restart", "Kills the framework's process, and starts its command again.")
+            Restart,
+            "restart framework",
+            "Kills the framework's process, and starts its command again.")
         {
             Key = 'r',
+            Keywords = "scheduler crash, scheduler failover, redeploy",
+            Needs = RunFeature.FrameworkProcess,
         })
         {
             Act = context => Change(SchedulerChange.Restart, "restarted", undo: null, context),
         },
-        new(new ActionInfo(Kill, "kill", "Kills the framework's process and its children.")
+        new(new ActionInfo(
+            Kill, "kill framework", "Kills the framework's process and its children.")
         {
             Undo = UndoKind.Healing,
             Key = 'k',
+            Keywords = "scheduler down, scheduler outage, SIGKILL",
+            Needs = RunFeature.FrameworkProcess,
         })
         {
             Act = context => Change(SchedulerChange.Kill, "killed", Restart, context),
         },
-        new(new ActionInfo(Pause, "pause", "Sends SIGSTOP to the framework's process.")
+        new(new ActionInfo(Pause, "pause framework", "Sends SIGSTOP to the framework's process.")
         {
             Undo = UndoKind.Healing,
             Key = 'p',
+            Keywords = "GC pause, stop the world, freeze, hang, SIGSTOP",
+            Needs = RunFeature.FrameworkProcess,
         })
         {
             Act = context => Change(SchedulerChange.Pause, "paused", Resume, context),
         },
-        new(new ActionInfo(Resume, "resume", "Sends SIGCONT to the framework's process.")
+        new(new ActionInfo(Resume, "resume framework", "Sends SIGCONT to the framework's process.")
         {
             Danger = Danger.None,
             Key = 'c',
+            Needs = RunFeature.FrameworkProcess,
         })
         {
             Act = context => Change(SchedulerChange.Resume, "resumed", undo: null, context),
         },
         new(new ActionInfo(
             Replay,
-            "play again",
+            "play story again",
             "Starts a fresh cluster and the framework's command, and plays the story that failed "
             + "last, or else all actions.")
         {
@@ -68,6 +78,7 @@ internal static class SchedulerActions
             ],
             Danger = Danger.Lasting,
             Key = '.',
+            Needs = RunFeature.FrameworkProcess,
         })
         {
             Act = ReplayStory,

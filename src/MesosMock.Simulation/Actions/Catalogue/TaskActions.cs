@@ -21,7 +21,7 @@ internal sealed class TaskAction(ActionInfo info)
     [
         new(new ActionInfo(
             "tasks force",
-            "force state…",
+            "force task state…",
             "Sends a status update with exactly this state. A terminal state ends the task.")
         {
             Parameters =
@@ -41,6 +41,13 @@ internal sealed class TaskAction(ActionInfo info)
             Danger = Danger.Lasting,
             Key = 'f',
             WhyNoUndo = StateIsSent,
+            Keywords = "task failure, fail, crash, end",
+            Example = "FAILED",
+            Cases =
+            [
+                new("FAILED --reason CONTAINER_LIMITATION_MEMORY", "out of memory, OOM killed"),
+                new("FAILED --reason CONTAINER_LIMITATION_DISK", "disk full, no space, ENOSPC"),
+            ],
         })
         {
             Refuse = RefuseForce,
@@ -49,7 +56,7 @@ internal sealed class TaskAction(ActionInfo info)
         },
         new(new ActionInfo(
             "tasks kill",
-            "kill",
+            "kill task",
             "Kills the task like a KILL call: SIGTERM, then SIGKILL after the grace period.")
         {
             Parameters =
@@ -57,6 +64,7 @@ internal sealed class TaskAction(ActionInfo info)
             Danger = Danger.Lasting,
             Key = 'k',
             WhyNoUndo = "the task was told to end",
+            Keywords = "stop, end, terminate, SIGTERM",
         })
         {
             Refuse = (task, _) => RefuseIfOver(task) ?? RefuseKill(task),
@@ -68,13 +76,14 @@ internal sealed class TaskAction(ActionInfo info)
         },
         new(new ActionInfo(
             "tasks message",
-            "message from the executor…",
+            "send executor message…",
             "Sends a MESSAGE event from the task's executor, which must be a custom executor.")
         {
             Parameters = [Required(Text, ParameterType.Text, "the data") with { IsRest = true }],
             Danger = Danger.None,
             Key = 'm',
             WhyNoUndo = "it is sent",
+            Keywords = "executor data",
         })
         {
             Refuse = (task, _) => Executors.WhyNoMessage(task),

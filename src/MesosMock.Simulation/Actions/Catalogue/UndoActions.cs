@@ -188,8 +188,8 @@ internal sealed class HealAllAction(string name, string help) : ClusterAction
     public static HealAllAction Current { get; } = new(
         Name,
         "Heals all faults, agents and frameworks, sends held messages, ends temporary ratios and "
-        + "resumes time at 1x. Gone agents, permanent ratios without --every, drains and "
-        + "deactivations stay.");
+        + "a shortage, and resumes time at 1x. Gone agents, permanent ratios without --every, "
+        + "drains and deactivations stay.");
 
     /// <summary>An action of its own, so that journals and records keep the word that was sent.
     /// </summary>
@@ -199,6 +199,7 @@ internal sealed class HealAllAction(string name, string help) : ClusterAction
     {
         Danger = Danger.None,
         Key = '!',
+        Keywords = "panic, reset all, fix, stop",
     };
 
     public override ActionOutcome Run(ActionContext context)
@@ -230,6 +231,12 @@ internal sealed class HealAllAction(string name, string help) : ClusterAction
         if (resumed > 0)
         {
             done.Add($"{Counts.Of(resumed, "paused program")} resumed");
+        }
+
+        if (context.Simulator.ResourcePressure.Shortage is not null)
+        {
+            context.Simulator.ResourcePressure.EndShortage();
+            done.Add(ShortageAction.Ended);
         }
 
         var temporary = context.Simulator.SettingOverrides.EndTemporaries();

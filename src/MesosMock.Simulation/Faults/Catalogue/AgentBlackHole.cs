@@ -20,6 +20,7 @@ internal sealed class AgentBlackHole : Fault, IActiveFault, ILaunchFault
         Id = "agent.black-hole",
         Rank = 32,
         Title = "An agent fails every task at once",
+        Keywords = "bad node, blackhole, broken docker daemon, disk failure",
         Target = FaultTargetKind.Agent,
         Does = "Every task on the agent ends at launch with REASON_CONTAINER_LAUNCH_FAILED, so the "
             + "agent is always free and offered again.",

@@ -7,6 +7,7 @@ internal sealed class AgentGoneByOperator : Fault, IActiveFault
         Id = "agent.gone-by-operator",
         Rank = 27,
         Title = "An operator marks an agent as gone",
+        Keywords = "decommission, spot instance termination, scale in",
         Target = FaultTargetKind.Agent,
         Does = "An operator marks the agent gone. Its tasks become TASK_GONE_BY_OPERATOR "
             + "(TASK_LOST), its offers are rescinded, and FAILURE follows.",

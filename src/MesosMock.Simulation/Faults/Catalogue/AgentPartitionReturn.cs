@@ -26,6 +26,7 @@ internal sealed class AgentPartitionReturn : AgentFault, IEventFault
         Id = "agent.partition-return",
         Rank = 1,
         Title = "An agent is unreachable and comes back with its tasks alive",
+        Keywords = "network partition, netsplit, node unreachable, zombie tasks",
         Target = FaultTargetKind.Agent,
         Does = "The agent is partitioned. When the master notices, it rescinds the agent's offers "
             + "and sends TASK_UNREACHABLE (TASK_LOST) for its tasks, then FAILURE. When the agent "

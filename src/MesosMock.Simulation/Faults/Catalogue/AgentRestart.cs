@@ -13,6 +13,7 @@ internal sealed class AgentRestart : AgentFault
         Id = "agent.restart",
         Rank = 35,
         Title = "An agent restarts",
+        Keywords = "rolling upgrade, agent recovery, node flapping",
         Target = FaultTargetKind.Agent,
         Does = "The agent restarts, and its offers are rescinded. Frameworks without checkpointing "
             + "get TASK_LOST at once. The others get no update, unless the executors die too.",

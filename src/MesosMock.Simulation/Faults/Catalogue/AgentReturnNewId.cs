@@ -10,6 +10,7 @@ internal sealed class AgentReturnNewId : AgentFault
         Id = "agent.return-new-id",
         Rank = 10,
         Title = "The same host comes back as another agent",
+        Keywords = "reboot, reimage, node replacement",
         Target = FaultTargetKind.Agent,
         Does = "The agent exits, and its host registers as a new agent with the old reservations "
             + "and volumes. The old agent's tasks are lost.",

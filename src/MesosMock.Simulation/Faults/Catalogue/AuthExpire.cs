@@ -13,6 +13,7 @@ internal sealed class AuthExpire : MasterFault
         Id = "auth.expire",
         Rank = 46,
         Title = "Credentials expire",
+        Keywords = "authentication failure, 401, unauthorized, password rotation",
         Target = FaultTargetKind.Master,
         Does = "The masters answer 401 to secrets and tokens that were valid. Open streams stay "
             + "open, so updates arrive but cannot be acknowledged. The control API still accepts "

@@ -13,6 +13,7 @@ internal sealed class CallHang : CallFault, ISubscribeFault
         Id = "call.hang",
         Rank = 43,
         Title = "A call is never answered",
+        Keywords = "request timeout, latency, unresponsive master",
         Target = FaultTargetKind.Call,
         Does = "The master reads a call and never answers it. Much later the connection is reset.",
         Must = "Time out calls, then reconcile the affected tasks.",

@@ -15,6 +15,7 @@ internal sealed class ConnOneWay : Fault, IActiveFault
         Id = "conn.one-way",
         Rank = 20,
         Title = "The master believes that the framework is gone",
+        Keywords = "asymmetric network partition, netsplit",
         Target = FaultTargetKind.Framework,
         Does = "The master marks the framework disconnected and starts its failover timeout, but "
             + "the stream stays open and silent. Calls get 403 'Framework is not subscribed'.",

@@ -11,6 +11,7 @@ internal sealed class ConnRefused : MasterFault
         Id = "conn.refused",
         Rank = 75,
         Title = "Connections are refused",
+        Keywords = "connection refused, ECONNREFUSED, master down, master outage",
         Target = FaultTargetKind.Master,
         Does = "The ports of all masters refuse new connections, and a request on an old one gets "
             + "a reset. Open streams stay open. New connections of ctl are refused, too, so give "

@@ -20,6 +20,7 @@ internal sealed class ConnReset : Fault, IActiveFault
         Id = "conn.reset",
         Rank = 18,
         Title = "The stream breaks off",
+        Keywords = "connection reset, broken pipe, ECONNRESET, flaky network",
         Target = FaultTargetKind.Framework,
         Does = "The stream is reset or closed. Calls get 403 'Framework is not subscribed' until "
             + "the framework subscribes again. After that, calls with the old stream id get 400.",

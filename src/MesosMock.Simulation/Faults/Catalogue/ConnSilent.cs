@@ -23,6 +23,7 @@ internal sealed class ConnSilent : Fault, IActiveFault, ICallFault
         Id = "conn.silent",
         Rank = 4,
         Title = "The stream stays open and nothing comes",
+        Keywords = "half-open connection, missed heartbeats, firewall timeout",
         Target = FaultTargetKind.Framework,
         Does = "The connection is half-open: the stream stays open, but carries no events and no "
             + "heartbeats. By default, calls are still answered.",

@@ -29,6 +29,7 @@ internal sealed class ConnSlow : Fault, IStreamFault
         Id = "conn.slow",
         Rank = 42,
         Title = "The stream is slow",
+        Keywords = "latency, lag, delay, slow network, low bandwidth, congestion",
         Target = FaultTargetKind.Framework,
         Does = "Events arrive late, at a low rate, or a few bytes at a time.",
         Must = "Keep the connection until five heartbeats are missed, and do not block on a "

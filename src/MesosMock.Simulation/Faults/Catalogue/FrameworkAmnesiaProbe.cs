@@ -21,6 +21,7 @@ internal sealed class FrameworkAmnesiaProbe : Fault, IEventFault
         Id = "framework.amnesia-probe",
         Rank = 11,
         Title = "The stream breaks off while the framework learns its id",
+        Keywords = "lost framework id, duplicate registration",
         Target = FaultTargetKind.Framework,
         Does = "The master registers the framework, but the stream closes before, during or right "
             + "after SUBSCRIBED. The next SUBSCRIBE shows whether the framework has stored its id.",

@@ -16,6 +16,7 @@ internal sealed class FrameworkDuel : Fault, IActiveFault
         Id = "framework.duel",
         Rank = 15,
         Title = "A second scheduler takes the framework's id",
+        Keywords = "split brain, takeover, fencing, two schedulers",
         Target = FaultTargetKind.Framework,
         Does = "A second scheduler subscribes with the framework's id and FrameworkInfo. The old "
             + "stream gets ERROR 'Framework failed over' and ends, and calls with its stream id "

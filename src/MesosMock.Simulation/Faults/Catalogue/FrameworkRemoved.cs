@@ -7,6 +7,7 @@ internal sealed class FrameworkRemoved : Fault, IActiveFault
         Id = "framework.removed",
         Rank = 6,
         Title = "The framework's id is worth nothing any more",
+        Keywords = "failover timeout, teardown, stale framework id",
         Target = FaultTargetKind.Framework,
         Does = "The framework is removed, as after its failover timeout: its stream ends and its "
             + "tasks are killed. A SUBSCRIBE with the old id gets 200 and ERROR 'Framework has "

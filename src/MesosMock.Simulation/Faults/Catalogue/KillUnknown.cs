@@ -17,6 +17,7 @@ internal sealed class KillUnknown : Fault, IKillFault
         Id = "kill.unknown",
         Rank = 9,
         Title = "A KILL of a task that the master does not know",
+        Keywords = "ghost task, stale state",
         Target = FaultTargetKind.Task,
         Does = "The master forgets a task when its KILL arrives, and answers as it would a "
             + "RECONCILE: with TASK_UNREACHABLE, TASK_GONE, TASK_GONE_BY_OPERATOR or TASK_UNKNOWN "

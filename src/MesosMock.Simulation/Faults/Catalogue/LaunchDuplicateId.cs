@@ -18,6 +18,7 @@ internal sealed class LaunchDuplicateId : Fault, ILaunchFault
         Id = "launch.duplicate-id",
         Rank = 25,
         Title = "Task ids are remembered for ever",
+        Keywords = "id reuse, id collision, name conflict",
         Target = FaultTargetKind.Task,
         Does = "A launch with any task id that was used before gets TASK_ERROR 'Task has duplicate "
             + "ID'; Mesos refuses only the id of a live task. Or the task is soon TASK_LOST, as "

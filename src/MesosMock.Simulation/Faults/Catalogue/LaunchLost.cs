@@ -24,6 +24,7 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
         Id = "launch.lost",
         Rank = 12,
         Title = "A launch is accepted and the task never gets to its agent",
+        Keywords = "packet loss, message loss, launch timeout",
         Target = FaultTargetKind.Task,
         Does = "The ACCEPT gets 202 and uses the offer, but the task never reaches its agent, and "
             + "no update comes. A RECONCILE with the agent's id gets TASK_GONE (TASK_LOST). If the "

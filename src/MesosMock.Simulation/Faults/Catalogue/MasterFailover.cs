@@ -37,6 +37,7 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
         Id = "master.failover",
         Rank = 3,
         Title = "Another master leads",
+        Keywords = "leader election, leader change, master crash, master restart",
         Target = FaultTargetKind.Master,
         Does = "All streams break, and a master with a new id takes over: a follower, or else a "
             + "new master at the same address. It answers 503 until it has read its registry, and "

@@ -19,6 +19,7 @@ internal sealed class MasterFollowerLost : MasterFault
         Id = "master.follower-lost",
         Rank = 71,
         Title = "A follower never learns who leads",
+        Keywords = "isolated standby, stale follower, leader election",
         Target = FaultTargetKind.Master,
         Does = "One follower misses all elections, and is never elected. It answers 503, or "
             + "redirects to the old leader even after a failover.",

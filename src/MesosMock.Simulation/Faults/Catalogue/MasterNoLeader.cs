@@ -7,6 +7,7 @@ internal sealed class MasterNoLeader : MasterFault
         Id = "master.no-leader",
         Rank = 19,
         Title = "No master knows a leader",
+        Keywords = "leader election, quorum loss, leaderless, master outage",
         Target = FaultTargetKind.Master,
         Does = "Every master answers calls and reads with 503 \"No leader elected\". Open streams "
             + "stay open, and the same master leads afterwards.",

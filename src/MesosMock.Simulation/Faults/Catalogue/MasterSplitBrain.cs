@@ -7,6 +7,7 @@ internal sealed class MasterSplitBrain : MasterFault
         Id = "master.split-brain",
         Rank = 63,
         Title = "Two masters claim to lead",
+        Keywords = "split brain, stale leader, two leaders, netsplit",
         Target = FaultTargetKind.Master,
         Does = "Another master is elected and gets the agents, but the old leader does not notice. "
             + "It still sends heartbeats, accepts subscriptions, answers calls with 202 and shows "

@@ -56,6 +56,7 @@ internal sealed class MessageHeld : Fault, IEventFault, ICallFault
         Id = "message.held",
         Rank = 66,
         Title = "Messages are held on their way",
+        Keywords = "delay, latency, intercept",
         Target = FaultTargetKind.Framework,
         Does = "An event or a call is held until you run messages send or messages drop. Other "
             + "messages overtake it. A held call gets its usual answer at once. Retries of a held "

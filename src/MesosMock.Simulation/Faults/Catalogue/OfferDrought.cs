@@ -12,6 +12,7 @@ internal sealed class OfferDrought : Fault, IActiveFault, IOfferFault
         Id = "offer.drought",
         Rank = 56,
         Title = "No offers for a while, then many",
+        Keywords = "offer starvation",
         Target = FaultTargetKind.Framework,
         Does = "The framework gets no new offers, but keeps its outstanding ones. Afterwards all "
             + "resources are offered at once.",

@@ -23,6 +23,7 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
         Id = "offer.hoard-pressure",
         Rank = 16,
         Title = "Resources are scarce and contended",
+        Keywords = "resource shortage, noisy neighbour, noisy neighbor, contention",
         Target = FaultTargetKind.Framework,
         Does = "Resources are scarce. A changing share of the agents is not offered, and with "
             + "finite capacity a simulated framework takes all that it is offered.",

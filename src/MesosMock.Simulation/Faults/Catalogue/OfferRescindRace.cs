@@ -15,6 +15,7 @@ internal sealed class OfferRescindRace : Fault, IOfferFault, ICallFault
         Id = "offer.rescind-race",
         Rank = 7,
         Title = "A RESCIND crosses the ACCEPT",
+        Keywords = "race condition, stale offer, invalid offer",
         Target = FaultTargetKind.Offer,
         Does = "An offer is rescinded soon after it was made, or just as its ACCEPT arrives. Tasks "
             + "launched on it get TASK_DROPPED (TASK_LOST) with REASON_INVALID_OFFERS.",

@@ -12,6 +12,7 @@ internal sealed class OfferReviveLost : Fault, ICallFault
         Id = "offer.revive-lost",
         Rank = 24,
         Title = "REVIVE or SUPPRESS has no effect",
+        Keywords = "offer starvation, message loss",
         Target = FaultTargetKind.Call,
         Does = "A REVIVE or SUPPRESS gets its 202, but has no effect.",
         Must = "While you have work, revive again after a bounded wait, never in a tight loop.",

@@ -13,6 +13,7 @@ internal sealed class OfferTimeout : Fault, IOfferFault
         Id = "offer.timeout",
         Rank = 33,
         Title = "Offers that are held too long are rescinded",
+        Keywords = "offer expiry, stale offer",
         Target = FaultTargetKind.Offer,
         Does = "Offers that are neither accepted nor declined in time are rescinded, as with "
             + "--offer_timeout.",

@@ -13,6 +13,7 @@ internal sealed class ReadCut : ReadFault
         Id = "read.cut",
         Rank = 68,
         Title = "The state of the cluster is cut off",
+        Keywords = "truncated response, partial response",
         Target = FaultTargetKind.Endpoint,
         Does = "The response to a read breaks off, as when a master loses its leadership and "
             + "exits.",

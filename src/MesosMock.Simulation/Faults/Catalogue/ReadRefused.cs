@@ -20,6 +20,7 @@ internal sealed class ReadRefused : ReadFault
         Id = "read.refused",
         Rank = 70,
         Title = "The state of the cluster is refused",
+        Keywords = "HTTP error, 503, API unavailable",
         Target = FaultTargetKind.Endpoint,
         Does = "A read gets 503 \"No leader elected\", or another error status.",
         Must = "Keep the last known state, and retry after a pause.",

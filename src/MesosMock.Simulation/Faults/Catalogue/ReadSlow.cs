@@ -10,6 +10,7 @@ internal sealed class ReadSlow : ReadFault
         Id = "read.slow",
         Rank = 67,
         Title = "The state of the cluster comes late",
+        Keywords = "latency, slow API, slow endpoint",
         Target = FaultTargetKind.Endpoint,
         Does = "The response is late, as from a master with many readers. This affects /state, "
             + "/metrics/snapshot, the other read-only endpoints, and the operator API's GET_ "

@@ -22,6 +22,7 @@ internal sealed class ReconInterrupted : Fault, ICallFault
         Id = "recon.interrupted",
         Rank = 34,
         Title = "A reconciliation is cut off",
+        Keywords = "partial reconciliation, incomplete resync",
         Target = FaultTargetKind.Framework,
         Does = "Only the first part of a RECONCILE is answered, and then the stream is reset.",
         Must = "Abandon that reconciliation, and start a single new one after you have subscribed "

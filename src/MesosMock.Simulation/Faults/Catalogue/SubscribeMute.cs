@@ -17,6 +17,7 @@ internal sealed class SubscribeMute : Fault, IStreamFault
         Id = "subscribe.mute",
         Rank = 48,
         Title = "A subscription that says nothing",
+        Keywords = "handshake timeout, registration timeout",
         Target = FaultTargetKind.Framework,
         Does = "SUBSCRIBE gets 200 and its headers, but SUBSCRIBED comes late or never. Until then "
             + "the master does not know the subscription.",

@@ -15,6 +15,7 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
         Id = "task.crash-loop",
         Rank = 31,
         Title = "Tasks fail soon after they run",
+        Keywords = "CrashLoopBackOff, restart loop, bad deploy",
         Target = FaultTargetKind.Task,
         Does = "A running or starting task fails after a few seconds, and so do its successors. "
             + "Among tasks of one name, the successor is the next launch after the failure.",

@@ -10,6 +10,7 @@ internal sealed class TaskHealthFlap : Fault, ITaskStageFault
         Id = "task.health-flap",
         Rank = 53,
         Title = "The health of tasks turns over",
+        Keywords = "flapping, unhealthy, health check, liveness probe",
         Target = FaultTargetKind.Task,
         Does = "A running task and its successors alternate between healthy and unhealthy. A task "
             + "with a health check is killed after consecutive_failures failed checks. For other "

@@ -10,6 +10,7 @@ internal sealed class TaskResultLost : Fault, ITaskStageFault
         Id = "task.result-lost",
         Rank = 73,
         Title = "A task ends while its agent restarts",
+        Keywords = "lost exit code, unknown outcome",
         Target = FaultTargetKind.Task,
         Does = "The agent restarts just as a command task ends, and the executor exits before it "
             + "can report the result. A framework with checkpointing gets TASK_FAILED with "

@@ -16,6 +16,7 @@ internal sealed class TimeSkew : UpdateFault
         Id = "time.skew",
         Rank = 57,
         Title = "Timestamps are wrong",
+        Keywords = "clock skew, clock drift, NTP",
         Target = FaultTargetKind.Event,
         Does = "The timestamp of an UPDATE is in the past, in the future, or missing.",
         Must = "Do not order updates by timestamp, and tolerate a missing timestamp.",

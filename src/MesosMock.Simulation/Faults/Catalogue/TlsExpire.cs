@@ -10,6 +10,7 @@ internal sealed class TlsExpire : MasterFault
         Id = "tls.expire",
         Rank = 72,
         Title = "The certificate runs out",
+        Keywords = "expired certificate, SSL error, handshake failure",
         Target = FaultTargetKind.Master,
         Does = "New connections to masters and agents get an expired or otherwise invalid "
             + "certificate. Open connections stay open, so a framework may notice much later.",

@@ -13,6 +13,7 @@ internal sealed class UpdateLost : UpdateFault
         Id = "update.lost",
         Rank = 65,
         Title = "An update gets lost",
+        Keywords = "packet loss, message loss, dropped update",
         Target = FaultTargetKind.Event,
         Does = "An UPDATE is lost. If it has a uuid, the agent resends it after 10 s and then at "
             + "doubling intervals. An update from the master is not resent, so only reconciliation "

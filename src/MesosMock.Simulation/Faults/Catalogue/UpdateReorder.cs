@@ -23,6 +23,7 @@ internal sealed class UpdateReorder : UpdateFault
         Id = "update.reorder",
         Rank = 30,
         Title = "Updates overtake each other",
+        Keywords = "out of order, reordering, jitter",
         Target = FaultTargetKind.Event,
         Does = "An update is held until later ones have overtaken it. Mesos allows this between "
             + "tasks. Proxies and queues can also cause it within one task.",

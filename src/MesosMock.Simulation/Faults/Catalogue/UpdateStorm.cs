@@ -22,6 +22,7 @@ internal sealed class UpdateStorm : Fault, IActiveFault
         Id = "update.storm",
         Rank = 23,
         Title = "A burst of updates",
+        Keywords = "thundering herd, flood, overload, load spike, back pressure",
         Target = FaultTargetKind.Framework,
         Does = "Thousands of reconciliation updates (without uuid) arrive. They repeat the states "
             + "of the framework's tasks; if it has none, they are about invented tasks.",

@@ -17,6 +17,7 @@ internal sealed class WireCorrupt : Fault, IEventFault
         Id = "wire.corrupt",
         Rank = 41,
         Title = "A record is spoilt",
+        Keywords = "corruption, malformed message, garbage, parse error, truncated record",
         Target = FaultTargetKind.Event,
         Does = "A record has a wrong or unreadable length, a body that is not a message, invalid "
             + "UTF-8 or a flipped bit. Or the connection ends inside a record.",

@@ -23,6 +23,7 @@ internal sealed class WireHugeOffers : Fault, IActiveFault
         Id = "wire.huge-offers",
         Rank = 39,
         Title = "An OFFERS event of an enormous size",
+        Keywords = "large payload, oversized message, buffer limit",
         Target = FaultTargetKind.Framework,
         Does = "One OFFERS event has thousands of offers, with fragmented ports and many "
             + "attributes. Their agents do not exist, so an ACCEPT fails as for any invalid offer.",

@@ -7,6 +7,7 @@ internal sealed class ZookeeperAway : MasterFault
         Id = "zookeeper.away",
         Rank = 74,
         Title = "ZooKeeper is away",
+        Keywords = "zk outage, ZooKeeper down, session expiry, quorum loss",
         Target = FaultTargetKind.Master,
         Does = "The relay to ZooKeeper closes all connections, and each new one. Sessions of "
             + "frameworks expire if it lasts long enough. The masters are not affected.",

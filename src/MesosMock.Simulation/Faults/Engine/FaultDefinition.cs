@@ -36,6 +36,9 @@ public sealed record FaultDefinition
     /// </summary>
     public bool ActsByItself { get; internal init; }
 
+    /// <summary>What people in the field call it, with commas between the terms.</summary>
+    internal string Keywords { get; init; } = "";
+
     /// <summary>The part of the fault that needs finite capacity; null for none.</summary>
     internal string? NeedsFiniteCapacity { get; init; }
 

@@ -116,7 +116,7 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
     public override void RunFor(Framework framework) => Run();
 
     public override ResourceSet FreeOf(Agent agent) =>
-        agent.Unallocated.InOrderOf(agent.Total.InOfferOrder);
+        Simulator.ResourcePressure.LeftOf(agent).InOrderOf(agent.Total.InOfferOrder);
 
     public override ResourceSet Owned(ResourceSet resources) => resources;
 

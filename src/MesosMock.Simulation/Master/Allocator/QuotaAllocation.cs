@@ -30,7 +30,8 @@ internal sealed class QuotaAllocation
 
         foreach (var agent in simulator.AgentTable.All.Where(agent => agent.IsRegistered))
         {
-            _availableHeadroom = _availableHeadroom.Add(Chargeable(agent.Unallocated).Quantities);
+            var free = simulator.ResourcePressure.LeftOf(agent);
+            _availableHeadroom = _availableHeadroom.Add(Chargeable(free).Quantities);
         }
     }
 

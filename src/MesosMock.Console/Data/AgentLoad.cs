@@ -1,0 +1,58 @@
+namespace MesosMock.Console.Data;
+
+/// <summary>What has become of one resource of an agent.</summary>
+/// <param name="Used">What tasks and executors use, also those of competitors.</param>
+/// <param name="Taken">What is lost for a time, or held by a shortage.</param>
+/// <param name="Total">All of it, including what is taken.</param>
+internal sealed record AgentLoad(double Used, double Taken, double Total)
+{
+    /// <summary>What is offered, or can be.</summary>
+    public double Free => Math.Max(0, Total - Used - Taken);
+
+    public double UsedShare => Total > 0 ? Used / Total : 0;
+
+    public static AgentLoad OfCpus(AgentView agent, ClusterView? view) =>
+        Of(agent, view, resources => resources.Cpus);
+
+    /// <summary>In gigabytes.</summary>
+    public static AgentLoad OfMemory(AgentView agent, ClusterView? view) =>
+        Of(agent, view, resources => resources.Mem / 1024);
+
+    /// <summary>The resources of an agent that are lost, or held by a shortage.</summary>
+    public static ResourcesView TakenOf(AgentView agent, ClusterView? view)
+    {
+        var lost = agent.Loss?.Resources ?? ResourcesView.Empty;
+        if (view?.Shortage is not { } shortage || !agent.IsRegistered)
+        {
+            return lost;
+        }
+
+        return new(lost.Set.Add(shortage.TakenOf(agent.Unallocated.Set, agent.Total.Set)));
+    }
+
+    /// <summary>Adds a bar of what is used, taken and free. Any amount fills at least one cell.
+    /// </summary>
+    public void WriteBar(TextLine line, int width, char usedSymbol)
+    {
+        var used = Math.Min(CellsOf(Used), width - 2);
+        var free = Math.Min(CellsOf(Free), width - used - 1);
+        line.In(Tone.Running, RowLook.Normal).Add(new string(usedSymbol, used));
+        line.In(Tone.Lost, RowLook.Normal).Add(new string('▒', width - used - free));
+        line.In(Tone.Dim, RowLook.Normal).Add(new string('·', free));
+
+        int CellsOf(double amount)
+        {
+            const double RoundingError = 1e-7;
+            var cells = (int)Math.Round(amount / Total * width);
+            return amount < RoundingError ? 0 : Math.Max(1, cells);
+        }
+    }
+
+    private static AgentLoad Of(
+        AgentView agent, ClusterView? view, Func<ResourcesView, double> amountOf)
+    {
+        var lost = amountOf(agent.Loss?.Resources ?? ResourcesView.Empty);
+        var taken = amountOf(TakenOf(agent, view));
+        return new(amountOf(agent.Used), taken, amountOf(agent.Total) + lost);
+    }
+}

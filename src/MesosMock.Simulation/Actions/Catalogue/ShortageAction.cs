@@ -1,0 +1,80 @@
+namespace MesosMock.Simulation.Actions;
+
+internal sealed class ShortageAction : ClusterAction
+{
+    public const string Name = "resources shortage";
+    public const string EndLine = $"{Name} 0";
+    public const string Ended = "resource shortage ended";
+
+    private const string Share = "share";
+    private const string For = "for";
+
+    public override ActionInfo Info { get; } = new(
+        Name,
+        "resource shortage",
+        "Takes a share of each agent's unreserved resources for a time. Tasks run on, but what "
+        + "they free is taken, too. A share of 0 ends it.")
+    {
+        Parameters =
+        [
+            new(Share, ParameterType.Text, "the share of each agent's resources, such as 90%")
+            {
+                Default = "100%",
+                IsPositional = true,
+                Meaning = TextTypes.Text(TextTypes.Ratio.Allowed, TextTypes.Ratio.Check),
+            },
+            new(For, ParameterType.Duration, "time until they are back") { Default = "1m" },
+        ],
+        Undo = UndoKind.Healing,
+        Key = '%',
+        Keywords = "shortage, out of resources, out of capacity, cluster full, CPU exhaustion, "
+            + "memory pressure, insufficient resources, scarcity, no room",
+    };
+
+    public override ActionRefusal? WhyNot(ActionContext context)
+    {
+        if (context.Simulator.Options.Capacity == CapacityMode.Infinite)
+        {
+            return ActionRefusal.Impossible($"it {FiniteCapacity.Needed}");
+        }
+
+        if (context.Arguments.Duration(For) == TimeSpan.Zero)
+        {
+            return ActionRefusal.Bad($"{For} must be above 0s");
+        }
+
+        var endsNothing = context.Arguments.Ratio(Share) == 0
+            && context.Simulator.ResourcePressure.Shortage is null;
+        return endsNothing ? ActionRefusal.Impossible("there is no resource shortage") : null;
+    }
+
+    public override ActionOutcome Run(ActionContext context)
+    {
+        if (WhyNot(context) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var pressure = context.Simulator.ResourcePressure;
+        var share = context.Arguments.Ratio(Share);
+        if (share == 0)
+        {
+            pressure.EndShortage();
+            return ActionOutcome.Done(Ended);
+        }
+
+        var shortage = new Shortage(share, context.Simulator.Now + context.Arguments.Duration(For));
+        var rescinded = pressure.BeginShortage(shortage);
+        var effect = $"shortage of {shortage.Percent} for {context.Arguments.Words(For)}";
+        if (rescinded > 0)
+        {
+            effect += $"; {Counts.Of(rescinded, "offer")} rescinded";
+        }
+
+        return ActionOutcome.Done($"{effect}; running tasks stay") with
+        {
+            UndoAction = EndLine,
+            IsInEffect = () => ReferenceEquals(pressure.Shortage, shortage),
+        };
+    }
+}

@@ -1,0 +1,32 @@
+namespace MesosMock.Simulation.Actions;
+
+/// <summary>What a run has from its start, or never.</summary>
+internal enum RunFeature
+{
+    None,
+    RealTasks,
+    FrameworkProcess,
+    SeveralMasters,
+    ConfigurationFile,
+}
+
+internal static class RunFeatures
+{
+    /// <summary>Whether a run has a feature; true before its first snapshot.</summary>
+    public static bool IsIn(this RunFeature feature, ClusterView? view)
+    {
+        if (view is null)
+        {
+            return true;
+        }
+
+        return feature switch
+        {
+            RunFeature.RealTasks => view.Options.RunsTasks,
+            RunFeature.FrameworkProcess => view.Scheduler is not null,
+            RunFeature.SeveralMasters => view.Master.All.Count > 1,
+            RunFeature.ConfigurationFile => view.Options.HasFile,
+            _ => true,
+        };
+    }
+}

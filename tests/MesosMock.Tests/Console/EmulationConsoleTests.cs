@@ -1,0 +1,111 @@
+using System.Text.Json;
+using MesosMock.Simulation.Emulation;
+
+namespace MesosMock.Tests.Console;
+
+/// <summary>The console edits all emulation, and shows what it takes.</summary>
+public sealed class EmulationConsoleTests
+{
+    private const string Shortage = "resources shortage";
+
+    [Fact]
+    public void The_pane_has_a_row_for_each_key_of_the_three_tables()
+    {
+        string[] schema =
+        [
+            .. KeysOf<TaskStateOptions>("task_state"),
+            .. KeysOf<AgentEmulationOptions>("agent"),
+            .. KeysOf<ResourceEmulationOptions>("resources"),
+        ];
+
+        var rows = RatioRow.All.Where(row => row != RatioRow.Rest)
+            .Select(row => EmulationSettings.Find(row.Key)?.FullKey);
+
+        Assert.Equal(schema.Order(), rows.Order());
+
+        static IEnumerable<string> KeysOf<T>(string table) =>
+            from key in typeof(T).GetProperties()
+            where key.CanWrite
+            select $"emulation.{table}.{JsonNamingPolicy.SnakeCaseLower.ConvertName(key.Name)}";
+    }
+
+    [Fact]
+    public void Each_row_changes_only_its_value_and_is_undone()
+    {
+        using var console = DrivenConsole.ReadyFor(Shortage).Press("6");
+        var overrides = console.Cluster.Simulator.SettingOverrides;
+        foreach (var row in RatioRow.All)
+        {
+            if (EmulationSettings.Find(row.Key) is { } setting)
+            {
+                var isOn = setting.Read(overrides.Active) is RatioValue.Switch { IsOn: true };
+                console.Press(isOn ? "Left" : "Right");
+                Assert.Equal([setting], overrides.PermanentlyChanged);
+                Assert.Single(console.Cluster.Cluster.View.ActiveChanges);
+                console.Press("u");
+                Assert.Empty(overrides.PermanentlyChanged);
+            }
+
+            console.Press("Down");
+        }
+    }
+
+    [Fact]
+    public void Saved_values_of_agents_and_resources_are_read_again()
+    {
+        var cluster = new TestCluster(TestCluster.Options(capacity: CapacityMode.Finite));
+        cluster.Act("ratio set agent_interval=5s agent_return=uniform(1s,9s) resources_lost=0.5 "
+            + "resources_interval=2s resources_return=3s competitors=2 competitor_cpus=0.5");
+        var overrides = cluster.Simulator.SettingOverrides;
+        var path = Path.GetTempFileName();
+
+        new RatioFile(path).Save([.. overrides.ToSave.Select(key => new SavedRatio(
+            key.FullKey, key.Read(overrides.Lasting), key.Read(EmulationValues.Defaults)))]);
+        var loaded = ConfigurationLoader.Load(path, []);
+        File.Delete(path);
+
+        Assert.NotNull(loaded.Settings);
+        Assert.Equal(overrides.Lasting, EmulationValues.Of(loaded.Settings.Server.Cluster));
+    }
+
+    [Fact]
+    public void All_three_kinds_show_on_24_lines()
+    {
+        using var console = new DrivenConsole(80, 24).Press("6", "Right");
+
+        Assert.Matches("(?s)FAILED.*resources lost.*competitors.*agents killed", console.Screen());
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void The_board_has_the_shortage_wherever_the_cursor_is(int downs)
+    {
+        using var console = DrivenConsole.ReadyFor(Shortage);
+
+        console.Press(["Home", .. Enumerable.Repeat("Down", downs), "x", "%"]).Refresh();
+
+        Assert.Equal(Shortage, Assert.Single(console.Answers).Line);
+        Assert.Contains("▒▒ 0 cpu free", console.Screen());
+        Assert.Contains("▒▒ 100%", console.Press("3").Screen());
+        console.Press("u").Refresh();
+        Assert.DoesNotContain("▒▒", console.Screen());
+    }
+
+    [Fact]
+    public void The_bars_show_lost_resources_until_they_are_back()
+    {
+        using var console = DrivenConsole.ReadyFor(Shortage);
+        console.Cluster.Act("ratio set resources_lost=0.5 for 70s");
+
+        console.Cluster.Advance(61);
+        console.Refresh();
+        Assert.Matches("▒+·+ 2 cpu free", console.Screen());
+        console.Cluster.Advance(60);
+        console.Refresh();
+
+        Assert.DoesNotContain("cpu free", console.Screen());
+    }
+}

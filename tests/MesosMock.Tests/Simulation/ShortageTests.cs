@@ -1,0 +1,186 @@
+using MesosMock.Tests.Grading;
+using MesosMock.Tests.Stories;
+
+namespace MesosMock.Tests.Simulation;
+
+/// <summary>A resource shortage: what it takes, how it ends, and who is to blame.</summary>
+public sealed class ShortageTests
+{
+    private const string Fail = "tasks force task({task}) FAILED";
+
+    [Theory]
+    [InlineData("undo")]
+    [InlineData("heal")]
+    [InlineData("resources shortage 0")]
+    [InlineData(null)]
+    public void It_takes_offers_and_freed_resources_until_it_ends(string? end)
+    {
+        var (cluster, framework) = Start();
+        framework.Launch(framework.Offers.First(), "t", "cpus:0.1;mem:32");
+        cluster.Advance(10);
+        Assert.NotEmpty(cluster.Cluster.View.Agents[0].Offers);
+
+        cluster.Act("resources shortage");
+        cluster.Advance(30);
+        Assert.Empty(cluster.Cluster.View.Agents[0].Tasks);
+        Assert.Empty(cluster.Cluster.View.Agents[0].Offers);
+        Assert.Equal("shortage 100%", Assert.Single(cluster.Cluster.View.ActiveChanges).Text);
+        cluster.Act(end ?? "fault list");
+        cluster.Advance(end is null ? 31 : 1);
+
+        Assert.Equal(4, cluster.Cluster.View.Agents[0].Offered.Cpus);
+        Assert.Empty(cluster.Cluster.View.ActiveChanges);
+    }
+
+    [Theory]
+    [InlineData("fault list", 1)]
+    [InlineData("agents add", 2)]
+    [InlineData("agents partition all --return-after 5s", 1)]
+    [InlineData("resources shortage 50%", 2)]
+    public void The_rest_of_each_agent_is_offered(string line, double cpus)
+    {
+        var (cluster, _) = Start();
+
+        cluster.Act("resources shortage 75%");
+        cluster.Act(line);
+        cluster.Advance(20);
+
+        Assert.Equal(cpus, cluster.Cluster.View.Agents.Sum(agent => agent.Offered.Cpus));
+    }
+
+    [Theory]
+    [InlineData(0.5, "cpus:2;gpus:1;ports:[1-9]", "cpus:1;gpus:1;ports:[1-9]")]
+    [InlineData(1, "cpus:2;cpus(web):1;ports:[1-9]", "cpus(web):1")]
+    public void It_spares_reservations_and_splits_no_gpu(double share, string total, string left)
+    {
+        var resources = ResourceSetText.Parse(total).Resources;
+
+        Assert.Equal(
+            ResourceSetText.Parse(left).Resources,
+            new Shortage(share, default).LeftOf(resources, resources));
+    }
+
+    [Theory]
+    [InlineData(CapacityMode.Infinite, "resources shortage", "capacity = \"finite\"")]
+    [InlineData(CapacityMode.Infinite, "ratio set competitors=1", "capacity = \"finite\"")]
+    [InlineData(CapacityMode.Finite, "resources shortage 150%", "from 0 to 1")]
+    [InlineData(CapacityMode.Finite, "resources shortage for 0s", "above 0s")]
+    [InlineData(CapacityMode.Finite, "resources shortage 0", "no resource shortage")]
+    [InlineData(CapacityMode.Finite, "ratio set agent_interval=0s", "not allowed")]
+    [InlineData(CapacityMode.Finite, "ratio set competitors=1.5", "not allowed")]
+    public void A_refusal_says_what_to_change(CapacityMode capacity, string line, string reason)
+    {
+        var reply = Start(capacity).Cluster.Apply(new Command.Act(line));
+
+        Assert.False(reply.IsSuccess);
+        Assert.Contains(reason, reply.Body);
+    }
+
+    [Fact]
+    public void Competitors_come_change_their_size_and_leave()
+    {
+        var cluster = new TestCluster(TestCluster.Options(capacity: CapacityMode.Finite));
+
+        Assert.Equal(1, CpusAfter("ratio set competitors=1 competitor_cpus=1 competitor_mem=64"));
+        Assert.Equal(2, CpusAfter("ratio set competitor_cpus=2"));
+        Assert.Equal(0, CpusAfter("ratio reset"));
+        Assert.Empty(cluster.Cluster.View.Frameworks);
+
+        double CpusAfter(string line)
+        {
+            cluster.Act(line);
+            cluster.Advance(8);
+            return cluster.Cluster.View.UsedCpus;
+        }
+    }
+
+    [Fact]
+    public void A_new_interval_counts_from_now()
+    {
+        var (cluster, _) = Start();
+        cluster.Act("ratio set resources_lost=0.5 agent_gone=1");
+
+        cluster.Act("ratio set resources_interval=2s agent_interval=3s");
+        cluster.Advance(3);
+
+        Assert.Equal(2, cluster.Cluster.View.AllAgents[0].Loss?.Resources.Cpus);
+        Assert.Empty(cluster.Cluster.View.Agents);
+    }
+
+    [Fact]
+    public void All_resources_are_back_after_any_mix_with_other_failures()
+    {
+        string[] lines =
+        [
+            "resources shortage", "resources shortage 60% for 9s", "undo", "heal",
+            "ratio set resources_lost=0.7 resources_interval=3s", "ratio set competitors=2 for 7s",
+            "ratio set competitors=1", "ratio set competitor_cpus=1", "ratio reset",
+            "master failover", "agents partition all --mode one --return-after 8s",
+            "agents restart all --mode one", "tasks force all --mode one FAILED",
+        ];
+        for (var seed = 0; seed < 30; seed++)
+        {
+            var random = new Random(seed);
+            var run = StartRun(Bug.None);
+            foreach (var line in random.GetItems(lines, 25))
+            {
+                run.Cluster.Apply(new Command.Act(line));
+                run.Wait(random.Next(5));
+            }
+
+            run.Act("ratio reset", 0);
+            run.Act("heal", 90);
+
+            var view = run.Cluster.View;
+            var competitors = view.Frameworks.Count(framework => framework.IsPhantom);
+            var cpus = view.Agents.Sum(agent => agent.Total.Cpus);
+            Assert.Equal((seed, 0, 12.0), (seed, competitors, cpus));
+            Assert.All(view.Agents, agent => Assert.Null(agent.Loss));
+        }
+    }
+
+    [Fact]
+    public void A_correct_framework_is_not_blamed_for_its_wait()
+    {
+        var run = StartRun(Bug.None);
+        Assert.Contains("shortage has yet to end", run.Act("resources shortage for 5m", 30).End);
+
+        Assert.Matches("^unclear: no agent has room .* shortage", run.Act(Fail, 240).End);
+        Assert.StartsWith("recovered", run.Wait(120).End);
+        Assert.Null(StoryChoice.FindFailed(run.Cluster.View));
+    }
+
+    [Theory]
+    [InlineData("resources shortage", "fault list")]
+    [InlineData("resources shortage for 1h", "heal")]
+    [InlineData("resources shortage for 1h", "resources shortage 0")]
+    public Task A_broken_framework_fails_afterwards_and_in_the_export(string begin, string end)
+    {
+        var run = StartRun(Bug.IgnoresFailed);
+        run.Act(begin, 5);
+        run.Act(Fail, 30);
+        Assert.Null(StoryChoice.FindFailed(run.Cluster.View));
+        run.Act(end, 240);
+
+        var text = run.ExportFailed();
+
+        Assert.Contains("do = \"resources shortage", text);
+        return ExportedBugTests.AssertTellsApartAsync(text, Bug.IgnoresFailed);
+    }
+
+    private static HandRun StartRun(Bug bug)
+    {
+        var options = TestCluster.Options(3, capacity: CapacityMode.Finite).KeepingTasksRunning();
+        return new(new FrameworkTraits(bug), new MasterServerOptions { Cluster = options });
+    }
+
+    private static (TestCluster Cluster, TestFramework Framework) Start(
+        CapacityMode capacity = CapacityMode.Finite)
+    {
+        var cluster = new TestCluster(TestCluster.Options(capacity: capacity));
+        var framework = cluster.Subscribe("demo");
+        framework.Acknowledges = true;
+        cluster.Advance(1);
+        return (cluster, framework);
+    }
+}
