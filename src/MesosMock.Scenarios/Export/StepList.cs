@@ -34,6 +34,7 @@ internal sealed class StepList
     // When the preparations will have had their effects; null after any other step.
     private Instant? _preparedAt;
     private long _lastHealAll;
+    private long _lastShortage;
     private bool _hasPaused;
 
     // The step that has killed or paused the framework's process; null while that runs.
@@ -100,7 +101,9 @@ internal sealed class StepList
     public bool IsEnded(WrittenStep step)
     {
         var isUndone = step.Id is not null;
-        return isUndone || _lastHealAll > step.Action.Entry.Sequence;
+        var isReplaced = step.Action.Parsed.Action is ShortageAction
+            && _lastShortage > step.Action.Entry.Sequence;
+        return isUndone || isReplaced || _lastHealAll > step.Action.Entry.Sequence;
     }
 
     private void Add(DoneAction action, bool isExported)
@@ -143,6 +146,10 @@ internal sealed class StepList
         if (action.Parsed.Action is HealAllAction)
         {
             _lastHealAll = sequence;
+        }
+        else if (action.Parsed.Action is ShortageAction)
+        {
+            _lastShortage = sequence;
         }
 
         if (rule is { } number)
@@ -332,8 +339,11 @@ internal sealed class StepList
             ? span.Sample(0.99)
             : TimeSpan.Zero;
 
-    private static IEnumerable<TimeSpan> LengthsOf(DoneAction action) =>
-        DurationOptions.Select(action.Parsed.Arguments.Text).OfType<string>().Select(SpanOf);
+    private static IEnumerable<TimeSpan> LengthsOf(DoneAction action)
+    {
+        var lengths = DurationOptions.Select(action.Parsed.Arguments.Text).OfType<string>();
+        return ShortageAction.IsEnd(action.Parsed) ? [] : lengths.Select(SpanOf);
+    }
 }
 
 /// <summary>An action as a step of a scenario.</summary>

@@ -56,7 +56,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         var setsNoRatioAboveZero = action.Action is SetRatios && ratios is [];
         var shortage = simulator.ResourcePressure.Shortage;
         var isOfShortage = action.Action is ShortageAction;
-        var endsShortage = isOfShortage && shortage is null;
+        var endsShortage = ShortageAction.IsEnd(action);
         var cause = new StoryCause(simulator)
         {
             Rules = rules,

@@ -9,6 +9,11 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
 
     public string Write()
     {
+        if (ShortageAction.IsEnd(action))
+        {
+            return "end the resource shortage";
+        }
+
         var pairs = action.Pairs.Select(pair => $"{pair.Key}={pair.Value}");
         var given = Info.Parameters
             .Where(parameter => action.Arguments.Given.Contains(parameter.Name))

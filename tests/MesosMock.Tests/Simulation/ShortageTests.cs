@@ -168,6 +168,16 @@ public sealed class ShortageTests
         return ExportedBugTests.AssertTellsApartAsync(text, Bug.IgnoresFailed);
     }
 
+    [Fact]
+    public void An_export_does_not_wait_for_a_shortage_that_was_ended()
+    {
+        var run = StartRun(Bug.None);
+        run.Act("resources shortage", 5);
+        run.Act("resources shortage 0", 20);
+
+        Assert.Contains("{ expect = \"steady\"", run.Export());
+    }
+
     private static HandRun StartRun(Bug bug)
     {
         var options = TestCluster.Options(3, capacity: CapacityMode.Finite).KeepingTasksRunning();

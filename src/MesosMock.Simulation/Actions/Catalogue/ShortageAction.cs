@@ -31,11 +31,15 @@ internal sealed class ShortageAction : ClusterAction
             + "memory pressure, insufficient resources, scarcity, no room",
     };
 
+    /// <summary>Whether a line ends a shortage, so that its time means nothing.</summary>
+    public static bool IsEnd(ParsedAction line) =>
+        line.Action is ShortageAction && line.Arguments.Ratio(Share) == 0;
+
     public override ActionRefusal? WhyNot(ActionContext context)
     {
         if (context.Simulator.Options.Capacity == CapacityMode.Infinite)
         {
-            return ActionRefusal.Impossible($"it {FiniteCapacity.Needed}");
+            return ActionRefusal.Impossible(FiniteCapacity.Needed);
         }
 
         if (context.Arguments.Duration(For) == TimeSpan.Zero)
@@ -43,7 +47,7 @@ internal sealed class ShortageAction : ClusterAction
             return ActionRefusal.Bad($"{For} must be above 0s");
         }
 
-        var endsNothing = context.Arguments.Ratio(Share) == 0
+        var endsNothing = IsEnd(context.Line)
             && context.Simulator.ResourcePressure.Shortage is null;
         return endsNothing ? ActionRefusal.Impossible("there is no resource shortage") : null;
     }

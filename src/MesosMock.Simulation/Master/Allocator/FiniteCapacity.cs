@@ -7,5 +7,5 @@ internal static class FiniteCapacity
         "has no effect with infinite capacity, the default; set [mesos] capacity = \"finite\"";
 
     /// <summary>Short enough for a row of a menu.</summary>
-    public const string Needed = "needs --like-mesos, or [mesos] capacity = \"finite\"";
+    public const string Needed = "needs --like-mesos or [mesos] capacity = \"finite\"";
 }
