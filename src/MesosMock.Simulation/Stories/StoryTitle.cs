@@ -9,6 +9,11 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
 
     public string Write()
     {
+        if (ShortageAction.IsEnd(action))
+        {
+            return "end the resource shortage";
+        }
+
         var pairs = action.Pairs.Select(pair => $"{pair.Key}={pair.Value}");
         var given = Info.Parameters
             .Where(parameter => action.Arguments.Given.Contains(parameter.Name))
@@ -34,6 +39,7 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
             HealAllAction.Name or HealAllAction.ReleasedName => "heal all",
             "undo" => "undo",
             "master failover" => "fail the master over",
+            ShortageAction.Name => "resource shortage",
             "agents gone" => $"mark {targets} as gone",
             "agents new-id" => $"give {targets} a new id",
             MaintenanceAction.Name => $"schedule maintenance of {targets}",

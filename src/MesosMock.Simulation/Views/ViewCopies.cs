@@ -41,6 +41,9 @@ public sealed partial class ClusterView
         FrameworkFlags = codec.PartOrNull(source?.FrameworkFlags, SchedulerCopies.CopyFlags);
         OfferReport = codec.PartOrNull(source?.OfferReport, OfferCopies.CopyReport);
         UnrecoveredFrameworks = codec.Views(Shapes.Frameworks, source?.UnrecoveredFrameworks);
+        Amounts = codec.List(source?.Amounts, RecordCopies.Of);
+        TemporaryAmounts = codec.List(source?.TemporaryAmounts, RecordCopies.Of);
+        Shortage = codec.PartOrNull(source?.Shortage, RecordCopies.CopyShortage);
     }
 
     private static ServiceRatio CopyServiceRatio(ViewCodec codec, ServiceRatio? source) => new(
@@ -106,6 +109,7 @@ public sealed partial class AgentView
         _outage = codec.NumberOrNull(source?._outage);
         UnknownTaskCount = codec.Number(source?.UnknownTaskCount);
         UnknownTasks = codec.Views(Shapes.Tasks, source?.UnknownTasks);
+        Loss = codec.PartOrNull(source?.Loss, RecordCopies.CopyLoss);
     }
 }
 

@@ -15,6 +15,7 @@ public sealed class OfferReasonTests
     [InlineData("agents deactivate all", "S0 is deactivated")]
     [InlineData("offers withhold agent(S0)", "S0 is withheld")]
     [InlineData("frameworks no-offers all", "an action has stopped all offers to web")]
+    [InlineData("resources shortage", "a resource shortage takes 100% of S0 for 0:57")]
     [InlineData("fault add offer.drought", "fault 1 offer.drought withholds S0 from web")]
     public void The_advised_action_ends_the_reason(string line, string reason)
     {

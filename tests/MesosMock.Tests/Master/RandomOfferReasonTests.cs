@@ -205,6 +205,7 @@ public sealed class RandomOfferReasonTests
                 "frameworks no-offers all --for 5s",
                 "frameworks disconnect framework(f0)",
                 "fault add offer.hoard-pressure --for 15s",
+                $"resources shortage {Any(50, 100)}% --for 10s",
                 "master failover",
                 "heal");
         }

@@ -153,6 +153,17 @@ internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator 
     /// <summary>The resources of the agent that the role cannot get now, each with why.</summary>
     private IEnumerable<(ResourceSet Resources, NoOfferWords Words)> FindUnavailable()
     {
+        if (simulator.ResourcePressure.Shortage is { } shortage
+            && Usable(shortage.TakenOf(agent.Unallocated, agent.Total)) is { IsEmpty: false } taken)
+        {
+            yield return (taken, OfShortage(shortage));
+        }
+
+        if (agent.Loss is { } loss)
+        {
+            yield return (loss.Resources.Set, OfLoss(loss));
+        }
+
         var allocator = simulator.Allocator;
         foreach (var offer in agent.Offers.Where(offer => offer.Subscription != role))
         {
@@ -182,6 +193,18 @@ internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator 
 
     private ResourceSet Usable(ResourceSet resources) =>
         Eligibility.Strip(role, resources.AllocatableTo(role.Role));
+
+    private NoOfferWords OfShortage(Shortage shortage) => new(
+        "shortage",
+        $"a resource shortage takes {shortage.Percent} of {_id} for {Until(shortage.Until)}")
+    {
+        EndLine = ShortageAction.EndLine,
+    };
+
+    private NoOfferWords OfLoss(ResourceLoss loss) => new(
+        "resources lost",
+        $"{_id} has lost {OfferWords.Of(loss.Resources.Set)} for {Until(loss.Until)}",
+        "\"ratio set resources_lost=0\" prevents further losses");
 
     private NoOfferWords OfReserved(ResourceSet reserved)
     {
