@@ -21,4 +21,13 @@ internal sealed record ListedRun(
     public long? EndSeq { get; init; }
 
     public IReadOnlyList<long> OtherActions { get; init; } = [];
+
+    public string? Note { get; init; }
+
+    public bool OfCommand { get; init; }
+
+    /// <summary>Null from an older mock.</summary>
+    public IReadOnlyList<ListedStep>? Steps { get; init; }
 }
+
+internal sealed record ListedStep(string Step, string Text, string State, string Detail);

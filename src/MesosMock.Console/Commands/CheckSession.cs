@@ -18,6 +18,9 @@ internal sealed class CheckSession(ConsoleContext context)
     /// <summary>Null while no check plays.</summary>
     public CheckRun? Playing => Runs is [.., { IsOver: false } run] ? run : null;
 
+    /// <summary>The test that <c>--console</c> plays; null in other runs.</summary>
+    public CheckRun? Test => Runs is [{ IsOfCommand: true } run, ..] ? run : null;
+
     /// <summary>The last check, until another action follows it; else null.</summary>
     public CheckRun? Current
     {
@@ -169,6 +172,11 @@ internal sealed class CheckSession(ConsoleContext context)
     /// <summary>What the user can do next; null if the console can play no check.</summary>
     public ToneText? Suggest()
     {
+        if (!context.IsReadOnly && Test is { } test && (Playing is null || !test.IsOver))
+        {
+            return SchedulerKeys.HintForTest(test, context);
+        }
+
         if (SuggestForScheduler() is { } hint)
         {
             return hint;
@@ -230,6 +238,13 @@ internal sealed class CheckSession(ConsoleContext context)
         if (Current is { Entry.IsReplay: true, State: CheckState.Pass })
         {
             return Hint(context.KeyOf(GlobalKeys.Export, context.Everywhere), "keeps it as a test");
+        }
+
+        if (Current is { Entry.IsReplay: true, State: CheckState.Unclear or CheckState.Cancelled }
+            && scheduler.State != SchedulerState.Exited)
+        {
+            var replayKey = context.KeyOf(SchedulerKeys.Replay, context.Everywhere);
+            return Hint(replayKey, "plays this again");
         }
 
         var hasFailed = Current is { } run
@@ -298,7 +313,7 @@ internal sealed class CheckSession(ConsoleContext context)
     private void Conclude(CheckRun run)
     {
         var text = CheckText.TextOf(run);
-        if (!context.IsReadOnly && !run.Entry.IsReplay && Next is { } check)
+        if (!context.IsReadOnly && !run.Entry.IsReplay && !run.IsOfCommand && Next is { } check)
         {
             text += $" · {Key} Enter plays {check.Id}";
         }

@@ -19,6 +19,11 @@ internal sealed class SidePanels(
             return [];
         }
 
+        if (new TestPanel(Context, size, wrap).Write(view) is { } ofTest)
+        {
+            return ofTest;
+        }
+
         if (view.Scheduler is { State: SchedulerState.Exited } exited && !IsExitInStory(view))
         {
             return WriteExit(exited, size.Height);

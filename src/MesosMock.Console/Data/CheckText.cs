@@ -29,6 +29,7 @@ internal static class CheckText
     /// <summary>What the check does now, or the explanation of its verdict.</summary>
     public static string SentenceOf(CheckRun run) => run.State switch
     {
+        _ when run.Note is { } note => note,
         CheckState.Learning =>
             $"it waits until {run.Framework} is steady, about 10 s; then the failure comes",
         CheckState.Playing => run.Entry.Description,
@@ -39,7 +40,7 @@ internal static class CheckText
         $"{SignOf(run.State)} {NameOf(run.Entry)}, {WordOf(run.State)}: {SentenceOf(run)}";
 
     public static string NameOf(CheckEntry check) =>
-        check.IsReplay ? check.Id : $"check {check.Id}";
+        check.Id is CheckEntry.ReplayId or CheckEntry.ScenarioId ? check.Id : $"check {check.Id}";
 
     /// <summary>The last line of the check's story.</summary>
     public static ToneText LineOf(CheckRun run) =>

@@ -17,6 +17,10 @@ internal sealed class ConsoleSources
     /// </summary>
     public Action? StartDemo { get; set; }
 
+    /// <summary>Types a line at the prompt of the framework's debugger. Null if the mock is in
+    /// another process: a debugger runs any code, so no request may reach it.</summary>
+    public Action<string>? TypeToDebugger { get; set; }
+
     /// <summary>Plays the checks of <c>grade</c>; null until the server runs.</summary>
     public ICheckRunner? CheckRunner { get; set; }
 

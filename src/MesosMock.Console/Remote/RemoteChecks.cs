@@ -76,7 +76,11 @@ internal sealed class RemoteChecks(
 
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         timeout.CancelAfter(RequestTimeout);
-        var ended = Array.FindAll(_runs, run => run.IsOver);
+
+        // The command's run may still change after its end, to name a mistake in its file.
+        CheckRun[] ended = _runs is [{ IsOfCommand: true }]
+            ? []
+            : Array.FindAll(_runs, run => run.IsOver);
         var after = ended is [.., var last] ? last.Number : 0;
         try
         {
@@ -120,7 +124,16 @@ internal sealed class RemoteChecks(
             StartEntry = run.StartSeq,
             LastEntry = run.EndSeq ?? long.MaxValue,
             OtherActions = run.OtherActions,
+            Note = run.Note,
+            IsOfCommand = run.OfCommand,
+            Steps = [.. run.Steps?.Select(StepOf) ?? []],
         };
+
+    private static StepView StepOf(ListedStep step)
+    {
+        var isKnown = Enum.TryParse<StepState>(step.State, ignoreCase: true, out var state);
+        return new(step.Step, step.Text, isKnown ? state : StepState.Unclear, step.Detail);
+    }
 
     private static CheckState StateOf(ListedRun run)
     {

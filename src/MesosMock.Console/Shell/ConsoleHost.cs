@@ -161,6 +161,13 @@ internal sealed class ConsoleHost : IDisposable
     public void OfferChecks(ICheckRunner runner) =>
         Post(() => _app.Context.Sources.CheckRunner = runner);
 
+    /// <summary>Lets the user answer the prompt of the framework's debugger.</summary>
+    public void OfferDebugger(Action<string> type) =>
+        Post(() => _app.Context.Sources.TypeToDebugger = type);
+
+    public void ShowSeed(ulong seed) =>
+        Post(() => _app.Context.Facts = _app.Context.Facts with { Seed = seed });
+
     /// <summary>Shows a problem with the connection to a remote mock; empty for none.</summary>
     public void ShowConnection(string problem) =>
         Post(() => _app.Context.Sources.Problem = problem);

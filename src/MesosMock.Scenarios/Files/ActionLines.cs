@@ -27,6 +27,12 @@ internal static class ActionLines
     public static bool ChangesProcess(string line) =>
         Parse(line)?.Action.Info.Noun == SchedulerActions.Noun;
 
+    /// <summary>The expression of the breakpoint that a line sets; null for other lines.</summary>
+    public static string? FindBreakpoint(string line) =>
+        Parse(line) is { Action.Info.Name: BreakActions.Noun } parsed
+            ? parsed.Arguments.Text(BreakActions.Expression)
+            : null;
+
     /// <summary>Whether an action is <c>fault add</c> for the fault with this id.</summary>
     public static bool AddsFault(this ParsedAction action, string id) =>
         action.Action is AddFault && action.Arguments.Text("id") == id;

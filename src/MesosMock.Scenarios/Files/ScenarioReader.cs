@@ -117,10 +117,13 @@ internal static class ScenarioReader
             };
         }
 
+        var ownDesign =
+            designReport.Rows.Where(row => row.Source != ConfigurationRow.DefaultSource);
         return new LoadedScenario(scenario, problems)
         {
             Warnings = [.. cluster.Warnings, .. WarnOfIgnored(cluster.Rows)],
             Variables = file.Variables.Keys,
+            Rows = [.. ownDesign.UnionBy(cluster.Rows, row => row.Path)],
         };
     }
 
@@ -307,6 +310,9 @@ internal sealed record ScenarioOverrides(IReadOnlyDictionary<string, string> Var
 internal sealed record LoadedScenario(Scenario? Scenario, IReadOnlyList<string> Problems)
 {
     public IReadOnlyList<string> Warnings { get; init; } = [];
+
+    /// <summary>The keys of its cluster and its framework.</summary>
+    public IReadOnlyList<ConfigurationRow> Rows { get; init; } = [];
 
     /// <summary>The names in its <c>[variables]</c>.</summary>
     public IReadOnlyCollection<string> Variables { get; init; } = [];

@@ -79,7 +79,8 @@ internal sealed class GradeReports(GradeResult grade) : IReports
             {
                 var again = TerminalLines.Join(grade.Again(check.Check));
                 yield return $"::{kind.Key} title={check.Check.Id} {check.Word}::"
-                    + $"{Escape(check.Sentence)}%0Aagain: {Escape(again)}";
+                    + $"{Escape(check.Sentence)}%0Aagain: {Escape(again)}"
+                    + $"%0Aconsole: {Escape(ConsoleCommandOf(check))}";
             }
 
             if (areTooMany)
@@ -96,6 +97,9 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         row.Parts.Length > 0
             ? $"{row.What} {row.Number} ({row.Parts})"
             : $"{row.What} {row.Number}";
+
+    private string ConsoleCommandOf(CheckResult result) =>
+        TerminalLines.Join(TerminalLines.InConsole(grade.Again(result.Check)));
 
     private string AnnotationKindOf(CheckResult check) =>
         check.Verdict == Verdict.Weak && !grade.Fails(check) ? "warning" : "error";
@@ -117,6 +121,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         // Format 1 has this field. Each check has a fresh start now, so it never has a reason.
         json.WriteNull("started_anew");
         json.WriteString("again", TerminalLines.Join(grade.Again(result.Check)));
+        json.WriteString("console", ConsoleCommandOf(result));
         json.Write("exit_code", result.ExitCode);
         json.Write("output", result.Output);
         json.Write(result.Evidence);

@@ -42,6 +42,11 @@ internal sealed record LiveChecks(
             return "it stops the framework's process; start that with mesosmock -- COMMAND";
         }
 
+        if (check.IsFromStart && Replays is null)
+        {
+            return "it needs a fresh cluster; play it with mesosmock grade --console";
+        }
+
         var needsTasks = check.Needs != Needs.Nothing;
         var runsServices = framework.Facts.Kind == FrameworkKind.Service;
         if (needsTasks && !runsServices)

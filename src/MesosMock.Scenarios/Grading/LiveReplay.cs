@@ -1,64 +1,74 @@
-using System.Collections.Concurrent;
-
 namespace MesosMock.Scenarios.Grading;
 
 /// <summary>Plays the export of a story on a fresh mock that a person uses. So its verdict is the
 /// one that the exported file gets.</summary>
-internal static class LiveReplay
+/// <param name="played">The scenario, which starts the framework.</param>
+/// <param name="live">The mock.</param>
+/// <param name="watched">Plays it there.</param>
+/// <param name="seen">The services on the cluster before; null to learn them.</param>
+internal sealed class LiveReplay(
+    PlayedScenario played, LiveChecks live, WatchedRun watched, SeenReplicas? seen)
 {
     public static LoadedScenario Read(PlayedScenario played) =>
         ScenarioReader.Read(CheckEntry.ReplayId, played.Body, ScenarioOverrides.None);
 
-    /// <param name="played">The scenario, which starts the framework.</param>
-    /// <param name="live">The mock.</param>
     /// <param name="process">The framework.</param>
-    /// <param name="onAction">Gets the number of each action that breaks something.</param>
+    /// <param name="onProgress">Is told how far it is.</param>
     /// <param name="cancellationToken">Ends it with <see cref="Verdict.Skipped"/>.</param>
-    public static async Task<(Verdict Verdict, string Sentence)> PlayAsync(
-        PlayedScenario played,
-        LiveChecks live,
+    public async Task<(Verdict Verdict, string Sentence)> PlayAsync(
         SchedulerProcess process,
-        Action<long> onAction,
+        Action<ScenarioProgress> onProgress,
         CancellationToken cancellationToken)
     {
         var scenario = Read(played).Scenario!; // ReplayRequest has refused an invalid one
         var assumptions =
             scenario.Assumptions with { EndsAtFailure = true, IsSupervised = live.IsSupervised };
-        ConcurrentQueue<long> ownActions = [];
-        var plan = new RunPlan { OnAction = OnAction };
+        scenario = scenario with { Name = played.Title, Assumptions = assumptions };
+        var quick = QuickStart.For(scenario, seen);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
 
         process.Keep(played);
-        await using var runner = new ScenarioRunner(live.Server, live.Supervisor, plan, live.Time);
-        var result = await runner.PlayAsync(
-            scenario with { Name = played.Title, Assumptions = assumptions }, cancellationToken);
+        await using var runner = watched.CreateRunner(new RunPlan { OnProgress = OnProgress });
+        var result = await runner.PlayAsync(quick?.Apply(scenario) ?? scenario, stop.Token);
         process.Keep(played with { LastEntry = live.Server.Journal.Last });
         if (cancellationToken.IsCancellationRequested)
         {
             return (Verdict.Skipped, "it has no verdict");
         }
 
-        // The scenario may end before its last action has a reply, and so a number.
-        await runner.LastAction.WaitAsync(cancellationToken);
-        var run = new PastRun(live.Server.Journal, await live.Server.TakeViewAsync());
-        var own = ownActions.ToHashSet();
-        return Weigh(result, run.Actions.Where(action => !own.Contains(action.Entry.Sequence)));
-
-        void OnAction(long sequence, string line)
+        if (stop.IsCancellationRequested || quick?.IsDoubtful(result) == true)
         {
-            ownActions.Enqueue(sequence);
-            if (!LivePlay.SideActions.Contains(ActionLines.Parse(line)?.Action.Info.Name))
+            live.Replays?.ReplayAndLearn(played);
+            return (Verdict.Skipped, "it plays again, and learns the steady state first");
+        }
+
+        var ofUser = await watched.FindUserActionsAsync(cancellationToken);
+        var (verdict, sentence) = Weigh(result, ofUser);
+        var lacksWork = result.Framework.Problem is { Kind: ProblemKind.NoTask }
+            && live.Supervisor?.Flags.Work is null;
+        return (verdict, lacksWork ? $"{sentence}; if it needs work, give --work CMD" : sentence);
+
+        void OnProgress(ScenarioProgress progress)
+        {
+            onProgress(progress);
+            if (quick?.IsOutgrown(progress.Problem) == true)
             {
-                onAction(sequence);
+                stop.Cancel();
             }
         }
     }
 
     /// <summary>The user's actions may have caused a failure, or mended it. One that only stops
-    /// the cluster can make a limit run out, but cannot cause a pass.</summary>
+    /// the cluster can make the framework's own timers run out, but cannot cause a pass.</summary>
     public static (Verdict Verdict, string Sentence) Weigh(
-        ScenarioResult result, IEnumerable<DoneAction> ofUser)
+        ScenarioResult result, IEnumerable<DoneAction> ofUser) =>
+        Weigh(Conclude(result), result, ofUser);
+
+    /// <summary>The same for a verdict that was made from the result in another way.</summary>
+    public static (Verdict Verdict, string Sentence) Weigh(
+        (Verdict, string) own, ScenarioResult result, IEnumerable<DoneAction> ofUser)
     {
-        var (verdict, sentence) = Conclude(result);
+        var (verdict, sentence) = own;
         var relevant = verdict == Verdict.Pass
             ? ofUser.Where(action => StoryStart.HasStory(action.Parsed.Action.Info))
             : ofUser.Where(action => !action.Parsed.Action.Info.IsQuestion);
@@ -76,7 +86,7 @@ internal static class LiveReplay
         return (Verdict.Unclear, $"{doubt.Text}: {sentence}");
     }
 
-    private static (Verdict Verdict, string Sentence) Conclude(ScenarioResult result)
+    public static (Verdict Verdict, string Sentence) Conclude(ScenarioResult result)
     {
         var verdict = result.Verdict;
         if (verdict == Verdict.Pass)

@@ -18,26 +18,14 @@ internal sealed class MockLauncher(
     // A framework that waits before it subscribes must not hold up the other starts.
     private static readonly TimeSpan StartTurnMax = TimeSpan.FromSeconds(5);
 
-    private static readonly EnumerationOptions AllEntries =
-        new() { AttributesToSkip = FileAttributes.None };
-
     private int _zooKeeperNodes;
     private int _port;
     private int[] _followerPorts = [];
     private ScenarioRunner? _newestRunner;
 
     /// <inheritdoc cref="GradePlan.HasStatePerMock"/>
-    public bool HasStatePerMock()
-    {
-        if (run.Framework.Flags.Reset is not null || run.Framework.MentionsStateFolder)
-        {
-            return true;
-        }
-
-        var folder = _newestRunner?.OwnMock?.Supervisor.FindStateFolder();
-        return Directory.Exists(folder)
-            && Directory.EnumerateFileSystemEntries(folder, "*", AllEntries).Any();
-    }
+    public bool HasStatePerMock() => _newestRunner?.OwnMock?.Supervisor.HasStatePerMock()
+        ?? run.Framework.NamesStatePerMock;
 
     /// <summary>A <see cref="MockStarter"/>.</summary>
     public async Task<IScenarioRunner> StartAsync(

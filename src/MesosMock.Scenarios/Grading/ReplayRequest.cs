@@ -9,6 +9,15 @@ internal sealed class ReplayRequest
     /// <summary>Completes when a scenario is to be played on a fresh cluster.</summary>
     public Task<PlayedScenario> Asked => _replay.Task;
 
+    /// <summary>Whether that replay must not rely on the services that were seen so far.</summary>
+    public bool LearnsAnew { get; private set; }
+
+    public void ReplayAndLearn(PlayedScenario played)
+    {
+        LearnsAnew = true;
+        _replay.TrySetResult(played);
+    }
+
     public string? Replay(ClusterView view, IClusterJournal journal, long? story)
     {
         var source = new ScenarioSource(Path: "", view, journal, Marked: new HashSet<long>())

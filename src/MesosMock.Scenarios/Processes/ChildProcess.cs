@@ -20,6 +20,9 @@ internal interface IFrameworkProcess : IAsyncDisposable
     /// <returns>Whether that is possible.</returns>
     bool TrySuspend(bool isSuspended);
 
+    /// <summary>Writes a line to its standard input, if it has one.</summary>
+    Task TypeAsync(string line) => Task.CompletedTask;
+
     /// <summary>Ends it and what it has started without a warning, as a crash does.</summary>
     ValueTask KillAsync();
 }
@@ -188,6 +191,21 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         }
 
         return !OperatingSystem.IsWindows();
+    }
+
+    public async Task TypeAsync(string line)
+    {
+        try
+        {
+            if (_process is not null)
+            {
+                await _process.StandardInput.WriteLineAsync(line);
+            }
+        }
+        catch (Exception error) when (error is IOException or InvalidOperationException)
+        {
+            // It has ended or does not read, which its output shows.
+        }
     }
 
     public ValueTask KillAsync()

@@ -34,6 +34,9 @@ internal sealed record FrameworkPlan
     /// <summary>Gets what the command writes, piece by piece; null for nobody.</summary>
     public Action<string>? OnOutput { get; init; }
 
+    /// <summary>Whether its commands show that no state outlives a mock.</summary>
+    public bool NamesStatePerMock => Flags.Reset is not null || MentionsStateFolder;
+
     public bool MentionsStateFolder => Flags.ToWords().Concat(Command ?? [])
         .Any(word => word.Contains("{state_dir}", StringComparison.Ordinal));
 }

@@ -38,6 +38,16 @@ internal sealed partial class OutputLog(bool isVerbatim = false)
         }
     }
 
+    /// <summary>The unfinished line, if that is the prompt of a debugger; else null.</summary>
+    public string? FindPrompt()
+    {
+        lock (_lock)
+        {
+            var match = DebuggerPrompt().Match(Clean($"{_stdout.Text}"));
+            return match.Success ? match.Value.TrimEnd() : null;
+        }
+    }
+
     /// <summary>The lines of the process after a numbered line, also unfinished ones.</summary>
     public List<OutputLine> WrittenAfter(long number)
     {
@@ -136,6 +146,10 @@ internal sealed partial class OutputLog(bool isVerbatim = false)
     // The sequences with which loggers colour their lines.
     [GeneratedRegex(@"\e\[[0-9;?]*[A-Za-z]")]
     private static partial Regex ControlSequence();
+
+    // The debuggers of Python, Ruby, C, Go and Node.
+    [GeneratedRegex(@"^(\((Pdb\+*|byebug|rdbg|gdb|lldb|dlv)\)|ipdb>|debug>) \z")]
+    private static partial Regex DebuggerPrompt();
 
     private sealed class OpenLine(OutputSource source)
     {

@@ -139,6 +139,19 @@ internal sealed class SchedulerProcess(
         }
     }
 
+    /// <summary>Answers the debugger's prompt, and shows the line as a terminal would.</summary>
+    public Task TypeAsync(string line)
+    {
+        IFrameworkProcess? child;
+        lock (_lock)
+        {
+            child = _child;
+        }
+
+        _output.Append($"{line}\n", isError: false);
+        return child?.TypeAsync(line) ?? Task.CompletedTask;
+    }
+
     /// <summary>Completes when the loop has made all changes so far, or has ended.</summary>
     public Task SettleAsync()
     {
@@ -336,11 +349,12 @@ internal sealed class SchedulerProcess(
     private SchedulerView UpdateOutput()
     {
         var lines = _output.Lines;
+        var prompt = _output.FindPrompt();
         lock (_lock)
         {
-            if (!ReferenceEquals(lines, _view.Output))
+            if (!ReferenceEquals(lines, _view.Output) || prompt != _view.Prompt)
             {
-                _view = _view with { Output = lines };
+                _view = _view with { Output = lines, Prompt = prompt };
             }
 
             return _view;

@@ -7,6 +7,9 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     /// <summary>How long <c>--supervise</c> waits before it starts the process again.</summary>
     public static readonly TimeSpan RestartDelay = TimeSpan.FromSeconds(1);
 
+    private static readonly EnumerationOptions AllEntries =
+        new() { AttributesToSkip = FileAttributes.None };
+
     private readonly Lock _lock = new();
     private readonly PrivateFolder _stateFolder = new();
     private readonly CancellationTokenSource _stop = new();
@@ -187,6 +190,20 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
             // A read-only system can still run a framework that stores nothing.
             return null;
         }
+    }
+
+    /// <summary>Whether there is a <c>--reset</c>, or the framework uses its state folder.
+    /// </summary>
+    public bool HasStatePerMock()
+    {
+        if (_plan.NamesStatePerMock)
+        {
+            return true;
+        }
+
+        var folder = FindStateFolder();
+        return Directory.Exists(folder)
+            && Directory.EnumerateFileSystemEntries(folder, "*", AllEntries).Any();
     }
 
     public ValueTask DisposeAsync()

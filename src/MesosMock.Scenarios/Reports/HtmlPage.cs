@@ -86,6 +86,12 @@ internal static class HtmlPage
         WriteLines(html, "Last output of the framework", isOpen, section.Output);
         html.AddMarkup("""<p class="quiet">Again: <code>""");
         html.AddWhole(TerminalLines.Join(section.Again));
+        if (section.Verdict is Verdict.Weak or Verdict.Fail or Verdict.Unclear)
+        {
+            html.AddMarkup("""</code></p><p class="quiet">In the console: <code>""");
+            html.AddWhole(TerminalLines.Join(TerminalLines.InConsole(section.Again)));
+        }
+
         html.AddMarkup("</code></p></section>");
     }
 

@@ -28,7 +28,9 @@ internal sealed class ScenarioReports(
         json.WriteString("name", result.Scenario.Name);
         json.WriteString("file", result.Scenario.File);
         json.WriteNumber("seed", result.Scenario.Server.Cluster.Seed);
-        json.WriteString("again", TerminalLines.Join(commandFor(result.Scenario)));
+        var again = commandFor(result.Scenario);
+        json.WriteString("again", TerminalLines.Join(again));
+        json.WriteString("console", TerminalLines.Join(TerminalLines.InConsole(again)));
         json.WriteString("verdict", ScenarioResult.WordOf(result.Verdict));
         json.WriteSeconds("seconds", result.Duration.TotalSeconds);
         json.WriteString("trouble", result.AbortReason);
@@ -79,6 +81,7 @@ internal sealed class ScenarioReports(
     private IEnumerable<JUnitCase> CasesOf(ScenarioResult result)
     {
         var className = $"scenario.{NameOf(result.Scenario)}";
+        var commands = TerminalLines.Again(TerminalLines.Indent, commandFor(result.Scenario));
         var steps = result.Steps.Where(step =>
             step.Step.Verb is Verb.Expect or Verb.Never || step.Verdict > Verdict.Pass);
         foreach (var step in steps)
@@ -97,7 +100,9 @@ internal sealed class ScenarioReports(
             {
                 Type = ScenarioResult.WordOf(step.Verdict),
                 Message = step.Verdict == Verdict.Skipped ? "the scenario ended before" : Why(step),
-                Lines = step.Verdict > Verdict.Pass ? [.. TextReport.Explain(result, step)] : [],
+                Lines = step.Verdict > Verdict.Pass
+                    ? [.. TextReport.Explain(result, step), .. commands]
+                    : [],
             };
         }
 
@@ -108,6 +113,7 @@ internal sealed class ScenarioReports(
             {
                 Type = ScenarioResult.WordOf(Verdict.Unclear),
                 Message = reason,
+                Lines = commands,
             };
         }
         else if (!steps.Any())

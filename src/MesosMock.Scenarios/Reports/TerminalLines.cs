@@ -7,6 +7,7 @@ namespace MesosMock.Scenarios.Reports;
 internal static partial class TerminalLines
 {
     public const string Indent = "         ";
+    public const string ConsoleFlag = "--console";
 
     private const int Columns = 80;
     private const int WrappedLengthMax = 4000;
@@ -99,12 +100,29 @@ internal static partial class TerminalLines
     /// <summary>Words as one line for a POSIX shell, or on Windows for PowerShell.</summary>
     public static string Join(IEnumerable<string> words) => string.Join(' ', words.Select(Quote));
 
+    /// <summary>The command that opens a test in the console, from the one that repeats it.
+    /// </summary>
+    public static string[] InConsole(IEnumerable<string> again)
+    {
+        string[] words = [.. again];
+        var ownCount = words.TakeWhile(word => word != "--").Count();
+        return words is [] ? [] : [.. words[..ownCount], ConsoleFlag, .. words[ownCount..]];
+    }
+
+    /// <summary>The commands that repeat a test, and that open it in the console.</summary>
+    public static List<string> Again(string indent, IEnumerable<string> words) =>
+    [
+        .. FormatCommand(indent, "again", words),
+        .. FormatCommand(indent, "console", InConsole(words)),
+    ];
+
     /// <summary>A backslash ends each line but the last, so that it can be pasted. The shells
     /// of Windows have no such sign in common, so there it is one line.</summary>
-    public static List<string> Again(string indent, IEnumerable<string> words)
+    private static List<string> FormatCommand(
+        string indent, string label, IEnumerable<string> words)
     {
         var lines = new List<string>();
-        var line = $"{indent}again:";
+        var line = $"{indent}{label}:";
         foreach (var word in words.Select(word => SafeText.Of(Quote(word))))
         {
             var isTooLong = $"{line} {word}{Continuation}".Length > Columns;

@@ -113,6 +113,12 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         _firstLineEntry = null;
         foreach (var line in lines)
         {
+            // A crash must come at its point, also while the user delivers message by message.
+            while (run.Stops.IsStopped && step.Verb != Verb.Crash)
+            {
+                yield return true;
+            }
+
             if (run.IsOver)
             {
                 yield break;
@@ -137,6 +143,9 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
 
             _firstLineEntry ??= outcome.Result.Sequence ?? before;
             Disturb(line);
+
+            // The line may have hit a breakpoint.
+            run.LookForStop();
         }
     }
 
@@ -156,7 +165,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             {
                 yield return true;
             }
-            while (run.Cluster.Now < due);
+            while (run.Cluster.Now < due || run.Stops.IsStopped);
 
             foreach (var line in step.Lines)
             {
@@ -215,6 +224,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             return Task.FromResult(LineOutcome.Refused(danger));
         }
 
+        run.Stops.OnLine(filled);
         return run.Host.DoAsync(filled);
     }
 }

@@ -77,6 +77,11 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         }
     }
 
+    /// <summary>Whether it has launched nothing, although no obstacle is in its way.</summary>
+    public bool LacksWork =>
+        Record is { Launches: 0 } && Problem is { Damage: not Damage.Dead, EndsByItself: false }
+        && Doubt is null;
+
     public bool IsStarted => host.IsStarted;
 
     /// <summary>Null while it runs, and if its supervisor starts it again.</summary>
@@ -142,9 +147,17 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         _judge?.Expect(assumptions, assumptions.LearnsAnew);
     }
 
+    /// <inheritdoc cref="Recovery.Skip"/>
+    public void Skip(TimeSpan span)
+    {
+        _judge?.Skip(span);
+        _blamelessAt += span;
+    }
+
     /// <summary>Looks at the cluster after a turn.</summary>
     /// <param name="isDown">Whether the scenario has killed or paused its process.</param>
-    public void Observe(bool isDown)
+    /// <param name="skipsStop">Whether the user has stopped the cluster.</param>
+    public void Observe(bool isDown, bool skipsStop = false)
     {
         if (_judge is null && Clients.FirstOrDefault(IsUnderTest) is { } first)
         {
@@ -163,6 +176,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         {
             HasProcess = IsStarted && !IsDetached,
             IsStopped = isDown,
+            SkipsStop = skipsStop,
             ExitCode = IsDetached ? null : exitCode,
             Finished = _recorder.Finished,
             RepeatsAllowed = RepeatsAllowed,

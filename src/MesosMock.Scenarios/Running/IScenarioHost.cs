@@ -15,6 +15,9 @@ internal interface IScenarioHost
     /// <summary>How long a framework may take to subscribe; null for no limit of its own.</summary>
     TimeSpan? SubscribeTimeout { get; }
 
+    /// <summary>Whether a person watches, who may stop the cluster to look around.</summary>
+    bool IsWatched => false;
+
     /// <summary>The cluster is ready for the framework. Called once.</summary>
     void StartFramework();
 

@@ -5,10 +5,11 @@ internal sealed class NeverSteps(ScenarioRun run)
 {
     private readonly List<Watch> _watches = [];
 
+    public bool IsActive(Step step) => _watches.Exists(never => ReferenceEquals(never.Step, step));
+
     public void Begin(Step step)
     {
-        var isActive = _watches.Exists(never => ReferenceEquals(never.Step, step));
-        if (isActive)
+        if (IsActive(step))
         {
             return;
         }

@@ -71,6 +71,9 @@ internal sealed class ScenarioInterpreter
         }
     }
 
+    /// <summary>How far it is. Call it after <see cref="Advance"/>, in the same turn.</summary>
+    public ScenarioProgress Describe() => ScenarioProgress.Of(_run, _nevers);
+
     private void AbortAtTimeout()
     {
         var limit = DurationText.Format(_run.Scenario.Timeout);
@@ -209,7 +212,7 @@ internal sealed class ScenarioInterpreter
             }
         }
 
-        while (_run.Cluster.Now < due && !IsDecidedByExit)
+        while ((_run.Cluster.Now < due && !IsDecidedByExit) || _run.Stops.IsStopped)
         {
             yield return true;
         }

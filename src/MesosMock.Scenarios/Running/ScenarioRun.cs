@@ -28,11 +28,13 @@ internal sealed class ScenarioRun(
 
     public StepResults Results { get; } = new(host, journal, subject);
 
+    public UserStops Stops { get; } = new();
+
     public Cluster Cluster { get; private set; } = null!; // set by BeginTurn
 
     public WaitFacts Facts => new(Cluster.Count, Cluster.Simulator, Subject);
 
-    /// <summary>Real time since the scenario began.</summary>
+    /// <summary>Real time since the scenario began, without the user's stops.</summary>
     public TimeSpan Now { get; private set; }
 
     /// <summary>The cluster's time when the framework was found subscribed; null before.</summary>
@@ -90,9 +92,19 @@ internal sealed class ScenarioRun(
         }
 
         Cluster = cluster;
-        Now = now - _origin.Value;
+        LookForStop();
+        Now = now - _origin.Value - Stops.Total;
         Process.Advance(Now);
-        Subject.Observe(Host.IsStopped);
+        Subject.Observe(Host.IsStopped, Stops.IsStopped);
+    }
+
+    /// <summary>Finds out whether the user has stopped the cluster.</summary>
+    public void LookForStop()
+    {
+        if (Host.IsWatched)
+        {
+            Subject.Skip(Stops.Look(Cluster.Simulator));
+        }
     }
 
     /// <returns>Null if the value of a variable has made the expression invalid.</returns>

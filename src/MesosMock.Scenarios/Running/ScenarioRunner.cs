@@ -21,6 +21,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     private const int PauseFactor = 4;
 
     private static readonly TimeSpan TickInterval = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan ProgressInterval = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan SubscribeTime = TimeSpan.FromSeconds(60);
 
     private readonly MasterServer _server;
@@ -40,6 +41,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     private volatile ScenarioResult? _result;
     private volatile bool _isInterrupted;
     private TimeSpan _nextLookAt;
+    private TimeSpan _nextProgressAt;
 
     /// <summary>Uses a mock that the caller has started, and that the caller ends.</summary>
     /// <param name="server">The mock.</param>
@@ -63,6 +65,8 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 
     public bool IsStopped =>
         Process?.View is { IsStopped: true } or { State: SchedulerState.Starting };
+
+    public bool IsWatched => _plan.OnProgress is not null;
 
     public int? ExitCode => Process?.ExitCode;
 
@@ -97,17 +101,9 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         TimeProvider time,
         CancellationToken cancellationToken = default)
     {
-        options = options with
-        {
-            ControlToken = options.ControlToken ?? plan.Token,
-            Tls = options.Tls with
-            {
-                AuthorityFile = options.Tls.IsEnabled ? plan.Folder?.PathOf("ca.pem") : null,
-            },
-        };
         var refusals = new RefusalLog();
         var mock = await SupervisedMock.StartAsync(
-            options, plan.Framework, refusals, time, cancellationToken);
+            plan.Complete(options), plan.Framework, refusals, time, cancellationToken);
         return new ScenarioRunner(mock.Server, mock.Supervisor, plan, time)
         {
             Refusals = refusals,
@@ -271,6 +267,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
                 _subscribed.TrySetResult();
             }
 
+            ReportProgress(interpreter, now);
             if (interpreter.Result is { } result)
             {
                 _interpreter = null;
@@ -282,6 +279,17 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
             var evaluationTime = end - now;
             var pause = evaluationTime * PauseFactor;
             _nextLookAt = end + Durations.Min(pause, TickInterval);
+        }
+    }
+
+    private void ReportProgress(ScenarioInterpreter interpreter, TimeSpan now)
+    {
+        var isDue = now >= _nextProgressAt || interpreter.Result is not null;
+        if (isDue && _plan.OnProgress is { } report)
+        {
+            _nextProgressAt = now + ProgressInterval;
+            var progress = interpreter.Describe();
+            _deferred.Enqueue(() => report(progress));
         }
     }
 
@@ -306,7 +314,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         return done.Task;
     }
 
-    private static string DescribeAddress(ClientSetup setup)
+    public static string DescribeAddress(ClientSetup setup)
     {
         var text = string.Join(", ", setup.Masters);
         if (setup.CaFile is { } authority)
@@ -350,4 +358,17 @@ internal sealed record RunPlan
     /// <summary>Gets the sequence number and the line of each action that was done, on any thread;
     /// null for nobody.</summary>
     public Action<long, string>? OnAction { get; init; }
+
+    /// <summary>Shows the steps to a person; null if nobody watches.</summary>
+    public Action<ScenarioProgress>? OnProgress { get; init; }
+
+    /// <summary>Gives a mock the token and the authority of the run.</summary>
+    public MasterServerOptions Complete(MasterServerOptions options) => options with
+    {
+        ControlToken = options.ControlToken ?? Token,
+        Tls = options.Tls with
+        {
+            AuthorityFile = options.Tls.IsEnabled ? Folder?.PathOf("ca.pem") : null,
+        },
+    };
 }

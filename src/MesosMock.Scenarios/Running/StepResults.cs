@@ -18,6 +18,9 @@ internal sealed class StepResults(
         }
     }
 
+    /// <returns>Null if the step has no verdict yet.</returns>
+    public StepResult? Find(Step step) => _results.GetValueOrDefault(step.Number);
+
     /// <summary>Says how the later rounds of a step with <c>every</c> have gone.</summary>
     public void NoteRounds(Step step, int rounds, int refused, string reason)
     {

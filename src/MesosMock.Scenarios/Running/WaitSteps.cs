@@ -22,7 +22,9 @@ internal sealed class WaitSteps(ScenarioRun run)
         var recovery = StartRecovery(step, watch);
         while (watch.Decide(recovery, run) == Verdict.Open)
         {
+            var stoppedBefore = run.Stops.Total;
             yield return true;
+            recovery.Skip(run.Stops.Total - stoppedBefore);
         }
 
         run.CurrentWatch = null;

@@ -208,5 +208,16 @@ internal sealed class CheckHandlers(EndpointServices services)
         json.WriteNumber("start_seq"u8, run.StartEntry);
         json.WriteNumberOrNull("end_seq", run.IsOver ? run.LastEntry : null);
         json.WriteNumbers("other_actions", run.OtherActions);
+        json.WriteString("note"u8, run.Note);
+        json.WriteBoolean("of_command"u8, run.IsOfCommand);
+        json.WriteObjects("steps", run.Steps, step => Write(step, json));
+    }
+
+    private static void Write(StepView step, Utf8JsonWriter json)
+    {
+        json.WriteString("step"u8, step.Number);
+        json.WriteString("text"u8, step.Text);
+        json.WriteString("state"u8, JsonNamingPolicy.SnakeCaseLower.ConvertName($"{step.State}"));
+        json.WriteString("detail"u8, step.Detail);
     }
 }

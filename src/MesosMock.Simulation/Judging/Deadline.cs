@@ -19,7 +19,7 @@ internal readonly record struct Limits(TimeSpan Prompt, TimeSpan Timeout)
 /// </summary>
 internal sealed class Deadline(Limits limits, TimeSpan calmTime, RealTime time)
 {
-    private readonly TimeSpan _start = time.Now;
+    private TimeSpan _start = time.Now;
     private TimeSpan _totalStarvedAtLastLook = time.Starved;
     private TimeSpan _starved;
     private TimeSpan _lookedAt = time.Now;
@@ -39,6 +39,14 @@ internal sealed class Deadline(Limits limits, TimeSpan calmTime, RealTime time)
     /// <summary>The time so far was a delay with a known end, so it makes no wait overdue.
     /// </summary>
     public void OnPlannedDelay() => _plannedUntil = time.Now;
+
+    /// <inheritdoc cref="Recovery.Skip"/>
+    public void Skip(TimeSpan span)
+    {
+        _start += span;
+        _lookedAt += span;
+        _plannedUntil += span;
+    }
 
     /// <summary>The verdict on what holds now.</summary>
     public Judgement DecideMet()

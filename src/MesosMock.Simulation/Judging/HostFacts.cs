@@ -11,6 +11,10 @@ internal sealed record HostFacts
     /// <summary>Whether a scenario has killed or paused that process for now.</summary>
     public bool IsStopped { get; init; }
 
+    /// <summary>Whether the host leaves out the time of the cluster's present stop, so that the
+    /// calm time need not begin again.</summary>
+    public bool SkipsStop { get; init; }
+
     /// <summary>The code of that process; null unless it has exited by itself.</summary>
     public int? ExitCode { get; init; }
 

@@ -142,6 +142,13 @@ internal sealed class Judge
         }
     }
 
+    /// <inheritdoc cref="Recovery.Skip"/>
+    public void Skip(TimeSpan span)
+    {
+        _calmSince += span;
+        _changedAt += span;
+    }
+
     /// <summary>Shortens the learning time of a framework that has long been at rest.</summary>
     public void BackdateLastChange()
     {
@@ -272,7 +279,7 @@ internal sealed class Judge
         var followsTasks = !HasStatedHealth || Expected.Kind == FrameworkKind.Batch;
         var haveTasksChanged = followsTasks && _tasks.RunningFingerprint != runningBefore;
         var hasChanged = _presence.Stream != streamBefore || haveTasksChanged;
-        var isStopped = host.IsStopped || _simulator.Breakpoints.IsStopped;
+        var isStopped = host.IsStopped || (_simulator.Breakpoints.IsStopped && !host.SkipsStop);
         if (hasChanged || absence is not null || isStopped)
         {
             RestartCalmTime();
@@ -421,7 +428,8 @@ internal sealed class Judge
             return Steadiness.StartTime;
         }
 
-        if (Design is { Healthy: not null } or { Replicas: not null })
+        var isAsEarlier = _tasks.Running == Expected.EarlierReplicas;
+        if (isAsEarlier || Design is { Healthy: not null } or { Replicas: not null })
         {
             // A condition on finished jobs first holds just as the other jobs end, too.
             return HasJobs ? Steadiness.StartTime : TimeSpan.Zero;

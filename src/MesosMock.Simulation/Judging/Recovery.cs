@@ -15,7 +15,7 @@ internal sealed class Recovery(Limits limits, Simulator simulator)
     // A search reads every story, and a wait asks after every turn.
     private static readonly TimeSpan SearchInterval = TimeSpan.FromMilliseconds(200);
 
-    private readonly TimeSpan _start = simulator.Observers.RealTime.Now;
+    private TimeSpan _start = simulator.Observers.RealTime.Now;
     private Deadline _deadline = StartDeadline(limits, simulator);
     private PlannedStep? _planned;
     private TimeSpan _nextSearchAt;
@@ -56,6 +56,15 @@ internal sealed class Recovery(Limits limits, Simulator simulator)
         }
 
         return (at - simulator.Now).TotalSeconds / simulator.Clock.Speed <= horizon.TotalSeconds;
+    }
+
+    /// <summary>Leaves out a part of the time since the last look.</summary>
+    public void Skip(TimeSpan span)
+    {
+        _start += span;
+        _plannedSeenAt += span;
+        _waitsSince += span;
+        _deadline.Skip(span);
     }
 
     public Judgement Decide(Observation seen)

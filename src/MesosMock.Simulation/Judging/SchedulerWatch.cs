@@ -14,6 +14,20 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
     /// <summary>Null if none of them is given.</summary>
     public FrameworkFlags? Flags { get; set; }
 
+    /// <summary>The most services that the framework ran before an action; null for none.
+    /// </summary>
+    public SeenReplicas? Replicas { get; private set; }
+
+    /// <summary>The stories have taken their baseline for an action.</summary>
+    public void NoteBaseline()
+    {
+        var judge = judges.All.FirstOrDefault(one => one.Framework.Info.Name == Name);
+        if (judge?.Steady is { Replicas: > 0 } steady && steady.Replicas >= (Replicas?.Count ?? 0))
+        {
+            Replicas = new SeenReplicas(steady.Replicas, steady.MayGrow).After(Replicas);
+        }
+    }
+
     public void Update(SchedulerView? view)
     {
         View = view;
@@ -60,4 +74,14 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
     }
 
     private static bool HasReplicas(Judge judge) => judge.Steady is { Replicas: > 0 };
+}
+
+/// <summary>What a replay knows from the cluster before it.</summary>
+/// <param name="Count">How many services the framework ran.</param>
+/// <param name="MayGrow">Whether it may still have been starting more.</param>
+internal sealed record SeenReplicas(int Count, bool MayGrow)
+{
+    /// <summary>A number that was certain earlier stays so.</summary>
+    public SeenReplicas After(SeenReplicas? earlier) =>
+        earlier is { MayGrow: false } && earlier.Count == Count ? earlier : this;
 }

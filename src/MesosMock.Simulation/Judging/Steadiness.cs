@@ -47,6 +47,10 @@ internal record Expectation
     /// <summary>The tasks that must run before its baseline is learned; null for any.</summary>
     public int? Replicas { get; init; }
 
+    /// <summary>The services that it ran on an earlier cluster. As many need no time to be learned;
+    /// any other number is learned as usual. Null if there was no such cluster.</summary>
+    public int? EarlierReplicas { get; init; }
+
     /// <summary>What a batch job does without faults; null while that is learned.</summary>
     public JobOutcome? Job { get; init; }
 

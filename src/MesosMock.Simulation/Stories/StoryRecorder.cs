@@ -106,6 +106,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         {
             judges.AssumeBaselines(learnsWork: true);
             judges.All.FirstOrDefault()?.CheckPrecondition();
+            simulator.Observers.Scheduler.NoteBaseline();
         }
 
         _entriesOfRunningAction = [];

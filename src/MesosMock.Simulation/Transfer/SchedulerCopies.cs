@@ -11,6 +11,7 @@ internal static class SchedulerCopies
             Output = codec.List(source?.Output, CopyLine),
             LastLines = codec.List(source?.LastLines, (part, line) => part.Text(line, "line")),
             Played = codec.PartOrNull(source?.Played, CopyPlayed),
+            Prompt = codec.TextOrNull(source?.Prompt),
         };
 
     public static FrameworkFlags CopyFlags(ViewCodec codec, FrameworkFlags? source) => new(

@@ -10,6 +10,9 @@ internal sealed record CheckEntry(string Id, string Description)
     /// <summary>A story that is played again is shown like a check with this id.</summary>
     public const string ReplayId = "replay";
 
+    /// <summary>A scenario file is shown like a check with this id.</summary>
+    public const string ScenarioId = "scenario";
+
     public bool IsReplay => Id == ReplayId;
 
     /// <summary>Why it does not apply; null if it does.</summary>
@@ -49,6 +52,15 @@ internal sealed record CheckRun(CheckEntry Entry, string Framework)
     /// <summary>The actions that users ran while it played.</summary>
     public IReadOnlyList<long> OtherActions { get; init; } = [];
 
+    /// <summary>Whether <c>--console</c> has opened it, so that a replay plays it again.</summary>
+    public bool IsOfCommand { get; init; }
+
+    /// <summary>Its steps; empty unless <see cref="IsOfCommand"/>.</summary>
+    public IReadOnlyList<StepView> Steps { get; init; } = [];
+
+    /// <summary>What must happen before its failure comes; null if it does not say.</summary>
+    public string? Note { get; init; }
+
     public bool IsOver => State is not (CheckState.Learning or CheckState.Playing);
 
     /// <summary>Whether the check itself ran the action with this number.</summary>
@@ -67,6 +79,28 @@ internal enum CheckState
     Fail,
     Unclear,
     NotApplicable,
+}
+
+/// <summary>A step of a scenario that plays in the console.</summary>
+/// <param name="Number">Its place, such as <c>3</c>, or <c>3.1</c> within a repeat.</param>
+/// <param name="Text">Its verb and what follows.</param>
+/// <param name="State">How far it is.</param>
+/// <param name="Detail">What it waits for, or the reason for its verdict; may be empty.</param>
+internal sealed record StepView(string Number, string Text, StepState State, string Detail);
+
+/// <summary>The control API shows these names.</summary>
+internal enum StepState
+{
+    Pending,
+    Current,
+
+    /// <summary>A <c>never</c> or a <c>repeat</c> that goes on while later steps play.</summary>
+    Active,
+    Pass,
+    Weak,
+    Fail,
+    Unclear,
+    Skipped,
 }
 
 /// <summary>One check has another id than it was released with. Every input takes both, and

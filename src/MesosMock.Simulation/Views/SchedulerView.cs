@@ -19,6 +19,9 @@ internal sealed record SchedulerView(string Command)
     /// </summary>
     public PlayedScenario? Played { get; init; }
 
+    /// <summary>The debugger's prompt at which it waits for input; null for none.</summary>
+    public string? Prompt { get; init; }
+
     /// <summary>Whether it stays away until somebody brings it back.</summary>
     public bool IsStopped => State is SchedulerState.Paused or SchedulerState.Killed;
 }

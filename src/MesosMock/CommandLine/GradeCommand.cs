@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Net.Sockets;
 using System.Text;
+using MesosMock.Scenarios.Processes;
 using static MesosMock.Scenarios.Reports.TerminalLines;
 
 namespace MesosMock.CommandLine;
@@ -20,6 +21,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
 
     private readonly GradeOptions _options = new(Name);
     private readonly ReportOptions _reports = new();
+    private readonly ConsoleOption _console = new("check");
 
     private readonly Option<bool> _list = new("--list") { Description = "List the checks." };
 
@@ -49,6 +51,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         var command = new Command(
             Name, "Find out which failures a framework survives. Its command follows --.");
         handler._options.AddTo(command);
+        handler._console.AddTo(command);
         handler._reports.AddTo(command);
         command.AddOptions(
             handler._github,
@@ -74,6 +77,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         var idToShow = line.GetValue(_show) is { } id ? CheckIds.Current(id) : null;
         var shown = CheckCatalogue.All.FirstOrDefault(check => check.Id == idToShow);
         var runsChecks = idToShow is null && !line.GetValue(_list);
+        Option[] ofRun = [.. _reports.Options, _github, _failOn, _baseline, _writeBaseline];
         if (idToShow is not null && shown is null)
         {
             problems.Add($"{_show.Name}: {GradeOptions.DescribeUnknownCheck(idToShow)}");
@@ -83,10 +87,11 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
             problems.AddRange(FindRunProblems(line, plan));
             problems.AddRange(_options.FindRunProblems(line, plan, framework));
             problems.AddRange(_reports.FindProblems(line));
+            problems.AddRange(_console.FindProblems(line, plan.Checks.Count, "give --only ID"));
+            warnings.AddRange(_console.WarnOfIgnored(line, ofRun.Concat(_options.HeadlessOptions)));
         }
         else
         {
-            Option[] ofRun = [.. _reports.Options, _github, _failOn, _baseline, _writeBaseline];
             warnings.AddRange(TextOptions.WarnOfIgnored(line, ofRun, "with --list or --show"));
         }
 
@@ -112,14 +117,29 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
 
         try
         {
-            return await JudgeAsync(
-                line, plan with { Known = baseline }, failOn, cancellationToken);
+            return _console.IsGiven(line)
+                ? await PlayInConsoleAsync(line, plan, cancellationToken)
+                : await JudgeAsync(line, plan with { Known = baseline }, failOn, cancellationToken);
         }
         catch (SocketException error)
         {
             Print(context.Error, [$"cannot listen on port {plan.Server.Port}: {error.Message}"]);
             return ExitCodes.Usage;
         }
+    }
+
+    private async Task<int> PlayInConsoleAsync(
+        ParseResult line, GradePlan plan, CancellationToken cancellationToken)
+    {
+        using var folder = new PrivateFolder();
+        var run = _options.Framework.Read(line, framework, folder);
+        var limited = run.Framework with { CommandTimeMax = FrameworkPlan.CommandTimeUsual };
+        return await ConsoleOption.PlayAsync(
+            new CheckTest(plan),
+            run with { Framework = limited },
+            _options.ConfigOf(line),
+            context.Output,
+            cancellationToken);
     }
 
     private async Task<int> JudgeAsync(

@@ -83,6 +83,12 @@ internal sealed class GradeOptions(string name)
         || line.GetResult(_only) is not null
         || line.GetResult(_skip) is not null;
 
+    /// <summary>The options for many mocks and their logs, which a console has no use for.
+    /// </summary>
+    public IEnumerable<Option> HeadlessOptions => [_jobs, _output];
+
+    public string? ConfigOf(ParseResult line) => line.GetValue(_cluster.Config);
+
     public string OutputOf(ParseResult line) => line.GetValue(_output) ?? $"{name}-output";
 
     /// <summary>Creates what starts the mocks and the framework.</summary>

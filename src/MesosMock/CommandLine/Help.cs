@@ -110,6 +110,8 @@ internal static class HelpPages
                     "waits for a framework that you start"),
                 ("mesosmock scenario run *.toml --junit report.xml -- ./scheduler '{url}'",
                     "in CI"),
+                ("mesosmock scenario run rack.toml --console -- ./scheduler '{url}'",
+                    "in the console, to find out why it fails"),
             ]),
         ["scenario check"] = new(
             Scenarios, [("mesosmock scenario check *.toml", "lists all mistakes; runs nothing")]),
@@ -122,6 +124,8 @@ internal static class HelpPages
                 ("mesosmock grade --wait --port 5050", "waits for a framework that you start"),
                 ("mesosmock grade --only 'agent-*' --html report.html -- ./scheduler '{url}'",
                     "some checks, with an HTML report"),
+                ("mesosmock grade --only agent-dies --console -- ./scheduler '{url}'",
+                    "one check in the console, to find out why it fails"),
                 ("mesosmock grade --list", "all checks"),
             ]),
         ["explore"] = new(

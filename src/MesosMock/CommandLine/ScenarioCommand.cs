@@ -29,6 +29,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
     private readonly ClusterFlags _cluster = new();
     private readonly FrameworkOptions _frameworkOptions = new();
     private readonly ReportOptions _reports = new();
+    private readonly ConsoleOption _console = new("file");
 
     /// <param name="context">Input and output.</param>
     /// <param name="framework">The words after <c>--</c>; null without it.</param>
@@ -40,6 +41,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         {
             handler._files, handler._set, handler._seed,
         };
+        handler._console.AddTo(run);
         handler._cluster.AddTo(run);
         handler._frameworkOptions.AddTo(run);
         handler._reports.AddTo(run);
@@ -60,7 +62,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
     private int Check(ParseResult line)
     {
         var problems = new List<string>();
-        var scenarios = Load(line, seed: null, problems);
+        var scenarios = Load(line, seed: null, problems, context.Error);
         Print(context.Error, problems.Select(SafeText.Of));
         Print(context.Output, scenarios.Select(scenario => SafeText.Of($"{scenario.File}: ok")));
         return problems.Count > 0 ? ExitCodes.Usage : ExitCodes.Good;
@@ -72,8 +74,10 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         var seed = TextOptions.Read(line, _seed, TextTypes.Long(0, long.MaxValue), problems);
 
         // Reading a pipe may block; this lets Ctrl-C stop it.
-        var scenarios = await Task.Run(() => Load(line, seed, problems), CancellationToken.None)
-            .WaitAsync(cancellationToken);
+        var loading =
+            Task.Run(() => Load(line, seed, problems, context.Error), CancellationToken.None);
+        var scenarios = await loading.WaitAsync(cancellationToken);
+        problems.AddRange(_console.FindProblems(line, scenarios.Count, "name only one"));
         problems.AddRange(_frameworkOptions.FindProblems(line, framework));
         problems.AddRange([.. FindRunProblems(line, scenarios), .. _reports.FindProblems(line)]);
         if (problems.Count > 0)
@@ -83,6 +87,11 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         }
 
         Print(context.Error, _frameworkOptions.Warnings(line));
+        if (_console.IsGiven(line))
+        {
+            return await PlayInConsoleAsync(line, scenarios[0], seed, cancellationToken);
+        }
+
         using var commands = WorkflowCommands.Stop(context.Output, WorkflowCommands.IsGitHub);
         using var folder = new PrivateFolder();
         var plan = _frameworkOptions.Read(line, framework, folder) with
@@ -131,17 +140,44 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
     private async Task<ScenarioResult> PlayAsync(
         ParseResult line, Scenario scenario, RunPlan plan, CancellationToken cancellationToken)
     {
-        var server = _frameworkOptions.Apply(line, scenario.Server);
-        var assumptions =
-            scenario.Assumptions with { IsSupervised = _frameworkOptions.IsSupervised(line) };
-        await using var runner =
-            await ScenarioRunner.StartAsync(server, plan, TimeProvider.System, cancellationToken);
-        return await runner.PlayAsync(
-            scenario with { Assumptions = assumptions }, cancellationToken);
+        var prepared = Prepare(line, scenario);
+        await using var runner = await ScenarioRunner.StartAsync(
+            prepared.Server, plan, TimeProvider.System, cancellationToken);
+        return await runner.PlayAsync(prepared, cancellationToken);
     }
 
+    private async Task<int> PlayInConsoleAsync(
+        ParseResult line, Scenario first, long? seed, CancellationToken cancellationToken)
+    {
+        Print(context.Error, _console.WarnOfIgnored(line, _reports.Options));
+        using var folder = new PrivateFolder();
+        return await ConsoleOption.PlayAsync(
+            new ScenarioTest(Prepare(line, first), Reload),
+            _frameworkOptions.Read(line, framework, folder),
+            line.GetValue(_cluster.Config),
+            context.Output,
+            cancellationToken);
+
+        LoadedScenario Reload()
+        {
+            List<string> problems = [];
+            var scenarios = Load(line, seed, problems, TextWriter.Null);
+            problems.AddRange(FindRunProblems(line, scenarios));
+            return new(problems.Count == 0 ? Prepare(line, scenarios[0]) : null, problems);
+        }
+    }
+
+    /// <summary>Adds what only the command line may set.</summary>
+    private Scenario Prepare(ParseResult line, Scenario scenario) => scenario with
+    {
+        Server = _frameworkOptions.Apply(line, scenario.Server),
+        Assumptions =
+            scenario.Assumptions with { IsSupervised = _frameworkOptions.IsSupervised(line) },
+    };
+
     /// <returns>The files without a mistake.</returns>
-    private List<Scenario> Load(ParseResult line, long? seed, List<string> problems)
+    private List<Scenario> Load(
+        ParseResult line, long? seed, List<string> problems, TextWriter warnings)
     {
         var values = new Dictionary<string, string>();
         foreach (var pair in line.GetValue(_set) ?? [])
@@ -173,8 +209,20 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             problems.Add($"{_set.Name}: no file has a variable \"{unknown}\"{suggestion}");
         }
 
-        Print(context.Error, loaded.SelectMany(file => file.Warnings).Select(SafeText.Of));
-        return [.. loaded.Select(file => file.Scenario).OfType<Scenario>()];
+        Print(warnings, loaded.SelectMany(file => file.Warnings).Select(SafeText.Of));
+        return [.. loaded.Select(WithChangedKeys).OfType<Scenario>()];
+    }
+
+    /// <summary>An export from a console must repeat the file's cluster.</summary>
+    private static Scenario? WithChangedKeys(LoadedScenario file)
+    {
+        if (file.Scenario is not { Server: var server } scenario)
+        {
+            return null;
+        }
+
+        var cluster = server.Cluster with { ChangedKeys = ChangedKeys.Of(file.Rows) };
+        return scenario with { Server = server with { Cluster = cluster } };
     }
 
     /// <summary>The shells of Windows leave a pattern such as <c>*.toml</c> to the program.

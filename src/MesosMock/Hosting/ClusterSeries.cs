@@ -60,19 +60,22 @@ internal sealed class ClusterSeries(
         var log = console is null ? new FrameworkLog(loggers.CreateLogger("MesosMock")) : null;
         Current.StartFramework(replay, log);
 
-        var server = Current.Server;
-        console?.OfferChecks(Current.Checks);
-        console?.OfferDemo(_demo.Start);
-        console?.Attach(server.Console, server.Traffic, server.Journal, Current.Setup.Masters[0]);
+        if (console is not null)
+        {
+            console.OfferDemo(_demo.Start);
+            Current.ShowIn(console);
+        }
     }
 
     private async Task ReplaceClusterAsync(CancellationToken cancellationToken)
     {
         var options = Current.OptionsOfSuccessor;
+        var handover = await Current.HandOverAsync();
         console?.Detach();
         await EndClusterAsync();
         Current = await HostedCluster.StartAsync(options, settings, loggers, cancellationToken);
         await Configuration.MoveToAsync(Current.Server);
+        await Current.TakeOverAsync(handover);
     }
 
     private ValueTask EndClusterAsync()

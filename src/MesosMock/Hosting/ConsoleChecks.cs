@@ -1,5 +1,4 @@
 using MesosMock.Protocol.V1;
-using MesosMock.Scenarios.Processes;
 using MesosMock.Server.Control;
 
 namespace MesosMock.Hosting;
@@ -16,6 +15,7 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
     private volatile CheckRun[] _runs = [];
     private string? _refusal;
     private CancellationTokenSource? _stop;
+    private Action? _cancelTest;
     private Task _survey = Task.CompletedTask;
     private bool _isDisposed;
 
@@ -67,20 +67,43 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
     }
 
     /// <summary>Plays a story again, on a cluster that has just started.</summary>
-    public void BeginReplay(PlayedScenario played, SchedulerProcess process, Action<CheckRun> onEnd)
+    /// <param name="title">Names the story.</param>
+    /// <param name="play">Plays it, and returns its verdict.</param>
+    /// <param name="onEnd">Gets the run with that verdict.</param>
+    public void BeginReplay(
+        string title, Func<CancellationToken, Task<(Verdict, string)>> play, Action<CheckRun> onEnd)
     {
-        var run = new CheckRun(new CheckEntry(CheckEntry.ReplayId, played.Title), "the framework")
+        Begin(CreateFirstRun(new CheckEntry(CheckEntry.ReplayId, title)), async token =>
         {
-            FrameworkId = new FrameworkId(""),
-        };
-        Begin(run, async token =>
-        {
-            var (verdict, sentence) = await LiveReplay.PlayAsync(
-                played, live, process, action => ShowProgress(action), token);
-            End(StateOf(verdict), ShortId.Words(sentence));
+            var (verdict, sentence) = await play(token);
+            EndFirst(verdict, sentence);
             onEnd(_runs[0]);
         });
     }
+
+    /// <summary>Lists the test of <c>--console</c> as the first run. The caller plays it, since it
+    /// may need several clusters.</summary>
+    public void BeginTest(CheckEntry entry, Action cancel)
+    {
+        lock (_lock)
+        {
+            var run = CreateFirstRun(entry);
+            _runs = [run with { Number = 1, State = CheckState.Playing, IsOfCommand = true }];
+            _cancelTest = cancel;
+        }
+    }
+
+    /// <summary>Changes the replay or the test with which this cluster has begun.</summary>
+    public void ChangeFirst(Func<CheckRun, CheckRun> change)
+    {
+        lock (_lock)
+        {
+            _runs = Array.ConvertAll(_runs, run => run.Number == 1 ? change(run) : run);
+        }
+    }
+
+    public void EndFirst(Verdict verdict, string sentence) =>
+        ChangeFirst(run => WithEnd(run, StateOf(verdict), ShortId.Words(sentence)));
 
     public void Cancel(long number)
     {
@@ -89,6 +112,10 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
             if (_runs is [.., var last] && last.Number == number)
             {
                 _stop?.Cancel();
+                if (last is { IsOfCommand: true, IsOver: false })
+                {
+                    _cancelTest?.Invoke();
+                }
             }
         }
     }
@@ -115,6 +142,12 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
+    private static CheckRun CreateFirstRun(CheckEntry entry) => new(entry, "the framework")
+    {
+        FrameworkId = new FrameworkId(""),
+        Note = "it starts",
+    };
+
     private static CheckRun WithOtherAction(CheckRun run, long sequence)
     {
         var kept = run.OtherActions.TakeLast(StoryRecorder.StoriesMax - 1);
@@ -131,7 +164,7 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
     private static string DescriptionOf(Check check) =>
         check.IsFromStart ? $"{check.Description} It starts a fresh cluster." : check.Description;
 
-    private static CheckState StateOf(Verdict verdict) => verdict switch
+    public static CheckState StateOf(Verdict verdict) => verdict switch
     {
         Verdict.Skipped => CheckState.Cancelled,
         Verdict.Pass => CheckState.Pass,
@@ -184,12 +217,16 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
     private void ShowProgress(long? story) =>
         ChangeLast(run => run with { State = CheckState.Playing, Story = story ?? run.Story });
 
-    private void End(CheckState state, string sentence) => ChangeLast(run => run with
+    private void End(CheckState state, string sentence) =>
+        ChangeLast(run => WithEnd(run, state, sentence));
+
+    private CheckRun WithEnd(CheckRun run, CheckState state, string sentence) => run with
     {
         State = state,
         Sentence = sentence,
-        LastEntry = live.Server.Journal.Last,
-    });
+        Note = null,
+        LastEntry = Math.Min(run.LastEntry, live.Server.Journal.Last),
+    };
 
     private void ChangeLast(Func<CheckRun, CheckRun> change)
     {

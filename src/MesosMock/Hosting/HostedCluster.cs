@@ -16,17 +16,21 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     private readonly SupervisedMock _mock;
     private readonly ReplayRequest? _replays;
     private readonly ILogger _logger;
+    private readonly LiveChecks _live;
+    private SeenReplicas? _earlierReplicas;
 
     private HostedCluster(SupervisedMock mock, ReplayRequest? replays, ILogger logger)
     {
         _mock = mock;
         _replays = replays;
         _logger = logger;
-        Checks = new ConsoleChecks(new LiveChecks(Server, Options, TimeProvider.System)
+        _live = new LiveChecks(Server, Options, TimeProvider.System)
         {
             Supervisor = mock.Supervisor,
             Replays = replays,
-        });
+        };
+        Checks = new ConsoleChecks(_live);
+        Watched = new WatchedRun(_live, ShowFailure);
     }
 
     public MasterServerOptions Options => _mock.Options;
@@ -35,7 +39,12 @@ internal sealed partial class HostedCluster : IAsyncDisposable
 
     public ClientSetup Setup => _mock.Setup;
 
+    public Supervisor Supervisor => _mock.Supervisor;
+
     public ConsoleChecks Checks { get; }
+
+    /// <summary>Plays the replay or the test with which this cluster begins.</summary>
+    public WatchedRun Watched { get; }
 
     /// <summary>Completes when a replay needs a fresh cluster; null without a process.</summary>
     public Task<PlayedScenario>? ReplayAsked => _replays?.Asked;
@@ -65,20 +74,32 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     /// <param name="loggers">Creates the server's loggers.</param>
     /// <param name="cancellationToken">Ends the command of <c>--reset</c>.</param>
     /// <exception cref="IOException">That command has failed.</exception>
-    public static async Task<HostedCluster> StartAsync(
+    public static Task<HostedCluster> StartAsync(
         MasterServerOptions options,
         Settings settings,
         ILoggerFactory loggers,
         CancellationToken cancellationToken)
     {
-        var checkHost = new TaskCompletionSource<ICheckHost>(
-            TaskCreationOptions.RunContinuationsAsynchronously);
         var replays = settings.Framework is null ? null : new ReplayRequest();
         var plan = PlanOf(settings.Framework, settings.FrameworkFlags) with
         {
             CommandTimeMax = FrameworkPlan.CommandTimeUsual,
             Replay = replays is null ? null : replays.Replay,
         };
+        return StartAsync(options, plan, replays, loggers, cancellationToken);
+    }
+
+    /// <summary>The same for any plan. Without a request for replays, it plays no story again.
+    /// </summary>
+    public static async Task<HostedCluster> StartAsync(
+        MasterServerOptions options,
+        FrameworkPlan plan,
+        ReplayRequest? replays,
+        ILoggerFactory loggers,
+        CancellationToken cancellationToken)
+    {
+        var checkHost = new TaskCompletionSource<ICheckHost>(
+            TaskCreationOptions.RunContinuationsAsynchronously);
         options = options with { Checks = checkHost.Task };
         var mock = await SupervisedMock.StartAsync(
             options, plan, loggers, TimeProvider.System, cancellationToken);
@@ -86,6 +107,45 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         checkHost.SetResult(cluster.Checks);
         return cluster;
     }
+
+    /// <summary>What the next cluster takes over from this one.</summary>
+    public async Task<Handover> HandOverAsync()
+    {
+        var (breakpoints, seen) = await Server.ReadAsync(cluster => (
+            cluster.Simulator.Breakpoints.All.Select(breakpoint => breakpoint.Text).ToArray(),
+            cluster.Simulator.Observers.Scheduler.Replicas));
+        var replicas = seen?.After(_earlierReplicas) ?? _earlierReplicas;
+        return new Handover(
+            [.. breakpoints.Except(Watched.OwnBreakpoints)],
+            _replays is { LearnsAnew: true } ? null : replicas);
+    }
+
+    public async Task TakeOverAsync(Handover handover)
+    {
+        _earlierReplicas = handover.Replicas;
+        foreach (var expression in handover.Breakpoints)
+        {
+            await ActAsync($"{BreakActions.Noun} {expression}");
+        }
+    }
+
+    /// <summary>Shows this cluster, and lets the user answer the framework's debugger.</summary>
+    public void ShowIn(ConsoleHost console)
+    {
+        console.OfferChecks(Checks);
+        if (Supervisor.Process is { } process)
+        {
+            console.OfferDebugger(line => Supervisor.RunInBackground(
+                token => process.TypeAsync(line).WaitAsync(token)));
+            Supervisor.RunInBackground(token => StopAtPromptsAsync(process, token));
+        }
+
+        console.Attach(Server.Console, Server.Traffic, Server.Journal, Setup.Masters[0]);
+    }
+
+    /// <inheritdoc cref="ScenarioProgress.Advise"/>
+    public string? Advise(ScenarioProgress progress) =>
+        progress.Advise(Supervisor, ScenarioRunner.DescribeAddress(Setup));
 
     /// <summary>Starts the framework and gives it work, if the run has these commands.</summary>
     /// <param name="replay">The scenario that does both; null for none.</param>
@@ -96,7 +156,11 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         supervisor.OnLines = lines => log?.Write(lines);
         if (replay is not null && supervisor.Process is { } process)
         {
-            Checks.BeginReplay(replay, process, run => log?.Write(run));
+            var player = new LiveReplay(replay, _live, Watched, _earlierReplicas);
+            Checks.BeginReplay(
+                replay.Title,
+                token => player.PlayAsync(process, ShowReplay, token),
+                run => log?.Write(run));
             return;
         }
 
@@ -111,13 +175,67 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     {
         await Checks.DisposeAsync();
 
-        // A replay must not wait for a framework that ignores SIGTERM.
-        if (ReplayAsked is { IsCompleted: true })
+        // A replay must not wait for a framework that ignores SIGTERM, as one in a debugger does.
+        if (ReplayAsked is { IsCompleted: true } || Supervisor.Process?.View.Prompt is not null)
         {
             _mock.Supervisor.Change(SchedulerChange.Kill);
         }
 
         await _mock.DisposeAsync();
+    }
+
+    private void ShowFailure(long story) => Checks.ChangeFirst(
+        run => run.IsOver ? run : run with { State = CheckState.Playing, Story = story });
+
+    private void ShowReplay(ScenarioProgress progress)
+    {
+        var advice = Advise(progress);
+        var start = progress.Problem is { } problem
+            ? $"it waits until {progress.Framework} is steady: {ShortId.Words(problem.Text)}"
+            : "the failure comes next";
+        Checks.ChangeFirst(run =>
+            run with { Note = run.State == CheckState.Learning ? advice ?? start : null });
+    }
+
+    /// <summary>Stops the cluster while the framework waits in a debugger.</summary>
+    private async Task StopAtPromptsAsync(
+        SchedulerProcess process, CancellationToken cancellationToken)
+    {
+        // The prompt is away for a moment after each command of the debugger.
+        const int LooksBeforeResume = 5;
+        using var looks = new PeriodicTimer(LookInterval, TimeProvider.System);
+        while (await looks.WaitForNextTickAsync(cancellationToken))
+        {
+            if (process.View.Prompt is null || await Server.ReadAsync(IsPaused))
+            {
+                continue;
+            }
+
+            await ActAsync(BreakActions.StopTime);
+            var looksWithoutPrompt = 0;
+            while (looksWithoutPrompt < LooksBeforeResume)
+            {
+                await looks.WaitForNextTickAsync(cancellationToken);
+                looksWithoutPrompt = process.View.Prompt is null ? looksWithoutPrompt + 1 : 0;
+            }
+
+            if (await Server.ReadAsync(IsStoppedWithoutHit))
+            {
+                await ActAsync(BreakActions.ResumeTime);
+            }
+        }
+
+        static bool IsPaused(Cluster cluster) => cluster.Simulator.Clock.IsPaused;
+
+        static bool IsStoppedWithoutHit(Cluster cluster) =>
+            cluster.Simulator.Breakpoints is { IsStopped: true, Current: null };
+    }
+
+    private async Task ActAsync(string line)
+    {
+        var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        Server.Console.Act(line, _ => done.SetResult());
+        await Task.WhenAny(done.Task, Server.Fault);
     }
 
     private async Task GiveWorkAsync(CancellationToken cancellationToken)
@@ -140,3 +258,8 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Reason:l}")]
     private partial void WorkFailed(string reason);
 }
+
+/// <summary>What a fresh cluster takes over from the one before it.</summary>
+/// <param name="Breakpoints">The expressions of the user's breakpoints.</param>
+/// <param name="Replicas">The framework's services; null if they must be learned.</param>
+internal sealed record Handover(IReadOnlyList<string> Breakpoints, SeenReplicas? Replicas);

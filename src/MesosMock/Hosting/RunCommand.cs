@@ -147,7 +147,7 @@ internal static class RunCommand
         }
     }
 
-    private static ConsoleSignals? HandleSignals(ConsoleHost? console, Action stop)
+    public static ConsoleSignals? HandleSignals(ConsoleHost? console, Action stop)
     {
         if (console is null || !OperatingSystem.IsLinux())
         {

@@ -217,6 +217,21 @@ public sealed class HostedFrameworkTests
         Assert.True(code == 0, output + errors);
     }
 
+    [LinuxFact(Linux.Processes)]
+    public async Task A_test_in_the_console_needs_a_terminal_and_one_check()
+    {
+        using var file = new TemporaryFile("step = [{ wait = 'steady' }]");
+
+        var (code, _, errors) =
+            await MockProcess.RunAsync("scenario", "run", file.Path, "--console");
+        var (gradeCode, _, gradeErrors) =
+            await MockProcess.RunAsync("grade", "--console", "--wait");
+
+        Assert.Equal((2, 2), (code, gradeCode));
+        Assert.StartsWith("--console: there is no terminal; run the command in a terminal", errors);
+        Assert.Matches(@"--console: plays one check, not \d+; give --only ID", gradeErrors);
+    }
+
     private static async Task AssertRefusedAsync(string program, string reason)
     {
         var (code, _, errors) = await MockProcess.RunAsync("--port", "0", "--", program);

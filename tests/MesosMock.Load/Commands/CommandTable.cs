@@ -21,6 +21,7 @@ internal static class CommandTable
         ["stories"] = PairCommands.RunStoriesAsync,
         ["compare"] = PairCommands.RunCompareAsync,
         ["keys"] = KeysCommand.RunAsync,
+        ["replay"] = ReplayCommand.RunAsync,
         ["scale"] = ScaleCommand.RunAsync,
         ["churn"] = ChurnCommand.RunAsync,
         ["bytes"] = BytesCommand.RunAsync,

@@ -38,13 +38,17 @@ internal sealed class ConsoleProcess : ITarget
     /// <param name="more">Further arguments of the mock.</param>
     /// <exception cref="IOException">There is no tmux.</exception>
     /// <exception cref="TimeoutException">It does not listen in time.</exception>
+    public static Task<ConsoleProcess> StartAsync(
+        string path, TargetOptions options, bool isHeadless, params string[] more) =>
+        StartAsync(path, port => $"{options with { Port = port }}", isHeadless, more);
+
+    /// <summary>The same with any configuration, which is written for a port.</summary>
     public static async Task<ConsoleProcess> StartAsync(
-        string path, TargetOptions options, bool isHeadless, params string[] more)
+        string path, Func<int, string> configure, bool isHeadless, params string[] more)
     {
         var endPoint = FreeEndPoint();
         var configuration = Path.GetTempFileName();
-        await File.WriteAllTextAsync(
-            configuration, $"{options with { Port = endPoint.Port }}");
+        await File.WriteAllTextAsync(configuration, configure(endPoint.Port));
         var process = new ConsoleProcess(configuration, endPoint);
         try
         {
@@ -67,6 +71,21 @@ internal sealed class ConsoleProcess : ITarget
     }
 
     public void Press(string key) => _ = Tmux("send-keys", key);
+
+    /// <exception cref="TimeoutException">The screen does not show the text.</exception>
+    public async Task WaitForAsync(string text, CancellationToken ending)
+    {
+        var watch = Stopwatch.StartNew();
+        while (!Tmux("capture-pane", "-p").Contains(text, StringComparison.Ordinal))
+        {
+            if (watch.Elapsed > WaitMax)
+            {
+                throw new TimeoutException($"the console does not show \"{text}\"");
+            }
+
+            await Task.Delay(PollInterval, ending);
+        }
+    }
 
     /// <summary>Takes a keyboard that times what it does.</summary>
     public Keyboard Attach() => new(StartOf("-C", "attach-session"));

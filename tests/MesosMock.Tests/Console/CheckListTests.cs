@@ -34,6 +34,29 @@ public sealed class CheckListTests
     }
 
     [Fact]
+    public void A_test_of_the_command_shows_the_steps_around_its_failure()
+    {
+        var console = new PlayedConsole(width: 80, height: 24);
+        console.Terminal.App.Context.Sources.CheckRunner = _runner;
+        var steps = Enumerable.Range(1, 12)
+            .Select(number => new StepView($"{number}", "do heal", StepState.Pass, "")).ToArray();
+        steps[6] = new("7", "expect steady", StepState.Fail, "web is missing");
+        _runner.Run = new(new(CheckEntry.ScenarioId, "rack"), "flawed")
+        {
+            IsOfCommand = true,
+            State = CheckState.Fail,
+            Steps = steps,
+        };
+        console.Run.Act("agents add 1", 20);
+
+        Assert.Matches(
+            @"(?s)✓ 6\. do.*✖ 7\. expect steady: web is missing.*✓ 8\. do.*plays the test again",
+            console.Wait(0).Screen);
+        Assert.Equal(["scheduler replay"], console.Press(".").Lines);
+        Assert.Matches(@"(?s)✓ 1\. do.*✓ 12\. do", console.Press("W").Screen);
+    }
+
+    [Fact]
     public void A_playing_check_says_what_is_still_wrong()
     {
         var console = new PlayedConsole(width: 120, bug: Grading.Bug.IgnoresFailed);

@@ -144,6 +144,37 @@ public sealed class SchedulerConsoleTests
     [Fact]
     public void The_output_has_a_pane() => Assert.Contains("hello", _console.Press("o").Screen);
 
+    [Theory]
+    [InlineData(false, "p slot")]
+    [InlineData(true, null)]
+    public void A_console_that_may_act_answers_a_debugger(bool isReadOnly, string? expected)
+    {
+        string? typed = null;
+        var context = _console.Terminal.App.Context;
+        context.IsReadOnly = isReadOnly;
+        context.Sources.TypeToDebugger = line => typed = line;
+        Show(Running with { Prompt = "(Pdb)" });
+        Assert.Contains("waits in a debugger at (Pdb)", _console.Screen);
+
+        _console.Terminal.Press("o").Type("p slot").Press("Enter");
+
+        Assert.Equal(expected, typed);
+    }
+
+    [Theory]
+    [InlineData("-> x = 1\n(Pdb) ", "(Pdb)")]
+    [InlineData("\e[32mipdb> \e[0m", "ipdb>")]
+    [InlineData("(Pdb) \n", null)]
+    [InlineData("loading (gdb) ", null)]
+    public void Only_an_unfinished_line_is_a_prompt(string output, string? expected)
+    {
+        var log = new MesosMock.Scenarios.Processes.OutputLog();
+
+        log.Append(output, isError: false);
+
+        Assert.Equal(expected, log.FindPrompt());
+    }
+
     private void Crash()
     {
         _console.Run.Act(Fail, 1);

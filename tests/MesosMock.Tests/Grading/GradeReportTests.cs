@@ -31,10 +31,22 @@ public sealed class GradeReportTests
             @"(?s)survived  2 of 3 +1 passed, 1 weak\n"
                 + @"  failed    1 +1 lost work\n  unjudged  1 +1 not applicable\n"
                 + @"\nLOST +agent-gone .*TASK_GONE_BY_OPERATOR.*"
-                + @"again: mesosmock grade --only agent-gone -- ./flawed\n\nweak +agent-dies .*"
+                + @"again: mesosmock grade --only agent-gone -- ./flawed\n"
+                + @" +console: mesosmock grade --only agent-gone --console -- ./flawed\n"
+                + @"\nweak +agent-dies .*"
                 + @"not judged: kill-lost \(no KILL\)\n\n# Learned in this run.*\n"
                 + @"\[framework]\nkind = .service.\nreplicas = 3$",
             string.Join('\n', lines));
+    }
+
+    [Fact]
+    public async Task Each_report_has_the_command_for_the_console()
+    {
+        var reports = new GradeReports(await Mixed.Value);
+
+        Assert.All(
+            ScenarioFiles.ReportTests.TextsOf(reports).Append(reports.Annotations().First()),
+            text => Assert.Contains("grade --only agent-gone --console -- ./flawed", text));
     }
 
     [Fact]

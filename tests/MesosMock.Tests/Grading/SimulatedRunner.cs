@@ -63,6 +63,11 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
 
     public bool RefusesConnections => _cluster.HttpFaults.PortOutages > 0;
 
+    /// <summary>A person who sees a scenario after each stride; null for nobody.</summary>
+    public Action<ScenarioProgress>? Watcher { get; set; }
+
+    public bool IsWatched => Watcher is not null;
+
     public bool IsStarted => _framework is not null && !_traits.IsByHand;
 
     public bool IsStopped => _isKilled || _isPaused;
@@ -80,6 +85,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         {
             Pass();
             interpreter.Advance(_cluster);
+            Watcher?.Invoke(interpreter.Describe());
         }
 
         return Task.FromResult(interpreter.Result);

@@ -44,6 +44,18 @@ public sealed class ReportTests
     }
 
     [Fact]
+    public void Each_report_has_the_command_for_the_console()
+    {
+        string[] again = ["mesosmock", "scenario", "run", "a b", "--", "env", "--", "{url}"];
+
+        var texts = TextsOf(new ScenarioReports([_result], _ => again));
+
+        Assert.All(
+            texts.Append(string.Join('\n', TextReport.End(_result, again))),
+            text => Assert.Contains("run 'a b' --console -- env -- '{url}'", text));
+    }
+
+    [Fact]
     public void Json_has_the_name_as_it_was_sent()
     {
         using var stream = new MemoryStream();
@@ -97,5 +109,25 @@ public sealed class ReportTests
         stream.Position = 0;
         var cases = XDocument.Load(stream).Descendants("testcase");
         Assert.Equal(2, cases.Select(one => one.Attribute("classname")!.Value).Distinct().Count());
+    }
+
+    /// <summary>The JSON, the first failure of the JUnit file, and the page, without escapes.
+    /// </summary>
+    internal static string[] TextsOf(IReports reports)
+    {
+        return
+        [
+            Read(reports.WriteJson).Replace(@"\u0027", "'"),
+            XDocument.Parse(Read(reports.WriteJUnit)).Descendants("failure").First().Value,
+            System.Net.WebUtility.HtmlDecode(Read(reports.WriteHtml)),
+        ];
+
+        static string Read(Action<Stream> write)
+        {
+            using var stream = new MemoryStream();
+            write(stream);
+            using var reader = new StreamReader(new MemoryStream(stream.ToArray()));
+            return reader.ReadToEnd();
+        }
     }
 }

@@ -43,7 +43,8 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
         foreach (var run in checks.Runs)
         {
             var failure = CheckStory.FindFailure(run, view.Stories);
-            sections.Add((run.LastEntry, failure, CheckLinesOf(run, view)));
+            var lines = StepLines.All(run.Steps).Concat(CheckLinesOf(run, view));
+            sections.Add((run.LastEntry, failure, lines));
         }
 
         _lines.Clear();

@@ -11,7 +11,7 @@ internal static class SchedulerKeys
     [
         new(Replay, ".", "", "plays the failed story again, with a fresh cluster and framework",
             PlayAgain),
-        new(Output, "o", "", "shows the framework's output", context => context.Goto("output"))
+        new(Output, "o", "", "shows the framework's output", ShowOutput)
         {
             TakesOnlyFreeKeys = true,
         },
@@ -26,13 +26,54 @@ internal static class SchedulerKeys
         .Add(Tone.Dim, " plays this again")
         .Finish();
 
+    /// <summary>The keys for the test that <c>--console</c> plays.</summary>
+    public static ToneText HintForTest(CheckRun test, ConsoleContext context)
+    {
+        var steps = (GlobalKeys.Stories, "all steps");
+        if (test.IsOver)
+        {
+            return Hint(context, (Replay, "plays the test again"), (Output, "output"), steps);
+        }
+
+        var pause = context.View is { Clock.IsPaused: true } ? "goes on" : "pauses";
+        return Hint(context, ("pause", pause), ("break", "breakpoint"), (Replay, "again"), steps);
+    }
+
+    public static ToneText HintAtPrompt(ConsoleContext context) => FindDebugger(context) is null
+        ? ToneText.Of(Tone.Dim, "only the mock's own console can type there, if it may act")
+        : Hint(context, (Output, "types a command for the debugger, such as c to go on"));
+
+    private static ToneText Hint(ConsoleContext context, params (string Name, string Text)[] keys)
+    {
+        var line = new TextLine();
+        foreach (var (name, text) in keys)
+        {
+            line.Add(Tone.Key, context.KeyOf(name, context.Everywhere)).Add(Tone.Dim, $" {text}  ");
+        }
+
+        return line.Finish();
+    }
+
+    private static Action<string>? FindDebugger(ConsoleContext context) =>
+        context.IsReadOnly ? null : context.Sources.TypeToDebugger;
+
+    private static void ShowOutput(ConsoleContext context)
+    {
+        context.Goto("output");
+        if (context.View?.Scheduler?.Prompt is { } prompt && FindDebugger(context) is { } type)
+        {
+            var field = new FormField(prompt, "such as p NAME, n (next line) or c (go on)", "");
+            context.Open(new Form("command for the debugger", [field], texts => type(texts[0])));
+        }
+    }
+
     /// <summary>Without a failure the key may be a slip, which would discard the whole run.
     /// </summary>
     private static void PlayAgain(ConsoleContext context)
     {
         void Play() => context.Act(SchedulerActions.Replay);
 
-        if (context.View is { } view && HasOnlyGoodStories(view))
+        if (context.View is { } view && context.Checks.Test is null && HasOnlyGoodStories(view))
         {
             var detail = "No story has failed. A fresh cluster replaces this one.";
             context.Open(new Question("play all actions again", detail, Play));

@@ -7,8 +7,9 @@ internal static class BreakActions
     public const string Step = "break step";
     public const string Clear = "break clear";
     public const string StopTime = "time stop";
+    public const string ResumeTime = "time resume";
+    public const string Expression = "expr";
 
-    private const string Expression = "expr";
     private const string Number = "n";
 
     public static readonly PlainAction[] All =
@@ -92,7 +93,7 @@ internal static class BreakActions
         context.Simulator.Breakpoints.Stop();
         return ActionOutcome.Done("time is paused, and so are the framework's time limits") with
         {
-            UndoAction = "time resume",
+            UndoAction = ResumeTime,
         };
     }
 

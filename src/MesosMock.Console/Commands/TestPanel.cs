@@ -1,0 +1,79 @@
+using System.Drawing;
+
+namespace MesosMock.Console.Commands;
+
+/// <summary>The panel below the board while the user debugs: the steps of the test that
+/// <c>--console</c> plays, or the prompt of the framework's debugger.</summary>
+internal sealed class TestPanel(
+    ConsoleContext context, Size size, Func<string, int, IReadOnlyList<string>> wrap)
+{
+    /// <returns>Null if there is neither.</returns>
+    public IReadOnlyList<ToneText>? Write(ClusterView view)
+    {
+        if (view.Scheduler is { Prompt: not null } scheduler)
+        {
+            return WritePrompt(scheduler, view.Clock.IsPaused);
+        }
+
+        return context.Checks.Current is { IsOfCommand: true } run ? WriteTest(run, view) : null;
+    }
+
+    private List<ToneText> WritePrompt(SchedulerView scheduler, bool isPaused)
+    {
+        var pauseKey = context.KeyOf("pause", context.Everywhere);
+        var clock = isPaused ? "time stands still" : $"{pauseKey} stops time";
+        var text = $"  ◐ the framework waits in a debugger at {scheduler.Prompt}; {clock}";
+        List<ToneText> lines =
+        [
+            .. scheduler.Output.TakeLast(size.Height)
+                .Select(line => StoryText.OutputLineOf(line.Text)),
+            .. Wrap(ToneText.Of(Tone.Changing, text)),
+            SchedulerKeys.HintAtPrompt(context),
+        ];
+        return [.. lines.TakeLast(size.Height)];
+    }
+
+    private List<ToneText> WriteTest(CheckRun run, ClusterView view)
+    {
+        var footer = WriteFooter(run, view);
+
+        // A crash gets up to half of the room, and whatever the steps leave.
+        var room = size.Height - footer.Count;
+        var crash = view.Scheduler is { ExitCode: not (null or 0) } exited ? exited.LastLines : [];
+        var steps = StepLines.Around(run.Steps, room - Math.Min(crash.Count, room / 2), Wrap);
+        room -= steps.Count;
+        var rest = crash.Count > 0
+            ? crash.TakeLast(room).Select(StoryText.OutputLineOf)
+            : WriteStory(run, view, room);
+        return [.. steps, .. rest, .. footer];
+    }
+
+    private static IEnumerable<ToneText> WriteStory(CheckRun run, ClusterView view, int height) =>
+        height > 0 && CheckStory.Of(run, view.Stories) is { } story
+            ? StoryText.Choose(story, height).Select(StoryText.LineOf).Take(height)
+            : [];
+
+    /// <summary>The state and the keys. They share a line while the steps say the rest.</summary>
+    private List<ToneText> WriteFooter(CheckRun run, ClusterView view)
+    {
+        var hint = context.Checks.Suggest();
+        if (run is { IsOver: false, Note: null, Steps: [.., var last] })
+        {
+            var word = view.Clock.IsPaused ? "paused at" : "playing";
+            var step = run.Steps[StepLines.FindFocus(run.Steps)].Number;
+            var line = new TextLine().Add(Tone.Changing, $"{word} step {step} of {last.Number}  ");
+            return [line.Add(hint ?? ToneText.Of(Tone.Dim, "")).Finish()];
+        }
+
+        var height = Math.Max(1, run.Steps.Count == 0 ? size.Height : size.Height / 2);
+        List<ToneText> lines = [.. StepLines.Cut(Wrap(CheckText.LineOf(run)), height)];
+        if (lines.Count + 1 < size.Height && hint is not null)
+        {
+            lines.Add(hint);
+        }
+
+        return lines;
+    }
+
+    private IEnumerable<ToneText> Wrap(ToneText line) => line.Wrap(size.Width, wrap);
+}

@@ -1,0 +1,43 @@
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>Lets a replay begin as soon as the framework runs as many services as on the cluster
+/// before. That number may be too low: the code has changed, or the story began while tasks were
+/// still starting. Then the replay has no verdict, and must learn the number.</summary>
+/// <param name="seen">The services on the cluster before.</param>
+internal sealed class QuickStart(SeenReplicas seen)
+{
+    /// <returns>Null if nothing is known or to learn, or if the start itself is tested.</returns>
+    public static QuickStart? For(Scenario scenario, SeenReplicas? seen)
+    {
+        var first = scenario.Steps.FirstOrDefault(step => step.IsOnlySteady);
+        var learns = scenario.Server.Cluster.Design is { Replicas: null, Healthy: null };
+        return seen is not null && learns && first is { Verb: Verb.Wait } ? new(seen) : null;
+    }
+
+    public Scenario Apply(Scenario scenario) =>
+        scenario with { Assumptions = scenario.Assumptions with { EarlierReplicas = seen.Count } };
+
+    /// <summary>Whether the framework runs more services, of which none is known as a copy.
+    /// </summary>
+    public bool IsOutgrown(Problem? problem) =>
+        problem is { Kind: ProblemKind.TooManyTasks } && (int)problem.Expected == seen.Count;
+
+    /// <summary>Whether the verdict may rest on a wrong number.</summary>
+    public bool IsDoubtful(ScenarioResult result)
+    {
+        var framework = result.Framework;
+        if (framework.Replicas != seen.Count)
+        {
+            return false;
+        }
+
+        // A task that was still to come can look like a replacement, or like a copy.
+        var mayBeLateTask = framework.Problem is null
+            ? framework.IsByNumber
+            : framework.Problem.Kind is ProblemKind.WorkTwice or ProblemKind.OtherTasks;
+
+        // The usual rate of calls was measured only for a moment.
+        var isFlood = framework.Problem is { Kind: ProblemKind.CallFlood };
+        return isFlood || IsOutgrown(framework.Problem) || (seen.MayGrow && mayBeLateTask);
+    }
+}

@@ -1,0 +1,101 @@
+namespace MesosMock.Scenarios.Running;
+
+/// <summary>How far a scenario is, for a person who watches it.</summary>
+/// <param name="Scenario">The scenario.</param>
+/// <param name="Steps">All its steps, in the order of the file.</param>
+internal sealed record ScenarioProgress(Scenario Scenario, IReadOnlyList<StepView> Steps)
+{
+    /// <summary>The framework's name; null until it has subscribed.</summary>
+    public string? Framework { get; init; }
+
+    /// <summary>Whether a step waits for a framework that has launched nothing.</summary>
+    public bool AwaitsWork { get; init; }
+
+    /// <summary>Why the framework is not steady; null if it is.</summary>
+    public Problem? Problem { get; init; }
+
+    public static ScenarioProgress Of(ScenarioRun run, NeverSteps nevers)
+    {
+        var steps = run.Scenario.AllSteps.Select(step => ViewOf(step, run, nevers));
+        return new(run.Scenario, [.. steps])
+        {
+            Framework = run.Subject.Name,
+            AwaitsWork = run.CurrentWatch is { AsksJudge: true } && run.Subject.LacksWork,
+            Problem = run.Subject.Problem,
+        };
+    }
+
+    /// <summary>What the user may have to do before it goes on; null for nothing.</summary>
+    /// <param name="supervisor">Runs the framework's commands.</param>
+    /// <param name="url">The master's address.</param>
+    public string? Advise(Supervisor supervisor, string url)
+    {
+        if (Framework is null)
+        {
+            return supervisor.Process is null
+                ? $"start the framework now, at {url}"
+                : "it waits for the framework to subscribe";
+        }
+
+        return AwaitsWork && supervisor.Flags.Work is null
+            ? $"it waits for work: {Framework} has launched no task. If it needs a request, "
+                + "send one, or give --work CMD"
+            : null;
+    }
+
+    private static StepView ViewOf(Step step, ScenarioRun run, NeverSteps nevers)
+    {
+        var view = new StepView(step.Number, run.Variables.Fill(step.Text), StepState.Pending, "");
+        var current = run.IsOver ? null : run.CurrentStep;
+        if (ReferenceEquals(step, current))
+        {
+            return view with { State = StepState.Current, Detail = DescribeWait(step, run) };
+        }
+
+        if (run.Results.Find(step) is { } result)
+        {
+            var reasons = result.Verdict == Verdict.Pass
+                ? result.Details
+                : result.Details.Prepend(result.Because).OfType<string>();
+            var detail = ShortId.Words(string.Join("; ", reasons));
+            return view with { State = StateOf(result.Verdict), Detail = detail };
+        }
+
+        if (run.IsOver)
+        {
+            return view with { State = StepState.Skipped };
+        }
+
+        var isActive = nevers.IsActive(step) || Contains(step, current);
+        return isActive ? view with { State = StepState.Active } : view;
+    }
+
+    private static bool Contains(Step outer, Step? inner) =>
+        outer.Steps.Any(step => ReferenceEquals(step, inner) || Contains(step, inner));
+
+    private static string DescribeWait(Step step, ScenarioRun run)
+    {
+        var seconds = $"{(int)(run.Now - run.StepBegan).TotalSeconds}s";
+        if (run.CurrentWatch is { } watch)
+        {
+            var time = $"{seconds} of {DurationText.Format(step.Late ?? step.Within)}";
+            return ShortId.Words(string.Join("; ", watch.Unmet.Prepend(time)));
+        }
+
+        return step switch
+        {
+            { After: { } after } => $"{seconds}; it begins after {DurationText.Format(after)}",
+            { At: { } at } => $"{seconds}; it begins at {DurationText.Format(at)}",
+            _ => seconds,
+        };
+    }
+
+    private static StepState StateOf(Verdict verdict) => verdict switch
+    {
+        Verdict.Pass => StepState.Pass,
+        Verdict.Weak => StepState.Weak,
+        Verdict.Fail => StepState.Fail,
+        Verdict.Unclear => StepState.Unclear,
+        _ => StepState.Skipped,
+    };
+}

@@ -1,0 +1,45 @@
+using MesosMock.Simulation;
+
+namespace MesosMock.Scenarios.Running;
+
+/// <summary>Times the stops of the cluster that a person has made. A scenario goes on during its
+/// own stops, since one of its later steps must end them.</summary>
+internal sealed class UserStops
+{
+    private readonly HashSet<string> _ownBreakpoints = [];
+    private bool _hasAskedForStop;
+    private bool _isInOwnStop;
+    private TimeSpan _lookedAt;
+
+    public bool IsStopped { get; private set; }
+
+    public TimeSpan Total { get; private set; }
+
+    /// <summary>The scenario runs a line.</summary>
+    public void OnLine(string line)
+    {
+        _hasAskedForStop = ActionLines.Parse(line)?.Action.Info.Name == BreakActions.StopTime;
+        if (ActionLines.FindBreakpoint(line) is { } expression)
+        {
+            _ownBreakpoints.Add(expression);
+        }
+    }
+
+    /// <returns>For how long the cluster was stopped since the last look.</returns>
+    public TimeSpan Look(Simulator simulator)
+    {
+        var now = simulator.Observers.RealTime.Now;
+        var stoppedFor = IsStopped ? now - _lookedAt : TimeSpan.Zero;
+        Total += stoppedFor;
+        _lookedAt = now;
+
+        var breakpoints = simulator.Breakpoints;
+        _isInOwnStop = breakpoints.IsStopped && (_isInOwnStop || _hasAskedForStop);
+        _hasAskedForStop &= !_isInOwnStop;
+        var isOwn = breakpoints.Current is { } hit
+            ? _ownBreakpoints.Contains(hit.Text)
+            : _isInOwnStop;
+        IsStopped = breakpoints.IsStopped && !isOwn;
+        return stoppedFor;
+    }
+}

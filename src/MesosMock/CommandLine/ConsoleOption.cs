@@ -1,0 +1,87 @@
+using System.CommandLine;
+using Serilog.Core;
+
+namespace MesosMock.CommandLine;
+
+/// <summary><c>--console</c> of <c>scenario run</c> and <c>grade</c>.</summary>
+/// <param name="noun">What it plays.</param>
+internal sealed class ConsoleOption(string noun)
+{
+    private readonly Option<bool> _console = new(TerminalLines.ConsoleFlag)
+    {
+        Description = $"Play one {noun} in the console, to pause it and look at the cluster.",
+    };
+
+    /// <summary>Opens the console, and plays a test until the user quits.</summary>
+    /// <param name="test">The test.</param>
+    /// <param name="plan">The framework's commands.</param>
+    /// <param name="config">The file of <c>--config</c>, for theme and keys; null for none.</param>
+    /// <param name="output">Gets the last verdict.</param>
+    /// <param name="cancellationToken">Ends the run.</param>
+    /// <returns>The exit code of the last verdict.</returns>
+    public static async Task<int> PlayAsync(
+        IConsoleTest test,
+        RunPlan plan,
+        string? config,
+        TextWriter output,
+        CancellationToken cancellationToken)
+    {
+        var settings = ConfigurationLoader.Load(config, []).Settings?.Console ?? new();
+        var outcome = await ServeAsync(test, plan, settings, cancellationToken);
+        var name = CheckText.NameOf(test.Entry);
+        var word = CheckText.WordOf(ConsoleChecks.StateOf(outcome.Verdict));
+        TerminalLines.Print(output, TerminalLines.Wrap("", $"{name}, {word}: {outcome.Sentence}"));
+        return outcome.ExitCode;
+    }
+
+    public void AddTo(Command command) => command.Add(_console);
+
+    public bool IsGiven(ParseResult line) => line.GetValue(_console);
+
+    /// <param name="line">The command line.</param>
+    /// <param name="count">How many tests it names.</param>
+    /// <param name="remedy">How to name one.</param>
+    public IEnumerable<string> FindProblems(ParseResult line, int count, string remedy)
+    {
+        if (!IsGiven(line))
+        {
+            yield break;
+        }
+
+        if (count > 1)
+        {
+            yield return $"{_console.Name}: plays one {noun}, not {count}; {remedy}";
+        }
+
+        if (TerminalCapabilities.FindProblem(Environment.GetEnvironmentVariable("TERM")) is { } why)
+        {
+            yield return $"{_console.Name}: {why}; run the command in a terminal, or without "
+                + _console.Name;
+        }
+    }
+
+    public IEnumerable<string> WarnOfIgnored(ParseResult line, IEnumerable<Option> options) =>
+        IsGiven(line) ? TextOptions.WarnOfIgnored(line, options, $"with {_console.Name}") : [];
+
+    private static async Task<TestOutcome> ServeAsync(
+        IConsoleTest test,
+        RunPlan plan,
+        ConsoleSettings settings,
+        CancellationToken cancellationToken)
+    {
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var facts = ConsoleSession.FactsOf(settings, seed: 0);
+        using var console = ConsoleSession.Open(settings, facts);
+        using var signals = RunCommand.HandleSignals(console, stop.Cancel);
+        using var loggers = LoggerFactoryBuilder.Create(
+            new LogSettings(), new LoggingLevelSwitch(), new ConsoleLogSink(console));
+        await using var player = new TestPlayer(test, plan, console, loggers);
+        var outcome = await player.ServeAsync(console.Ended.WaitAsync(stop.Token));
+        if (console.Ended.IsFaulted)
+        {
+            await console.Ended;
+        }
+
+        return outcome;
+    }
+}

@@ -1,0 +1,148 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Hosting;
+
+/// <summary>What <c>--console</c> plays, as often as the user asks.</summary>
+internal interface IConsoleTest
+{
+    CheckEntry Entry { get; }
+
+    /// <summary>Reads its file anew.</summary>
+    /// <returns>Why it cannot be played; null if it can.</returns>
+    string? Reload();
+
+    Task<TestOutcome> PlayAsync(TestPlayer player, CancellationToken cancellationToken);
+}
+
+/// <param name="Verdict">The verdict that a run without a console gives.</param>
+/// <param name="Sentence">Why.</param>
+/// <param name="Played">The scenario that has decided it; null if none has.</param>
+internal sealed record TestOutcome(Verdict Verdict, string Sentence, ScenarioResult? Played = null)
+{
+    public static TestOutcome Cancelled { get; } = new(Verdict.Skipped, "it has no verdict");
+
+    public int ExitCode => Verdict switch
+    {
+        Verdict.Skipped => ExitCodes.Interrupted,
+        Verdict.Fail => ExitCodes.Refused,
+        Verdict.Unclear when Played is { HasNoFramework: true } => ExitCodes.NotReachable,
+        Verdict.Unclear => ExitCodes.Broken,
+        _ => ExitCodes.Good,
+    };
+}
+
+/// <summary>A scenario file.</summary>
+/// <param name="first">The file as it was at the start.</param>
+/// <param name="load">Reads it again.</param>
+internal sealed class ScenarioTest(Scenario first, Func<LoadedScenario> load) : IConsoleTest
+{
+    private Scenario _scenario = first;
+
+    public CheckEntry Entry => new(CheckEntry.ScenarioId, _scenario.Name);
+
+    public string? Reload()
+    {
+        // A pipe can be read only once.
+        if (UserFile.IsDevice(_scenario.File))
+        {
+            return null;
+        }
+
+        var loaded = load();
+        _scenario = loaded.Scenario ?? _scenario;
+        return loaded.Scenario is null ? string.Join("; ", loaded.Problems) : null;
+    }
+
+    public async Task<TestOutcome> PlayAsync(TestPlayer player, CancellationToken cancellationToken)
+    {
+        await using var runner = await player.StartAsync(_scenario.Server, cancellationToken);
+        var result = await runner.PlayAsync(_scenario, cancellationToken);
+        var (verdict, sentence) = LiveReplay.Conclude(result);
+        return new TestOutcome(verdict, sentence, result);
+    }
+}
+
+/// <summary>One check of <c>grade</c>. The first play is a whole grade of that check; the later
+/// ones use what it has learned about the framework.</summary>
+internal sealed class CheckTest(GradePlan plan) : IConsoleTest
+{
+    private FrameworkFacts? _facts;
+
+    public CheckEntry Entry => new(Check.Id, Check.Description);
+
+    private Check Check => plan.Checks[0];
+
+    public string? Reload() => null;
+
+    public async Task<TestOutcome> PlayAsync(TestPlayer player, CancellationToken cancellationToken)
+    {
+        var own = plan with { Jobs = 1, HasStatePerMock = player.HasStatePerMock };
+        var listener = new Listener(Check, player);
+        MockStarter start = (options, _, token) => player.StartAsync(options, token);
+        using var fresh = new FreshPlayer(own, start, listener, cancellationToken);
+
+        var result = _facts is null ? null : await fresh.PlayAsync(Check, _facts);
+        if (result is null || SubscribesDifferently(result))
+        {
+            listener.OnBegin(CheckCatalogue.Baseline);
+            var grade = await new Grader(own, start, listener, cancellationToken).RunAsync();
+            cancellationToken.ThrowIfCancellationRequested();
+            result = grade.Checks[0];
+        }
+
+        // A grade may end with a run without the fault, to compare it with the failed one.
+        if (result is { Facts: { } facts, Played: { } played } && !player.Shows(played.Scenario))
+        {
+            result = await fresh.PlayAsync(Check, facts);
+        }
+
+        _facts = result.Facts;
+        var sentence = result.Sentence.Length > 0 ? result.Sentence : "no error and no warning";
+        return new TestOutcome(result.Verdict, sentence, result.Played);
+    }
+
+    /// <summary>A fix may change what decides the steps of a check.</summary>
+    private static bool SubscribesDifferently(CheckResult result)
+    {
+        if (result.Facts?.Seen.Info is not { } old || result.Played?.Framework.Info is not { } info)
+        {
+            return false;
+        }
+
+        return (old.Checkpoint, old.FailoverTimeout) != (info.Checkpoint, info.FailoverTimeout)
+            || !CapabilitiesOf(old).SetEquals(CapabilitiesOf(info));
+
+        static HashSet<int?> CapabilitiesOf(FrameworkInfo framework) =>
+            [.. framework.Capabilities.Select(capability => (int?)capability.Type)];
+    }
+
+    /// <summary>Says why other steps play than those of the check.</summary>
+    private sealed class Listener(Check wanted, TestPlayer player) : IGradeListener
+    {
+        public void OnBegin(Check check)
+        {
+            var note = check == CheckCatalogue.Baseline
+                ? GradeText.Observing
+                : $"it needs the check {check.Id} first";
+            player.Note = check.Id == wanted.Id ? null : note;
+        }
+
+        public void OnNote(string text) => player.Note = text;
+
+        public void OnLearned(FrameworkFacts facts)
+        {
+        }
+
+        public void OnEnd(Check check)
+        {
+        }
+
+        public void OnResult(CheckResult result)
+        {
+        }
+
+        public void OnConflict(string why)
+        {
+        }
+    }
+}

@@ -1,0 +1,196 @@
+using System.Threading.Channels;
+using Microsoft.Extensions.Logging;
+
+namespace MesosMock.Hosting;
+
+/// <summary>Plays the test of <c>--console</c>. Each cluster stays open until the next one starts.
+/// </summary>
+/// <param name="test">The test.</param>
+/// <param name="plan">The framework's commands.</param>
+/// <param name="console">Shows the current cluster.</param>
+/// <param name="loggers">Creates the loggers.</param>
+internal sealed class TestPlayer(
+    IConsoleTest test, RunPlan plan, ConsoleHost console, ILoggerFactory loggers) : IAsyncDisposable
+{
+    // A further request for a replay is refused while one waits.
+    private readonly Channel<bool> _replays = Channel.CreateBounded<bool>(1);
+    private TaskCompletionSource _cancelAsked = new();
+    private volatile HostedCluster? _cluster;
+    private Scenario? _shown;
+
+    /// <summary>What plays before the test itself; null for nothing.</summary>
+    public string? Note { get; set; }
+
+    /// <summary>Plays the test, and again whenever the user asks, until the run ends.</summary>
+    /// <param name="end">Completes when the user ends the run.</param>
+    /// <returns>What came of the last play.</returns>
+    public async Task<TestOutcome> ServeAsync(Task end)
+    {
+        string? problem = null;
+        while (true)
+        {
+            var endOrReplay = Task.WhenAny(end, _replays.Reader.WaitToReadAsync().AsTask());
+            var outcome = problem is null
+                ? await PlayAsync(endOrReplay)
+                : new TestOutcome(Verdict.Unclear, problem);
+            if (_cluster is { } cluster)
+            {
+                cluster.Checks.EndFirst(outcome.Verdict, outcome.Sentence);
+                await Task.WhenAny(endOrReplay, cluster.Server.Fault);
+                await ThrowIfFailedAsync(cluster);
+            }
+
+            if (end.IsCompleted)
+            {
+                return outcome;
+            }
+
+            _replays.Reader.TryRead(out _);
+            problem = test.Reload();
+            if (problem is null)
+            {
+                // A replay must not wait for a framework that ignores SIGTERM.
+                _cluster?.Supervisor.Change(SchedulerChange.Kill);
+            }
+            else
+            {
+                // A start that was cut short has left no cluster on which to show the mistake.
+                var shown = _cluster ?? throw new IOException(problem);
+                shown.Checks.ChangeFirst(run => run with { Steps = [] });
+                console.Warn(problem);
+            }
+        }
+    }
+
+    /// <summary>Replaces the cluster. The first scenario on it starts the framework.</summary>
+    /// <exception cref="IOException">The command of <c>--reset</c> has failed.</exception>
+    public async Task<IScenarioRunner> StartAsync(
+        MasterServerOptions options, CancellationToken cancellationToken)
+    {
+        var handover = new Handover(Breakpoints: [], Replicas: null);
+        if (_cluster is { } old)
+        {
+            options = WithPortsOf(old.OptionsOfSuccessor, options);
+            handover = await old.HandOverAsync();
+            console.Detach();
+            await DisposeAsync();
+        }
+
+        var framework = plan.Framework with { Replay = AskForReplay };
+        var cluster = await HostedCluster.StartAsync(
+            plan.Complete(options), framework, replays: null, loggers, cancellationToken);
+        _cluster = cluster;
+        cluster.Checks.BeginTest(test.Entry, () => _cancelAsked.TrySetResult());
+        await cluster.TakeOverAsync(handover);
+        console.ShowSeed(options.Cluster.Seed);
+        cluster.ShowIn(console);
+        return cluster.Watched.CreateRunner(
+            plan with { OnProgress = progress => Show(progress, cluster) });
+    }
+
+    /// <summary>Whether a scenario is the one that has played last.</summary>
+    public bool Shows(Scenario scenario) => ReferenceEquals(scenario, _shown);
+
+    /// <inheritdoc cref="GradePlan.HasStatePerMock"/>
+    public bool HasStatePerMock() =>
+        _cluster?.Supervisor.HasStatePerMock() ?? plan.Framework.NamesStatePerMock;
+
+    public async ValueTask DisposeAsync()
+    {
+        if (_cluster is { } cluster)
+        {
+            _cluster = null;
+            await cluster.DisposeAsync();
+        }
+    }
+
+    /// <summary>Remote consoles, and a framework that the user starts, keep their address.
+    /// </summary>
+    private static MasterServerOptions WithPortsOf(
+        MasterServerOptions old, MasterServerOptions options)
+    {
+        var followers = options.Cluster.FollowerPorts
+            .Select((_, index) => old.Cluster.FollowerPorts.ElementAtOrDefault(index));
+        return options with
+        {
+            Port = old.Port,
+            Cluster = options.Cluster with { FollowerPorts = [.. followers] },
+        };
+    }
+
+    private static async Task ThrowIfFailedAsync(HostedCluster cluster)
+    {
+        if (cluster.Server.Fault.IsCompleted)
+        {
+            throw new InvalidOperationException("the mock has failed", await cluster.Server.Fault);
+        }
+    }
+
+    private async Task<TestOutcome> PlayAsync(Task interruption)
+    {
+        using var stop = new CancellationTokenSource();
+        _cancelAsked = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        var playing = test.PlayAsync(this, stop.Token);
+        if (await Task.WhenAny(playing, interruption, _cancelAsked.Task) != playing)
+        {
+            await stop.CancelAsync();
+        }
+
+        try
+        {
+            var outcome = await playing;
+            return stop.IsCancellationRequested ? TestOutcome.Cancelled : await WeighAsync(outcome);
+        }
+        catch (OperationCanceledException)
+        {
+            // The user has cancelled it, asked for a replay, or quit.
+            return TestOutcome.Cancelled;
+        }
+    }
+
+    /// <summary>A test is opened to be stopped and looked at, so that keeps its verdict.</summary>
+    private async Task<TestOutcome> WeighAsync(TestOutcome outcome)
+    {
+        // A grade turns a failure of --reset into a verdict, and no cluster is left then.
+        var cluster = _cluster ?? throw new IOException(outcome.Sentence);
+        await ThrowIfFailedAsync(cluster);
+        if (outcome.Played is not { } played)
+        {
+            return outcome;
+        }
+
+        var ofUser = await cluster.Watched.FindUserActionsAsync(CancellationToken.None);
+        var changes = ofUser.Where(action => !WatchedRun.IsDebugging(action));
+        var (verdict, sentence) =
+            LiveReplay.Weigh((outcome.Verdict, outcome.Sentence), played, changes);
+        return new TestOutcome(verdict, sentence, played);
+    }
+
+    private string? AskForReplay(ClusterView view, IClusterJournal journal, long? story)
+    {
+        if (_cluster?.Checks.Runs is not [var first, ..])
+        {
+            return "a fresh cluster is starting already";
+        }
+
+        if (story is { } number && !(first.IsOfCommand && first.Owns(number)))
+        {
+            return "--console plays only its own test again; export the story to play it";
+        }
+
+        return _replays.Writer.TryWrite(true) ? null : "a fresh cluster is starting already";
+    }
+
+    private void Show(ScenarioProgress progress, HostedCluster cluster)
+    {
+        _shown = progress.Scenario;
+        var note = cluster.Advise(progress) ?? Note;
+        cluster.Checks.ChangeFirst(run => run with
+        {
+            Framework = progress.Framework ?? run.Framework,
+            State = Note is null ? CheckState.Playing : CheckState.Learning,
+            Steps = progress.Steps,
+            Note = note,
+        });
+    }
+}
