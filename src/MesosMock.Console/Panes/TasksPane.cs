@@ -248,7 +248,7 @@ internal sealed class TasksPane : TablePane<TaskView>
         context.Notify(_withEnded ? "ended tasks are shown, too" : "ended tasks are hidden");
     }
 
-    private void ShowFindings(TaskView row, ClusterView view, ConsoleContext context)
+    private static void ShowFindings(TaskView row, ClusterView view, ConsoleContext context)
     {
         if (FindingText.About(row, view).ToArray() is { Length: > 0 } findings)
         {

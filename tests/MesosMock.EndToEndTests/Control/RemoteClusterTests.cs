@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using MesosMock.Console.Data;
+using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Control;
 

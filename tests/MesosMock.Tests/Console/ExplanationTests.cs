@@ -41,9 +41,9 @@ public sealed class ExplanationTests : IDisposable
         var refused = console.Cluster.Apply(new Command.Act("tasks kill task:web-1"));
         Assert.Equal(409, refused.Status);
 
-        var answer = JournalTrail.Explain("web-1", console.App.Context.Sources.Journal!).Text;
+        var answer = JournalTrail.Explain("web-1", console.App.Context.Sources.Journal!);
 
-        var events = answer.Split("last events:")[1];
+        var events = string.Join('\n', answer.Events.Select(JournalTrail.LineOf));
         Assert.DoesNotContain("web-12", events);
         Assert.Single(events.Split('\n'), line => line.Contains("tasks kill task:web-1"));
     }
