@@ -184,8 +184,8 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         await _mock.DisposeAsync();
     }
 
-    private void ShowFailure(long story) => Checks.ChangeFirst(
-        run => run.IsOver ? run : run with { State = CheckState.Playing, Story = story });
+    private void ShowFailure(long story) => Checks.ChangeFirst(run =>
+        run.IsOver ? run : run with { State = CheckState.Playing, Story = story, Note = null });
 
     private void ShowReplay(ScenarioProgress progress)
     {
