@@ -245,6 +245,9 @@ public sealed class Cluster
             case Command.SignalAgent signal:
                 new StandInAgents(_simulator).Signal(signal);
                 break;
+            case Command.ShortenOutages { By: var span }:
+                OutageTimers.Shorten(span, _simulator);
+                break;
             case Command.ExecutorStreamClosed { StreamId: var id }:
                 _simulator.RealTasks?.Calls.FindByStream(id)?.OnStreamClosed();
                 break;

@@ -222,6 +222,10 @@ public abstract record Command
     /// <summary>Something has happened to the process of such a stand-in.</summary>
     internal sealed record SignalAgent(AgentEndPoint Listener, AgentSignal Signal) : Command;
 
+    /// <summary>A test skips time in which nothing happens; see <see cref="OutageTimers"/>.
+    /// </summary>
+    internal sealed record ShortenOutages(TimeSpan By) : Command;
+
     // The commands below change agents without an action or an operator call. They are for drivers
     // of the simulator, such as a fuzzer.
 

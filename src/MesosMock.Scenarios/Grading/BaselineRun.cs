@@ -22,6 +22,10 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
     /// a job whose process does not exit.</summary>
     public static CheckStep EndOfJob { get; } = new("need = 'steady', within = '155s'");
 
+    /// <summary>Gets the first facts once a framework is healthy as stated, and so before it has
+    /// been observed. It is called once at most.</summary>
+    public Action<FrameworkFacts>? OnHealthyAsStated { get; init; }
+
     /// <summary>The last scenario, with the findings and the time of all.</summary>
     public ScenarioResult Result => _results[^1] with
     {
@@ -70,9 +74,21 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
             }
         }
 
+        facts = AddObservations(facts);
+        if (plan.Jobs > 1 && MayHaveCheckpoint(facts))
+        {
+            var sharesCheckpoint = await StaleState.SharesCheckpointAsync(bed, facts);
+            return facts with { SharesCheckpoint = sharesCheckpoint };
+        }
+
+        return facts;
+    }
+
+    private FrameworkFacts AddObservations(FrameworkFacts facts)
+    {
         var messages = _results.SelectMany(result => result.Timeline.Messages);
         var findings = CheckVerdict.FindingsOf(Result).Select(proven => proven.Finding);
-        facts = facts.With(plan.Design) with
+        return facts.With(plan.Design) with
         {
             Seen = LastRun.Framework,
             Calls = [.. messages.Select(call => call.Text).Distinct()],
@@ -82,13 +98,6 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
             Flaps = _flaps,
             BaselineRules = FrameworkFacts.WorstSeverityByRule(findings),
         };
-        if (plan.Jobs > 1 && MayHaveCheckpoint(facts))
-        {
-            var sharesCheckpoint = await StaleState.SharesCheckpointAsync(bed, facts);
-            return facts with { SharesCheckpoint = sharesCheckpoint };
-        }
-
-        return facts;
     }
 
     private TimeSpan FindSubscribeTime() =>
@@ -155,7 +164,10 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         }
 
         var kind = isQueue ? FrameworkKind.Queue : FrameworkKind.Service;
-        var facts = await LearnReplicasAsync(new FrameworkFacts(kind, Given));
+        var isStated = plan.Replicas is not null || LastRun.Framework.HasStatedHealth;
+        var facts = isStated
+            ? await ObserveStatedAsync(new FrameworkFacts(kind, Given))
+            : await LearnReplicasAsync(new FrameworkFacts(kind, Given));
         return plan.Kind is null ? await FindKindAsync(facts) : facts;
     }
 
@@ -215,15 +227,36 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         return await RunWholeJobAsync(RealEnd) ?? facts;
     }
 
+    /// <summary>Stated health needs no learning time, but the linter needs that time to see what
+    /// the framework does while nothing is broken.</summary>
+    private async Task<FrameworkFacts> ObserveStatedAsync(FrameworkFacts facts)
+    {
+        if (!await TryStepsAsync(LearningOf(facts), Steady))
+        {
+            return Aborted();
+        }
+
+        var pause = Durations.Max(Steadiness.LearningTime - LastRun.Duration, TimeSpan.Zero);
+        if (!plan.IsByHand)
+        {
+            OnHealthyAsStated?.Invoke(AddObservations(facts));
+        }
+
+        return await LearnReplicasAsync(facts, CheckFile.Pause(Durations.RoundUpToSeconds(pause)));
+    }
+
+    private Assumptions LearningOf(FrameworkFacts facts) =>
+        new() { Kind = facts.Kind, LearnsAnew = true, Replicas = plan.Replicas };
+
     /// <summary>Learns the replicas, again and again while the framework still grows.</summary>
     /// <returns>The facts, with a reason to abort if it was never steady.</returns>
-    private async Task<FrameworkFacts> LearnReplicasAsync(FrameworkFacts facts)
+    private async Task<FrameworkFacts> LearnReplicasAsync(
+        FrameworkFacts facts, params CheckStep[] opening)
     {
-        var learning =
-            new Assumptions { Kind = facts.Kind, LearnsAnew = true, Replicas = plan.Replicas };
+        CheckStep[] steps = [.. opening, .. CheckCatalogue.Baseline.Steps];
         for (var round = 0; round < RoundsMax; round++)
         {
-            if (await TryStepsAsync(learning, CheckCatalogue.Baseline.Steps))
+            if (await TryStepsAsync(LearningOf(facts), steps))
             {
                 _flaps = CountFlaps(LastRun);
                 return facts;

@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace MesosMock.Scenarios.Grading;
 
 /// <summary>Brings a framework to the start of a check, and plays the check.</summary>
@@ -20,6 +22,8 @@ internal sealed class FreshPlayer(
     private readonly CancellationTokenSource _stop =
         CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
 
+    private readonly ConcurrentDictionary<Check, Task<CheckResult>> _early = [];
+
     // A job that was cut short may have noted its progress outside its folder for state.
     private bool _isJobHalfDone;
 
@@ -29,35 +33,52 @@ internal sealed class FreshPlayer(
 
     private bool IsParallel => plan.Jobs > 1;
 
-    public async Task<CheckResult> PlayAsync(Check check, FrameworkFacts facts)
+    /// <summary>Starts checks while the baseline is still observed. They get their verdicts when
+    /// they are asked for, from the facts of that time.</summary>
+    public void StartEarly(FrameworkFacts facts)
     {
-        await StopIfAsync(
-            IsParallel && facts.SharesCheckpoint,
-            $"its copies would share their checkpoint. {StaleState.Remedy}");
-        var result = await UseAsync(check, async bed =>
+        // In this profile, the steps of a check depend on the results of others.
+        if (plan.Profile == Profile.Full)
         {
-            var followsHalfDoneJob = _isJobHalfDone;
-            var first = await StartAndPlayAsync(bed, check, facts);
-            if (followsHalfDoneJob && first.Verdict != Verdict.Pass)
-            {
-                // The first run may only have done the rest of the job before it.
-                return await StartAndPlayAsync(bed, check, facts);
-            }
-
-            return first;
-        });
-        if (IsParallel && result.HasFailedToStart)
-        {
-            // One failed start may be the fault of a busy computer.
-            result = await UseAsync(check, bed => StartAndPlayAsync(bed, check, facts));
-            var reason = CheckVerdict.WhyStopped(result.Played!); // it was played
-            var guess = result.ExitCode is null ? "" : ", as if it had a fixed port";
-            await StopIfAsync(
-                result.HasFailedToStart,
-                $"a copy of it does not start beside the others{guess}: {reason}");
+            return;
         }
 
-        return result;
+        var independent = plan.Checks.Where(check => check != CheckCatalogue.Baseline
+            && check is { Requires: [], IsFromStart: false }
+            && facts.FindUnmetNeed(check.Needs) is null);
+
+        // The baseline has one of the jobs.
+        var chosen = independent.Take(plan.Jobs - 1);
+        foreach (var check in chosen.OrderByDescending(check => check.Estimate))
+        {
+            _early[check] = PlayAnewAsync(check, facts);
+        }
+    }
+
+    /// <summary>Waits for the early checks, which may yet find a conflict.</summary>
+    public async Task AwaitEarlyAsync()
+    {
+        // An error of a check is thrown when the check is asked for.
+        Task all = Task.WhenAll(_early.Values);
+        await all.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>Ends the early checks that nobody has asked for.</summary>
+    public async Task StopAsync()
+    {
+        await _stop.CancelAsync();
+        await AwaitEarlyAsync();
+    }
+
+    public async Task<CheckResult> PlayAsync(Check check, FrameworkFacts facts)
+    {
+        if (_early.TryRemove(check, out var early)
+            && TestBed.JudgeAgain(await early, facts, plan.For(check)) is { } result)
+        {
+            return result;
+        }
+
+        return await PlayAnewAsync(check, facts);
     }
 
     /// <summary>Waits for a free slot, and runs a function on a new test bed.</summary>
@@ -87,6 +108,37 @@ internal sealed class FreshPlayer(
     {
         _slots.Dispose();
         _stop.Dispose();
+    }
+
+    private async Task<CheckResult> PlayAnewAsync(Check check, FrameworkFacts facts)
+    {
+        await StopIfAsync(
+            IsParallel && facts.SharesCheckpoint,
+            $"its copies would share their checkpoint. {StaleState.Remedy}");
+        var result = await UseAsync(check, async bed =>
+        {
+            var followsHalfDoneJob = _isJobHalfDone;
+            var first = await StartAndPlayAsync(bed, check, facts);
+            if (followsHalfDoneJob && first.Verdict != Verdict.Pass)
+            {
+                // The first run may only have done the rest of the job before it.
+                return await StartAndPlayAsync(bed, check, facts);
+            }
+
+            return first;
+        });
+        if (IsParallel && result.HasFailedToStart)
+        {
+            // One failed start may be the fault of a busy computer.
+            result = await UseAsync(check, bed => StartAndPlayAsync(bed, check, facts));
+            var reason = CheckVerdict.WhyStopped(result.Played!); // it was played
+            var guess = result.ExitCode is null ? "" : ", as if it had a fixed port";
+            await StopIfAsync(
+                result.HasFailedToStart,
+                $"a copy of it does not start beside the others{guess}: {reason}");
+        }
+
+        return result;
     }
 
     private async Task<CheckResult> StartAndPlayAsync(

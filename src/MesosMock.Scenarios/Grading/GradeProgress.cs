@@ -65,18 +65,27 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     public void OnLine(string line) => Show([line]);
 
     /// <summary>Says how long the whole run will take, before the framework is known.</summary>
-    public void OnStart() => OnNote(
-        $"{Counts.Of(_plan.Checks.Count, "check")} will take {DescribeTime(ObservingTime)}");
+    public void OnStart()
+    {
+        var isStated = _plan.Design is { Healthy: not null } or { Replicas: not null };
+        var startsAllEarly = isStated && _plan.Profile != Profile.Full && _jobs >= _pending.Count;
+        var time = DescribeTime(startsAllEarly ? TimeSpan.Zero : ObservingTime);
+        OnNote($"{Counts.Of(_plan.Checks.Count, "check")} will take {time}");
+    }
 
     public void OnLearned(FrameworkFacts facts)
     {
         OnNote(GradeText.DescribeFramework(facts));
-        _jobTime = facts.JobTime;
-        var leftOut = _pending.RemoveWhere(check => facts.FindUnmetNeed(check.Needs) is not null);
-        var hasChanged = leftOut > 0 || _jobTime > TimeSpan.Zero;
-        if (hasChanged && facts.AbortReason is null && _pending.Count > 1)
+        lock (_lock)
         {
-            OnNote($"the checks that apply to it will take {DescribeTime(TimeSpan.Zero)}");
+            _jobTime = facts.JobTime;
+            var leftOut =
+                _pending.RemoveWhere(check => facts.FindUnmetNeed(check.Needs) is not null);
+            var hasChanged = leftOut > 0 || _jobTime > TimeSpan.Zero;
+            if (hasChanged && facts.AbortReason is null && _pending.Count > 1)
+            {
+                OnNote($"the checks that apply to it will take {DescribeTime(TimeSpan.Zero)}");
+            }
         }
     }
 

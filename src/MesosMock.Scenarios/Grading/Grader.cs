@@ -32,11 +32,10 @@ internal sealed class Grader(
 
         // This is a live view, which grows while scenarios are played on the bed.
         var findings = bed.Findings;
+        using var fresh = new FreshPlayer(plan, start, listener, cancellationToken);
         try
         {
-            var baselineRun = new BaselineRun(plan, bed, listener);
-            _facts = await baselineRun.RunAsync();
-            _baseline = CheckVerdict.JudgeBaseline(_facts, baselineRun.Result);
+            await ObserveAsync(bed, fresh);
             listener.OnLearned(_facts);
             ProvenFinding[] baselineFindings = [.. bed.Findings];
             if (plan.IsByHand && _facts.Kind != FrameworkKind.Batch)
@@ -55,7 +54,7 @@ internal sealed class Grader(
                 // The restart that looked for state is no check, so its findings are not told.
                 findings = baselineFindings;
                 await bed.DisposeAsync();
-                await JudgeFreshAsync(plan);
+                await JudgeFreshAsync(fresh, isParallel: plan.Jobs > 1);
             }
         }
         catch (OperationCanceledException)
@@ -67,22 +66,51 @@ internal sealed class Grader(
             // The command of --reset has failed. That must not lose the results so far.
             return Conclude(findings, Verdict.Unclear, error.Message);
         }
+        finally
+        {
+            await fresh.StopAsync();
+        }
 
         return Conclude(findings, Verdict.Skipped, Interrupted);
     }
 
-    private async Task JudgeFreshAsync(GradePlan current)
+    /// <param name="bed">The mock of the baseline.</param>
+    /// <param name="early">May play checks meanwhile; null to observe the framework alone.</param>
+    private async Task ObserveAsync(TestBed bed, FreshPlayer? early)
     {
-        using var player = new FreshPlayer(current, start, listener, cancellationToken);
+        var run = new BaselineRun(plan, bed, listener)
+        {
+            OnHealthyAsStated = facts => early?.StartEarly(facts),
+        };
+        _facts = await run.RunAsync();
+        _baseline = CheckVerdict.JudgeBaseline(_facts, run.Result);
+        if (early is null || _baseline.Verdict is Verdict.Pass or Verdict.Weak)
+        {
+            return;
+        }
+
+        // Copies that share a port or their state may have disturbed the observed one.
+        await early.AwaitEarlyAsync();
+        if (early.Conflict is not null)
+        {
+            await ObserveAsync(bed, early: null);
+        }
+    }
+
+    private async Task JudgeFreshAsync(FreshPlayer player, bool isParallel)
+    {
         try
         {
-            await JudgeAllAsync(player, isParallel: current.Jobs > 1);
+            await JudgeAllAsync(player, isParallel);
             await RepeatFailuresAsync(player);
         }
         catch (OperationCanceledException) when (player.Conflict is { } why)
         {
+            await player.StopAsync();
             listener.OnConflict(why);
-            await JudgeFreshAsync(current with { Jobs = 1 });
+            using var serial =
+                new FreshPlayer(plan with { Jobs = 1 }, start, listener, cancellationToken);
+            await JudgeFreshAsync(serial, isParallel: false);
         }
     }
 

@@ -53,7 +53,41 @@ internal sealed class TestBed(
     public async Task<CheckResult> PlayAsync(Check check, FrameworkFacts facts, bool isSteady)
     {
         var file = new CheckFile(check, facts, plan) { IsSteady = isSteady };
-        var assumptions = new Assumptions
+        var played = await PlayTextAsync(AssumptionsOf(check, facts, file, plan), TextOf(file));
+        return new CheckVerdict(check, file, facts, played).Judge() with { Facts = facts };
+    }
+
+    /// <summary>Judges a played check of a service or a queue by facts that came later.</summary>
+    /// <returns>Null if these facts would have made it play otherwise.</returns>
+    public static CheckResult? JudgeAgain(CheckResult result, FrameworkFacts facts, GradePlan plan)
+    {
+        if (result is not { Check: var check, Facts: { } earlier, Played: { } played })
+        {
+            return null;
+        }
+
+        var isSamePlay = DescribePlay(earlier) == DescribePlay(facts);
+        return isSamePlay
+            ? new CheckVerdict(check, FileOf(facts), facts, played).Judge() with { Facts = facts }
+            : null;
+
+        CheckFile FileOf(FrameworkFacts known) => new(check, known, plan) { IsSteady = true };
+
+        // Only a batch job is compared with its earlier work.
+        (Assumptions, string) DescribePlay(FrameworkFacts known) => (
+            AssumptionsOf(check, known, FileOf(known), plan) with { Job = null },
+            TextOf(FileOf(known)));
+    }
+
+    /// <summary>Plays a file as <c>scenario run</c> does, on a mock that was just started.
+    /// </summary>
+    public Task<ScenarioResult> PlayFileAsync(string text) =>
+        PlayTextAsync(assumptions: null, text);
+
+    private static string TextOf(CheckFile file) => CheckFile.Write(file.Steps, file.Variables);
+
+    private static Assumptions AssumptionsOf(
+        Check check, FrameworkFacts facts, CheckFile file, GradePlan plan) => new()
         {
             Kind = facts.Kind,
             Job = facts.Seen.Job,
@@ -65,14 +99,6 @@ internal sealed class TestBed(
             // These checks expect an exit, which a supervisor would hide.
             IsSupervised = plan.IsSupervised && !check.MayExit,
         };
-        var played = await PlayTextAsync(assumptions, CheckFile.Write(file.Steps, file.Variables));
-        return new CheckVerdict(check, file, facts, played).Judge() with { Facts = facts };
-    }
-
-    /// <summary>Plays a file as <c>scenario run</c> does, on a mock that was just started.
-    /// </summary>
-    public Task<ScenarioResult> PlayFileAsync(string text) =>
-        PlayTextAsync(assumptions: null, text);
 
     /// <summary>Without assumptions, those in the text apply.</summary>
     private async Task<ScenarioResult> PlayTextAsync(Assumptions? assumptions, string text)

@@ -8,7 +8,7 @@ namespace MesosMock.Scenarios.Grading;
 internal sealed class WatchedRun(LiveChecks live, Action<long> onFailure)
 {
     private readonly ConcurrentDictionary<long, string> _ownLines = [];
-    private ScenarioRunner? _runner;
+    private Func<Task> _findLastAction = () => Task.CompletedTask;
 
     /// <summary>The expressions of the breakpoints that scenarios have set.</summary>
     public IEnumerable<string> OwnBreakpoints =>
@@ -26,15 +26,17 @@ internal sealed class WatchedRun(LiveChecks live, Action<long> onFailure)
     /// <summary>Creates a runner whose end leaves the mock and the framework running.</summary>
     public ScenarioRunner CreateRunner(RunPlan plan)
     {
-        _runner = new(live.Server, live.Supervisor, plan with { OnAction = OnAction }, live.Time);
-        return _runner;
+        var runner = new ScenarioRunner(
+            live.Server, live.Supervisor, plan with { OnAction = OnAction }, live.Time);
+        _findLastAction = () => runner.LastAction;
+        return runner;
     }
 
     /// <summary>What the user has done, except to set a breakpoint.</summary>
     public async Task<DoneAction[]> FindUserActionsAsync(CancellationToken cancellationToken)
     {
         // A scenario may end before its last action has a reply, and so a number.
-        await (_runner?.LastAction ?? Task.CompletedTask).WaitAsync(cancellationToken);
+        await _findLastAction().WaitAsync(cancellationToken);
         var run = new PastRun(live.Server.Journal, await live.Server.TakeViewAsync());
         var ofUser = run.Actions.Where(action => !_ownLines.ContainsKey(action.Entry.Sequence));
         return [.. ofUser.Where(action => action.Name != BreakActions.Noun)];

@@ -111,8 +111,23 @@ internal sealed class RecoveryHandler(EndpointServices services)
             return ActionHandlers.AnswerOf(reply);
         }
 
-        var after = await AskAsync(context, question with { Action = action }, cancellationToken);
-        return after.Answer;
+        var after = AskAsync(context, question with { Action = action }, cancellationToken);
+        await SkipIdleTimeAsync(until: after);
+        return (await after).Answer;
+    }
+
+    private async Task SkipIdleTimeAsync(Task until)
+    {
+        var idle = await services.Loop.ReadAsync(static cluster => new IdleTime(cluster.Simulator));
+        while (!until.IsCompleted)
+        {
+            if (await services.Loop.ReadAsync(_ => idle.Track()) is { } span)
+            {
+                await services.Loop.PostAsync(new Command.ShortenOutages(span));
+            }
+
+            await Task.WhenAny(until, Task.Delay(RetryInterval, services.Streams.Time));
+        }
     }
 
     /// <summary>A framework with jobs is also steady between two of them.</summary>

@@ -33,6 +33,7 @@ namespace MesosMock.Server.Recording;
 [JsonSerializable(typeof(Command.CheckDone))]
 [JsonSerializable(typeof(Command.StartAgent))]
 [JsonSerializable(typeof(Command.SignalAgent))]
+[JsonSerializable(typeof(Command.ShortenOutages))]
 [JsonSerializable(typeof(Effect.EndExecutorStream))]
 [JsonSerializable(typeof(Effect.StartProcess))]
 [JsonSerializable(typeof(Effect.SignalProcess))]

@@ -79,6 +79,14 @@ internal sealed class TimerQueue
         SiftUp(timer);
     }
 
+    /// <summary>Makes a timer that is set fire earlier. It keeps its cause.</summary>
+    public void BringForward(Timer timer, Instant due)
+    {
+        Invariant.Holds(timer.IsWaiting && due <= timer.Due);
+        timer.Due = due;
+        SiftUp(timer);
+    }
+
     /// <summary>Cancels a timer; has no effect on one that is not set.</summary>
     public void Cancel(Timer? timer)
     {

@@ -51,6 +51,12 @@ internal static class CommandEntries
             State = report.SeverityName,
             Detail = report.Message,
         },
+        Command.ShortenOutages { By: var span } => new()
+        {
+            Kind = JournalKind.Operator,
+            Type = "skip of idle time",
+            Detail = $"the outage is {SpanText.Rough(span)} shorter",
+        },
         Command.StartAgent start => OfStandIn(start.Listener, "start"),
         Command.SignalAgent(var listener, var signal) =>
             OfStandIn(listener, $"{signal}".ToLowerInvariant()),

@@ -273,6 +273,9 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// <summary>The maintenance window that an action has given it; null for none.</summary>
     public Unavailability? WindowOfAction { get; set; }
 
+    /// <summary>Ends that window; null until it has begun.</summary>
+    public Timer? WindowEnd { get; set; }
+
     /// <summary>Whether its host has gone down, and the agent has not started since.</summary>
     public bool IsRebooting { get; set; }
 

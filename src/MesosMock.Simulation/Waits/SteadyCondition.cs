@@ -9,6 +9,9 @@ internal sealed class SteadyCondition : StateCondition
     // The delay lets the story and the linter see the consequences of a failure, for the report.
     private static readonly TimeSpan ReportDelay = TimeSpan.FromSeconds(2);
 
+    // A new id and an error of the linter explain themselves.
+    private static readonly TimeSpan ShortReportDelay = TimeSpan.FromMilliseconds(200);
+
     private Recovery? _recovery;
     private TimeSpan _began;
     private TimeSpan? _overAt;
@@ -66,7 +69,8 @@ internal sealed class SteadyCondition : StateCondition
 
         var isOver = (_recovery.IsOver || Mistake is not null) && !Judgement.HasRecovered;
         _overAt = isOver ? _overAt ?? now : null;
-        HasFailed = now - _overAt >= ReportDelay;
+        var isExplained = Mistake is not null || Judgement.Problem is { Kind: ProblemKind.NewId };
+        HasFailed = now - _overAt >= (isExplained ? ShortReportDelay : ReportDelay);
         if (!Judgement.HasRecovered)
         {
             WhyNot = DescribeFailure();

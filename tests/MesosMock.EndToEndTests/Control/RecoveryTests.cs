@@ -44,6 +44,18 @@ public sealed class RecoveryTests
     }
 
     [Fact]
+    public async Task The_rest_of_a_partition_is_skipped_once_the_framework_is_steady()
+    {
+        await using var cluster = await StartAsync();
+
+        await cluster.ExpectRecoveryAsync("agents partition agent(S0) --return-after 30m");
+
+        var journal = await cluster.Control.GetJournalAsync(limit: 10_000);
+        var later = journal.SkipWhile(entry => entry.Type != "skip of idle time");
+        Assert.Contains(later, entry => entry.Type == "KILL");
+    }
+
+    [Fact]
     public async Task An_action_that_hits_nothing_fails_with_the_full_report()
     {
         await using var cluster = await StartAsync();

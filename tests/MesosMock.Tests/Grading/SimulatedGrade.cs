@@ -7,7 +7,10 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
 {
     private Func<double> _minutesOfLast = () => 0;
     private double _minutes;
-    private bool _hasNeighbours;
+    private bool _hasNeighbours = plan.Jobs > 1;
+
+    /// <summary>The names of the started mocks, and <c>learned</c>.</summary>
+    public List<string> Events { get; } = [];
 
     /// <summary>The profile <c>full</c> on the usual cluster.</summary>
     public static GradePlan Full(int seed = 1) =>
@@ -82,7 +85,7 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
     {
     }
 
-    public void OnLearned(FrameworkFacts facts) => _hasNeighbours = plan.Jobs > 1;
+    public void OnLearned(FrameworkFacts facts) => Events.Add("learned");
 
     public void OnBegin(Check check)
     {
@@ -98,7 +101,7 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
 
     public void OnConflict(string why) => _hasNeighbours = false;
 
-    private Task<IScenarioRunner> StartAsync(
+    public Task<IScenarioRunner> StartAsync(
         MasterServerOptions options, string name, CancellationToken cancellationToken)
     {
         if (name == traits.ResetFailsAt)
@@ -106,7 +109,11 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
             throw new IOException("the command of --reset exited with code 1");
         }
 
-        var runner = new SimulatedRunner(options, traits) { HasNeighbours = _hasNeighbours };
+        var runner = new SimulatedRunner(options, traits)
+        {
+            HasNeighbours = _hasNeighbours && name != CheckCatalogue.Baseline.Id,
+        };
+        Events.Add(name);
         _minutes += _minutesOfLast();
         _minutesOfLast = () => runner.Now.TotalMinutes;
         return Task.FromResult<IScenarioRunner>(runner);

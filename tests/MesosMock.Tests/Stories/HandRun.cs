@@ -32,6 +32,8 @@ internal sealed class HandRun
 
     public SimulatedRunner Runner { get; }
 
+    public bool SkipsIdleTime { get; init; } = true;
+
     /// <summary>Runs a line, lets time pass, and returns the newest story.</summary>
     /// <param name="line">In it, <c>{task}</c> and <c>{agent}</c> name a running task.</param>
     /// <param name="seconds">The time to pass.</param>
@@ -55,8 +57,14 @@ internal sealed class HandRun
     public Judgement Ask(SteadyQuestion question)
     {
         var steady = WaitExpression.Of(question);
+        var idle = SkipsIdleTime && question.Action > 0 ? new IdleTime(Cluster.Simulator) : null;
         while (!steady.IsMet(Cluster) && !steady.HasFailed)
         {
+            if (idle?.Track() is { } span)
+            {
+                Cluster.Apply(new Command.ShortenOutages(span));
+            }
+
             Runner.Wait(0.25);
             Assert.True(Runner.Now < TimeSpan.FromHours(1), "the wait has no end");
         }

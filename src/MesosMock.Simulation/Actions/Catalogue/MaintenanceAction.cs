@@ -60,6 +60,7 @@ internal static class MaintenanceAction
         foreach (var agent in agents)
         {
             agent.WindowOfAction = window;
+            agent.WindowEnd = null;
         }
     }
 
@@ -146,6 +147,10 @@ internal static class MaintenanceAction
             _hasBegun = true;
             plan.Start([.. scheduled.Where(plan.IsDraining)]);
             simulator.Timers.Set(this, simulator.Now + length);
+            foreach (var agent in agents.Where(agent => agent.WindowOfAction == window))
+            {
+                agent.WindowEnd = this;
+            }
         }
     }
 }

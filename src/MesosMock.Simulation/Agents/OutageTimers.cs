@@ -1,0 +1,42 @@
+namespace MesosMock.Simulation.Agents;
+
+/// <summary>
+/// The timers for which a dead or partitioned agent, or a machine under maintenance, only waits.
+/// A test moves these, and not the clock: filters, timeouts and the times in updates stay real.
+/// </summary>
+internal static class OutageTimers
+{
+    /// <summary>When the first of them fires; null if none is set.</summary>
+    public static Instant? FindNext(Simulator simulator) =>
+        simulator.AgentTable.All.SelectMany(TimersOf).Min(timer => (Instant?)timer.Due);
+
+    /// <summary>Makes all of them fire earlier by the same time, and so in the same order.
+    /// </summary>
+    public static void Shorten(TimeSpan span, Simulator simulator)
+    {
+        if (FindNext(simulator) is not { } next || span <= TimeSpan.Zero)
+        {
+            return;
+        }
+
+        var left = next - simulator.Now;
+        var skipped = span < left ? span : left;
+        var agents = simulator.AgentTable.All.Where(agent => TimersOf(agent).Any()).ToList();
+        foreach (var timer in agents.SelectMany(TimersOf).Distinct())
+        {
+            simulator.Timers.BringForward(timer, timer.Due + skipped.Negate());
+        }
+
+        agents.ForEach(agent => agent.Changed());
+    }
+
+    private static IEnumerable<Timer> TimersOf(Agent agent)
+    {
+        // What survives a restart depends on its length, so a restart keeps its time.
+        var outage = agent.Outage is { Kind: AgentOutageKind.Partitioned or AgentOutageKind.Killed }
+            ? agent.Outage
+            : null;
+        Timer?[] timers = [outage?.Detection, outage?.Return, agent.WindowEnd];
+        return timers.OfType<Timer>().Where(timer => timer.IsWaiting);
+    }
+}

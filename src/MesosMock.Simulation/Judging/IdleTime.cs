@@ -1,0 +1,85 @@
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>Finds the time of an outage in which only the mock waits, so that a test can skip it.
+/// Create it right after the action.</summary>
+internal sealed class IdleTime(Simulator simulator)
+{
+    // A skip is a command, and so an entry in the journal. A shorter time is not worth one.
+    private static readonly TimeSpan SpanMin = TimeSpan.FromSeconds(1);
+
+    private readonly int _tasksBefore =
+        simulator.Observers.Awaited.Judge?.Framework.TaskCounts.Living ?? 0;
+
+    private Instant? _nextStep;
+    private TimeSpan _lastStepAt;
+
+    /// <summary>Call it several times a second.</summary>
+    /// <returns>The simulated time until the outage's next step; null if it must pass.</returns>
+    public TimeSpan? Track()
+    {
+        var now = simulator.Observers.RealTime.Now;
+        var next = OutageTimers.FindNext(simulator);
+        if (next != _nextStep)
+        {
+            _nextStep = next;
+            _lastStepAt = now;
+        }
+
+        if (next is not { } at
+            || at - simulator.Now < SpanMin
+            || simulator.Observers.Awaited.Judge is not { } judge)
+        {
+            return null;
+        }
+
+        return IsAtRest(judge, now - _lastStepAt) && IsOnlyOutageLeft(at)
+            ? at - simulator.Now
+            : null;
+    }
+
+    private bool IsAtRest(Judge judge, TimeSpan sinceLastStep)
+    {
+        var framework = judge.Framework;
+        var calmTime = judge.Design.CalmTime;
+        var hasUnreachable = framework.UnreachableTasks.Count > 0;
+        var ownWait = hasUnreachable ? judge.Design.UnreachableWait : null;
+
+        // Until the master misses an agent, the framework knows of no failure.
+        var isSteady = judge.Problem is null
+            || (judge.Problem.Kind == ProblemKind.AgentAway && judge.UnchangedFor >= calmTime);
+        return isSteady
+            && sinceLastStep >= calmTime + ownWait.GetValueOrDefault()
+            && HasReplacedTasks(judge)
+            && !MayGetFinding(framework);
+    }
+
+    /// <summary>A framework may be healthy as stated, and yet wait to replace a task.</summary>
+    private bool HasReplacedTasks(Judge judge)
+    {
+        var living = judge.Framework.TaskCounts.Living;
+        var replicas = judge.Steady?.Replicas ?? 0;
+
+        // Only with that statement does the judge wait for the retry of a job.
+        return judge.HasJobs
+            ? judge.Design.RetriesJobs is not null && living >= replicas
+            : living >= Math.Max(_tasksBefore, replicas);
+    }
+
+    /// <summary>The linter needs time to report an update or a reservation that is left alone.
+    /// </summary>
+    private bool MayGetFinding(Framework framework) =>
+        simulator.PendingStatuses.Views.Count > 0
+        || framework.Tasks.Any(task => !task.Resources.Reserved.IsEmpty);
+
+    /// <summary>Other frameworks and real tasks may use the time, and other failures must keep
+    /// their order with the outage.</summary>
+    private bool IsOnlyOutageLeft(Instant next)
+    {
+        var planned = simulator.Observers.Stories.FindPlannedStep();
+        return Recovery.IsAwaited(planned, Recovery.HorizonMax, simulator)
+            && planned?.At >= next
+            && !simulator.Options.RunsTasks
+            && simulator.FrameworkTable.Known.Count(framework => !framework.IsPhantom) == 1
+            && simulator.Faults.Rules.All(rule => rule.IsOver || !rule.GoesOn);
+    }
+}

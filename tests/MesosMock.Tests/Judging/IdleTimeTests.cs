@@ -1,0 +1,79 @@
+using MesosMock.Simulation.Waits;
+using MesosMock.Tests.Grading;
+using MesosMock.Tests.Stories;
+
+namespace MesosMock.Tests.Judging;
+
+/// <summary>A test skips the rest of an outage, and that changes no verdict.</summary>
+public sealed class IdleTimeTests
+{
+    private const string Partition = "agents partition agent({agent})";
+    private const string Window = "agents maintenance agent({agent})";
+    private const string LateDetection = "fault add agent.partition-return --target agent({agent})";
+
+    private static readonly FrameworkDesign Replicas = new() { Replicas = 3 };
+
+    [Theory]
+    [InlineData(Partition, 10, 16)]
+    [InlineData(LateDetection, 15, 22)]
+    [InlineData(Window, 65, 76)]
+    public void A_steady_framework_waits_only_for_the_calm_times(string line, int min, int max)
+    {
+        var (verdict, seconds) = Play(Bug.None, line, Replicas, skips: true);
+
+        Assert.Equal(Verdict.Pass, verdict);
+        Assert.InRange(seconds, min, max);
+    }
+
+    [Fact]
+    public void A_framework_that_is_healthy_while_it_waits_for_a_task_keeps_its_time()
+    {
+        var design = new FrameworkDesign { Healthy = "count(task(state=RUNNING)) >= 0" };
+
+        var (_, seconds) = Play(Bug.WaitsForUnreachable, Partition, design, skips: true);
+
+        Assert.InRange(seconds, 60, 70);
+    }
+
+    [Fact]
+    public void A_stated_wait_for_unreachable_tasks_is_not_skipped()
+    {
+        var design = Replicas with { UnreachableWait = TimeSpan.FromSeconds(30) };
+
+        Assert.InRange(Play(Bug.None, Partition, design, skips: true).Seconds, 40, 45);
+    }
+
+    [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
+    [InlineData(Partition)]
+    [InlineData(LateDetection)]
+    [InlineData(Window)]
+    public void Every_bug_has_the_same_verdict_as_in_real_time(string line)
+    {
+        var results = (
+            from bug in Enum.GetValues<Bug>()
+            let slow = Play(bug, line, Replicas, skips: false).Verdict
+            let quick = Play(bug, line, Replicas, skips: true).Verdict
+            select (bug, slow, quick)).ToArray();
+
+        Assert.Contains(results, result => result.slow == Verdict.Fail);
+        Assert.Equal([], results.Where(result => result.slow != result.quick));
+    }
+
+    /// <returns>The verdict, which is skipped if the framework never gets steady.</returns>
+    private static (Verdict Verdict, double Seconds) Play(
+        Bug bug, string line, FrameworkDesign design, bool skips)
+    {
+        var options = SimulatedGrade.Quick().Stating(design).Server;
+        var run = new HandRun(new(bug), options, seconds: 3) { SkipsIdleTime = skips };
+        var question = new SteadyQuestion { Timeout = TimeSpan.FromMinutes(1), LintAfter = 0 };
+        if (!run.Ask(question with { PrecedesAction = true }).HasRecovered)
+        {
+            return (Verdict.Skipped, 0);
+        }
+
+        var start = run.Runner.Now;
+        var verdict = run.ExpectRecovery(seconds: 60, line).Verdict;
+        return (verdict, (run.Runner.Now - start).TotalSeconds);
+    }
+}
