@@ -36,13 +36,19 @@ internal sealed class LiveReplay(
             return (Verdict.Skipped, "it has no verdict");
         }
 
+        var ofUser = await watched.FindUserActionsAsync(cancellationToken);
         if (stop.IsCancellationRequested || quick?.IsDoubtful(result) == true)
         {
+            // A new start would take away the cluster on which the user is working.
+            if (ofUser.FirstOrDefault(action => !WatchedRun.IsDebugging(action)) is { } other)
+            {
+                return (Verdict.Unclear, Doubt.OfOtherAction(other.Line).Text);
+            }
+
             live.Replays?.ReplayAndLearn(played);
             return (Verdict.Skipped, "it plays again, and learns the steady state first");
         }
 
-        var ofUser = await watched.FindUserActionsAsync(cancellationToken);
         var (verdict, sentence) = Weigh(result, ofUser);
         var lacksWork = result.Framework.Problem is { Kind: ProblemKind.NoTask }
             && live.Supervisor?.Flags.Work is null;

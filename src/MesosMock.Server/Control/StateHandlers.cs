@@ -58,7 +58,7 @@ internal sealed class StateHandlers(EndpointServices services)
         string[] parts, int offset, int limit, OverviewQuery? overview)
     {
         var view = await services.Loop.TakeViewAsync();
-        var reasons = parts.Contains(StateWriter.NoOffers) ? await FindReasonsAsync() : [];
+        var reasons = parts.Contains(StateWriter.NoOffers) ? await FindReasonsAsync(parts) : [];
         var notes = overview is null
             ? []
             : await services.Loop.ReadAsync(cluster => LaunchReasons.Summarize(cluster.Simulator));
@@ -77,8 +77,14 @@ internal sealed class StateHandlers(EndpointServices services)
         });
     }
 
-    private ValueTask<OfferReason[]> FindReasonsAsync() => services.Loop.ReadAsync(cluster =>
-        new OfferReasons(cluster.Simulator).OfAllFrameworks());
+    /// <summary>Programs poll the whole state, so only this part alone examines a large cluster.
+    /// </summary>
+    private ValueTask<OfferReason[]> FindReasonsAsync(string[] parts)
+    {
+        var pairsMax = parts is [_] ? OfferReasons.PairsMax : OfferReasons.WatchedPairsMax;
+        return services.Loop.ReadAsync(
+            cluster => new OfferReasons(cluster.Simulator).OfAllFrameworks(pairsMax));
+    }
 
     /// <summary>Overwrites the number if the query has this parameter.</summary>
     /// <returns>What is wrong with the parameter; null if nothing is.</returns>

@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Words;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Glob(string Text)
 {
-    private readonly bool _mayBeShortName = ShortNames.MayBeShort(Text);
+    private readonly bool _mayBeShortName = ShortNames.MayBeWholeName(Text);
 
     /// <summary>Whether the glob has wildcards, so that it may match more than one text.</summary>
     public bool IsOpen { get; } = Text.AsSpan().IndexOfAny('*', '?') >= 0;

@@ -52,6 +52,10 @@ internal static partial class ShortNames
     public static bool MayBeShort(string word) =>
         ShortenedPart().IsMatch(word) && !AnyUuid().IsMatch(word);
 
+    /// <summary>The same for a whole short name, which a usual id such as web-0.1 is not.</summary>
+    public static bool MayBeWholeName(string word) =>
+        WholeShortenedPart().IsMatch(word) && !AnyUuid().IsMatch(word);
+
     /// <summary>Whether a text has a word, either as it is or with short names.</summary>
     public static Func<string, bool> CreateSearch(string word)
     {
@@ -119,4 +123,7 @@ internal static partial class ShortNames
 
     [GeneratedRegex(@"\.[0-9a-f]|[0-9a-fA-F]{4}|…")]
     private static partial Regex ShortenedPart();
+
+    [GeneratedRegex("[0-9a-fA-F]{8}|[0-9a-fA-F]{4}-O[0-9]")]
+    private static partial Regex WholeShortenedPart();
 }

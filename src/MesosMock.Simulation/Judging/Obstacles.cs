@@ -76,11 +76,10 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         var active = simulator.AgentTable.All
             .Where(agent => agent is { IsReachable: true, IsDeactivated: false });
         var withRoom = active.Where(agent => HasRoom(agent, samples, countsAsFree: AnyOffer));
-        var reasons = new OfferReasons(simulator);
         Agent? firstBlocked = null;
         foreach (var agent in withRoom)
         {
-            if (FindBlockedRole(agent, reasons) is null && !IsHeldByOthers(agent, samples))
+            if (FindBlockedRole(agent) is null && !IsHeldByOthers(agent, samples))
             {
                 return null; // this agent can be offered
             }
@@ -90,10 +89,11 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
 
         if (firstBlocked is not null)
         {
-            return DescribeObstacle(firstBlocked, reasons);
+            return DescribeObstacle(firstBlocked);
         }
 
-        if (simulator.ResourcePressure.Shortage is not null && active.Any())
+        if (simulator.ResourcePressure.Shortage is not null
+            && active.Any(agent => Fits(agent, samples, agent.Unallocated, AnyOffer)))
         {
             return Doubt.OfShortage(samples.Count > 0 ? samples[0].Info.Name : "a task");
         }
@@ -265,9 +265,12 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
     /// <param name="agent">The agent.</param>
     /// <param name="tasks">One of them must fit. Without tasks, any free resource will do.</param>
     /// <param name="countsAsFree">Whether the resources of an offer count as free.</param>
-    private bool HasRoom(Agent agent, List<ClusterTask> tasks, Func<Offer, bool> countsAsFree)
+    private bool HasRoom(Agent agent, List<ClusterTask> tasks, Func<Offer, bool> countsAsFree) =>
+        Fits(agent, tasks, simulator.Allocator.FreeOf(agent), countsAsFree);
+
+    private bool Fits(
+        Agent agent, List<ClusterTask> tasks, ResourceSet free, Func<Offer, bool> countsAsFree)
     {
-        var free = simulator.Allocator.FreeOf(agent);
         foreach (var offer in agent.Offers.Where(countsAsFree))
         {
             free = free.Add(offer.Resources);
@@ -293,28 +296,20 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         return role is null || Eligibility.FindMismatch(role, agent, simulator.Options) is null;
     }
 
-    /// <returns>Null if only the framework's own calls and capabilities can be in the way.
-    /// </returns>
-    private RoleSubscription? FindBlockedRole(Agent agent, OfferReasons reasons)
-    {
-        if (reasons.FindNearestRole(framework, agent) is not { } role)
-        {
-            return null;
-        }
-
-        var isBlocked = reasons.Decide(role, agent).Cause is NoOfferCause.Withheld
+    /// <returns>Null unless the mock keeps the agent from the framework. A quota does not count,
+    /// since the framework may have used it up itself.</returns>
+    private RoleSubscription? FindBlockedRole(Agent agent) => framework.Roles.Find(role =>
+        simulator.Allocator.FindCause(role, agent) is NoOfferCause.Withheld
             or NoOfferCause.AwaitingAgents or NoOfferCause.NotWhitelisted or NoOfferCause.Fault
-            or NoOfferCause.OffersStopped or NoOfferCause.QuotaLimit or NoOfferCause.QuotaGuarantee;
-        return isBlocked ? role : null;
-    }
+            or NoOfferCause.OffersStopped);
 
     private bool IsHeldByOthers(Agent agent, List<ClusterTask> tasks) =>
         !HasRoom(agent, tasks, countsAsFree: offer => offer.Framework == framework);
 
-    private Doubt DescribeObstacle(Agent agent, OfferReasons reasons)
+    private Doubt DescribeObstacle(Agent agent)
     {
-        var words = FindBlockedRole(agent, reasons) is { } role
-            ? reasons.WordsOf(role, agent)
+        var words = FindBlockedRole(agent) is { } role
+            ? new OfferReasons(simulator).WordsOf(role, agent)
             : NoOfferText.OfHeld(
                 agent.Offers.First(offer => offer.Framework != framework), simulator.Now);
         return new(DoubtKind.NoOffers, framework.Info.Name, words.EndLine) { Detail = words.Text };

@@ -69,7 +69,7 @@ internal sealed class OfferUse
     private const int TasksMax = 8;
 
     /// <summary>The first tasks that it launched.</summary>
-    public List<TaskInfo> Tasks { get; } = [];
+    public List<TaskId> Tasks { get; } = [];
 
     public int TaskCount { get; private set; }
 
@@ -79,7 +79,7 @@ internal sealed class OfferUse
     /// <summary>Its last refused launch; null for none.</summary>
     public RefusedLaunch? Refused { get; set; }
 
-    public void Add(TaskInfo task)
+    public void Add(TaskId task)
     {
         TaskCount++;
         if (TaskCount <= TasksMax)
@@ -94,14 +94,16 @@ internal sealed class OfferUse
 /// <param name="Message">The message of the update.</param>
 /// <param name="Framework">The framework.</param>
 /// <param name="At">When it was refused.</param>
-internal sealed record RefusedLaunch(TaskInfo Task, string Message, Framework Framework, Instant At)
+internal sealed record RefusedLaunch(TaskId Task, string Message, FrameworkId Framework, Instant At)
 {
     private static readonly TimeSpan ShownAtLeast = TimeSpan.FromSeconds(10);
 
-    private readonly long _launchesBefore = Framework.Launches;
+    /// <summary>How many tasks the framework had launched by then.</summary>
+    public required long LaunchesBefore { get; init; }
 
     /// <summary>Whether it is recent, or its framework has launched nothing since.</summary>
     public bool IsCurrent(Simulator simulator) =>
         simulator.Now - At < ShownAtLeast * simulator.Clock.Speed
-        || (Framework.IsConnected && Framework.Launches == _launchesBefore);
+        || (simulator.FrameworkTable.Known.Find(Framework) is { IsConnected: true } framework
+            && framework.Launches == LaunchesBefore);
 }

@@ -93,7 +93,10 @@ internal sealed class CheckTest(GradePlan plan) : IConsoleTest
         // A grade may end with a run without the fault, to compare it with the failed one.
         if (result is { Facts: { } facts, Played: { } played } && !player.Shows(played.Scenario))
         {
-            result = await fresh.PlayAsync(Check, facts);
+            var shown = await fresh.PlayAsync(Check, facts);
+            result = shown.Verdict == result.Verdict
+                ? shown
+                : result with { Sentence = $"{result.Sentence}; this second run: {shown.Word}" };
         }
 
         _facts = result.Facts;

@@ -206,7 +206,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         using var looks = new PeriodicTimer(LookInterval, TimeProvider.System);
         while (await looks.WaitForNextTickAsync(cancellationToken))
         {
-            if (process.View.Prompt is null || await Server.ReadAsync(IsPaused))
+            if (process.View.Prompt is null || await Server.ReadAsync(IsStopped))
             {
                 continue;
             }
@@ -225,7 +225,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
             }
         }
 
-        static bool IsPaused(Cluster cluster) => cluster.Simulator.Clock.IsPaused;
+        static bool IsStopped(Cluster cluster) => cluster.Simulator.Breakpoints.IsStopped;
 
         static bool IsStoppedWithoutHit(Cluster cluster) =>
             cluster.Simulator.Breakpoints is { IsStopped: true, Current: null };

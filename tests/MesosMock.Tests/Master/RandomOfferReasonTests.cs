@@ -62,7 +62,6 @@ public sealed class RandomOfferReasonTests
             select (role, agent, reasons.Decide(role, agent).Cause, words.Text)).ToArray();
         var before = reasons.Agents.SelectMany(agent => agent.Offers).ToHashSet();
 
-        simulator.Allocator.ReconsiderAll();
         simulator.Allocator.Run();
 
         var made = reasons.Agents.SelectMany(agent => agent.Offers).Except(before).ToArray();

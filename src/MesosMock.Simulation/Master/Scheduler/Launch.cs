@@ -265,7 +265,7 @@ internal static class TaskLauncher
         var task = RecordOf(info, executor, grant, simulator.Now);
         task.IdUse = simulator.TaskIdUses.Next(task.Subject);
         grant.Use(task.Resources);
-        grant.Result.Add(task.Info);
+        grant.Result.Add(task.Id);
         executor?.LiveTasks.Add(task);
         simulator.TaskRules.Apply(task, simulator);
         ReplaceOnAgent(task, simulator);
@@ -374,7 +374,10 @@ internal static class TaskErrors
         TaskInfo task, TaskState state, TaskStatusReason reason, string message,
         Framework framework, Simulator simulator)
     {
-        framework.RefusedLaunch = new RefusedLaunch(task, message, framework, simulator.Now);
+        framework.RefusedLaunch = new(task.TaskId, message, framework.Id, simulator.Now)
+        {
+            LaunchesBefore = framework.Launches,
+        };
         if (simulator.AgentTable.TryFind(task.AgentId, out var agent))
         {
             agent.RefusedLaunch = framework.RefusedLaunch;

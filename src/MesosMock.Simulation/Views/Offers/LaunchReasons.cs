@@ -10,8 +10,9 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
     // A framework that has only just subscribed is about to answer its first offers.
     private static readonly TimeSpan FirstAnswerTime = TimeSpan.FromSeconds(2);
 
+    /// <summary>The oldest comes first, which is the framework under test.</summary>
     private IEnumerable<Framework> Connected =>
-        reasons.Frameworks.Where(framework => framework.IsConnected);
+        simulator.FrameworkTable.Known.Where(framework => framework.CanAnswer);
 
     /// <summary>The lines for the web page, and for a wait that has run out.</summary>
     public static IReadOnlyList<OfferNote> Summarize(Simulator simulator)
@@ -24,7 +25,8 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
     public IEnumerable<OfferNote> FindWarnings() => Connected
         .Where(framework => IsLate(framework) || FindRefusal(framework) is not null)
         .Take(FrameworksMax)
-        .SelectMany(framework => FindRefusal(framework) is { } note ? [note] : Explain(framework));
+        .SelectMany(framework =>
+            !IsLate(framework) && FindRefusal(framework) is { } note ? [note] : Explain(framework));
 
     private static bool HasLaunched(Framework framework) =>
         framework.Launches > 0 || framework.Tasks.Count > 0;
@@ -76,7 +78,8 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
         }
 
         var found = reasons.Of(framework, OfferReasons.WatchedPairsMax);
-        notes.AddRange(found.Take(ReasonsMax).Select(reason => reason.Note));
+        var shown = found.Where((reason, place) => place < ReasonsMax || reason.Cause is null);
+        notes.AddRange(shown.Select(reason => reason.Note));
         return notes;
     }
 

@@ -23,6 +23,7 @@ internal sealed class OfferReasons(Simulator simulator)
     /// <summary>The same for each snapshot of a console or the web page.</summary>
     public const int WatchedPairsMax = 500;
 
+    private const int FrameworksMax = 100;
     private const int RolesMax = 50;
     private const int ReasonsMax = 50;
     private const int ListedMax = 3;
@@ -59,10 +60,6 @@ internal sealed class OfferReasons(Simulator simulator)
     public NoOfferWords WordsOf(RoleSubscription role, Agent agent) =>
         new NoOfferText(role, agent, simulator).Of(Decide(role, agent));
 
-    /// <summary>The role that is nearest to an offer of an agent; null without roles.</summary>
-    public RoleSubscription? FindNearestRole(Framework framework, Agent agent) =>
-        framework.Roles.Take(RolesMax).MaxBy(role => Decide(role, agent).Cause);
-
     /// <summary>The reasons of a framework, with those nearest to an offer first.</summary>
     public IReadOnlyList<OfferReason> Of(Framework framework, int pairsMax)
     {
@@ -72,7 +69,7 @@ internal sealed class OfferReasons(Simulator simulator)
         }
 
         var roles = framework.Roles.Take(RolesMax).ToArray();
-        var agentsMax = pairsMax / roles.Length;
+        var agentsMax = Math.Max(1, pairsMax / roles.Length);
         var agents = Agents.Take(agentsMax).ToArray();
         var reasons = roles.SelectMany(role => Of(role, agents))
             .DistinctBy(reason => reason.Note)
@@ -91,10 +88,10 @@ internal sealed class OfferReasons(Simulator simulator)
     }
 
     /// <summary>The frameworks share the limit, since the master stands still meanwhile.</summary>
-    public OfferReason[] OfAllFrameworks()
+    public OfferReason[] OfAllFrameworks(int pairsMax = PairsMax)
     {
-        var frameworks = Frameworks.Take(PairsMax / WatchedPairsMax).ToArray();
-        return [.. frameworks.SelectMany(framework => Of(framework, PairsMax / frameworks.Length))];
+        var frameworks = Frameworks.Take(FrameworksMax).ToArray();
+        return [.. frameworks.SelectMany(framework => Of(framework, pairsMax / frameworks.Length))];
     }
 
     /// <summary>The short form for an agent's card, about the first framework.</summary>
@@ -135,6 +132,11 @@ internal sealed class OfferReasons(Simulator simulator)
                 .Select(role => WordsOf(role, described).Note)
                 .Distinct()
                 .DefaultIfEmpty(new OfferNote("no framework is subscribed to a role"));
+            if (roles.Length > ReasonsMax)
+            {
+                notes = notes.Append(new OfferNote($"only {ReasonsMax} roles were examined"));
+            }
+
             var filters = ListFilters(roles.Select(role => (role, described)));
             return new(id, filters, [.. NotesOf(described.RefusedLaunch), .. notes]);
         }
@@ -144,6 +146,10 @@ internal sealed class OfferReasons(Simulator simulator)
 
     private static bool HasOffer(RoleSubscription role, Agent agent) =>
         agent.Offers.Count > 0 && agent.Offers.Any(offer => offer.Subscription == role);
+
+    /// <summary>The role that is nearest to an offer of an agent; null without roles.</summary>
+    private RoleSubscription? FindNearestRole(Framework framework, Agent agent) =>
+        framework.Roles.Take(RolesMax).MaxBy(role => Decide(role, agent).Cause);
 
     private OfferNote? FindEmptySide(Framework framework)
     {

@@ -14,7 +14,7 @@ internal static class OfferWords
         ? $"framework {ShortNames.Of(framework.Id.Value)}"
         : Clip(framework.Info.Name);
 
-    public static string NameOf(TaskInfo task) => Clip(Shorten(task.TaskId.Value));
+    public static string NameOf(TaskId task) => Clip(ShortNames.Of(Clip(task.Value, MessageMax)));
 
     /// <summary>The framework's name, with the role if it has several.</summary>
     public static string NameOf(RoleSubscription role) => role.Framework.Roles.Count == 1
@@ -30,7 +30,7 @@ internal static class OfferWords
         Clip(resources.Replace("; ", ";", StringComparison.Ordinal), ResourcesMax);
 
     public static string Describe(RefusedLaunch launch) =>
-        $"refused {NameOf(launch.Task)}: {Shorten(launch.Message)}";
+        $"refused {NameOf(launch.Task)}: {ShortId.Shorten(Clip(launch.Message, MessageMax))}";
 
     /// <summary>Some names with commas, and how many of a total are left out.</summary>
     public static string List(IEnumerable<string> names, int total)
@@ -43,6 +43,4 @@ internal static class OfferWords
     public static string Clip(string text, int lengthMax = NameMax) => text.Length <= lengthMax
         ? text
         : $"{string.Concat(text.EnumerateRunes().Take(lengthMax - 1))}…";
-
-    private static string Shorten(string text) => ShortNames.Of(Clip(text, MessageMax));
 }
