@@ -260,7 +260,7 @@ internal static class RecordJson
     /// The version of what a cluster does with the same commands. It grows with each release that
     /// corrects something, because older records cannot have the same digests then.
     /// </summary>
-    public const int BehaviourVersion = 4;
+    public const int BehaviourVersion = 5;
 
     public const string Format = "format";
     public const string Behaviour = "behaviour";

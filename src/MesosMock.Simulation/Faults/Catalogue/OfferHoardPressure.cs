@@ -97,6 +97,9 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
     private void NextTurn()
     {
         Simulator.Faults.ReconsiderOffers();
-        After(Turn, NextTurn);
+
+        // Turns count from the start of the cluster, so the first one of a rule is shorter.
+        var elapsed = Simulator.Now - Simulator.Started;
+        After(Turn - TimeSpan.FromTicks(elapsed.Ticks % Turn.Ticks), NextTurn);
     }
 }

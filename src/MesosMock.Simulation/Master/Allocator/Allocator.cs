@@ -191,6 +191,12 @@ internal abstract class Allocator(Simulator simulator)
             var freed = offer.IsClaimed ? Exhaustible(unused) : HeldBack(unused);
             offer.Agent.Unallocated = offer.Agent.Unallocated.Add(freed);
             Refund(offer.Framework, offer.Role, unused);
+            if (!freed.IsEmpty && !freed.Reserved.IsEmpty)
+            {
+                // Even with infinite capacity, the other frameworks of a role wait for these.
+                Reconsider(offer.Agent);
+            }
+
             if (refusal is { } duration && duration > TimeSpan.Zero)
             {
                 var expiry = GetOrStartExpiry(offer, duration);
