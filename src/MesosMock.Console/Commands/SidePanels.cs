@@ -111,7 +111,12 @@ internal sealed class SidePanels(
     /// </summary>
     private List<ToneText> FitWarnings(ClusterView view, Size size)
     {
-        List<ToneText> lines = [.. WriteWarnings(view, size.Width).Take(size.Height)];
+        if (size.Height <= 0)
+        {
+            return [];
+        }
+
+        List<ToneText> lines = [.. StepLines.Cut(WriteWarnings(view, size.Width), size.Height)];
         if (size.Height > 2 && WriteLaunchReasons(view, size.Width).Count() > size.Height)
         {
             lines[^1] = new TextLine().Add(Tone.Dim, "… ")
@@ -174,7 +179,7 @@ internal sealed class SidePanels(
         var room = height - state.Length;
         var story = CheckStory.Of(run, view.Stories);
         ToneText[] lines = story is null ? [] : [.. WriteBriefly(story, view.Now, room)];
-        var warnings = WriteWarnings(view, size.Width).Take(room - lines.Length);
+        var warnings = FitWarnings(view, size with { Height = room - lines.Length });
         List<ToneText> all = [.. warnings, .. lines, .. state];
         if (nextCheck is not null)
         {

@@ -106,6 +106,7 @@ internal static class StatusLine
     {
         [{ IsPause: true } or { Kind: ActiveChangeKind.Task }] => "the pause",
         [{ Kind: ActiveChangeKind.Agent or ActiveChangeKind.Scheduler }] => "the outage",
+        [(_, _, ShortageAction.EndLine)] => "the shortage",
         [{ Kind: ActiveChangeKind.Ratio }] => "the ratio",
         [{ Kind: ActiveChangeKind.Clock }] => "this speed",
         [{ Kind: ActiveChangeKind.Breakpoint }] => "the breakpoint",
@@ -131,7 +132,7 @@ internal static class StatusLine
     private static string CountsOf(ClusterView view)
     {
         var registered = view.Agents.Count;
-        var listed = view.AllAgents.Count(AgentFacts.IsListed);
+        var listed = view.ListedAgents.Count;
         var agents = registered < listed ? $"{registered:N0}/{listed:N0}" : $"{registered:N0}";
         var noun = listed == 1 ? "agent" : "agents";
         return $"{Counts.Of(view.Frameworks.Count, "framework")}  {agents} {noun}";

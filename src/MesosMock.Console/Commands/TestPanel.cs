@@ -37,10 +37,13 @@ internal sealed class TestPanel(
     {
         var footer = WriteFooter(run, view);
 
-        // A crash gets up to half of the room, and whatever the steps leave.
+        // A crash, or the story of a failure, gets up to half of the room, and whatever the steps
+        // leave.
         var room = size.Height - footer.Count;
         var crash = view.Scheduler is { ExitCode: not (null or 0) } exited ? exited.LastLines : [];
-        var steps = StepLines.Around(run.Steps, room - Math.Min(crash.Count, room / 2), Wrap);
+        var story = run.State == CheckState.Fail ? WriteStory(run, view, room / 2) : [];
+        var reserved = crash.Count > 0 ? Math.Min(crash.Count, room / 2) : story.Count();
+        var steps = StepLines.Around(run.Steps, room - reserved, Wrap);
         room -= steps.Count;
         var rest = crash.Count > 0
             ? crash.TakeLast(room).Select(StoryText.OutputLineOf)

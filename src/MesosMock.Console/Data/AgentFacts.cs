@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Runtime.CompilerServices;
 using MesosMock.Protocol.V1;
 
@@ -11,9 +10,6 @@ internal static class AgentFacts
     private static readonly ConditionalWeakTable<AgentInfo, KeyValuePair<string, string>[]> Cache =
         [];
 
-    /// <summary>Whether the console shows an agent; it shows unreachable ones, too.</summary>
-    public static bool IsListed(AgentView agent) => agent.Status != AgentStatus.Removed;
-
     public static KeyValuePair<string, string>[] PairsOf(AgentView agent) =>
         Cache.GetValue(agent.Info, ReadPairs);
 
@@ -23,7 +19,8 @@ internal static class AgentFacts
 
     private static KeyValuePair<string, string>[] ReadPairs(AgentInfo info)
     {
-        var pairs = info.Attributes.Select(item => KeyValuePair.Create(item.Name, TextOf(item)));
+        var pairs = info.Attributes.Select(
+            item => KeyValuePair.Create(item.Name, OfferWords.ValueOf(item)));
         if (info.Domain?.FaultDomain?.Zone.Name is { } zone)
         {
             pairs = pairs.Append(KeyValuePair.Create("zone", zone));
@@ -31,14 +28,4 @@ internal static class AgentFacts
 
         return [.. pairs];
     }
-
-    private static string TextOf(AgentAttribute attribute) => attribute switch
-    {
-        { Text: { } text } => text.Value,
-        { Scalar: { } scalar } => scalar.Value.ToString(CultureInfo.InvariantCulture),
-        { Ranges: { } ranges } => "[" + string.Join(',', ranges.Range.Select(TextOfRange)) + "]",
-        _ => "{" + string.Join(',', attribute.Set?.Item ?? []) + "}",
-    };
-
-    private static string TextOfRange(ValueRange range) => $"{range.Begin}-{range.End}";
 }

@@ -4,6 +4,9 @@ namespace MesosMock.Console.Data;
 /// the digests of records cover it.</summary>
 internal static class RefusalText
 {
+    private const string NeedsFile = "saving needs a start with -c FILE, which may be empty";
+
     public static string Of(string reason) => ShortId.Words(reason)
-        .Replace(TaskAction.StateIsSent, "the update was sent", StringComparison.Ordinal);
+        .Replace(TaskAction.StateIsSent, "the update was sent", StringComparison.Ordinal)
+        .Replace(RatioLines.NoFile, NeedsFile, StringComparison.Ordinal);
 }

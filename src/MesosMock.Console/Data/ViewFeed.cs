@@ -15,6 +15,10 @@ internal sealed class ViewFeed(IClusterConsole cluster, TimeProvider time)
     private long _receivedAt;
     private TimeSpan _pause;
 
+    /// <summary>Whether the pause lasts for at least this time yet.</summary>
+    public bool RestsFor(TimeSpan span) =>
+        !_isPending && time.GetElapsedTime(_requestedAt) + span < _pause;
+
     /// <summary>Returns the new snapshot; null if none has arrived.</summary>
     public ClusterView? Take() => Interlocked.Exchange(ref _view, null);
 

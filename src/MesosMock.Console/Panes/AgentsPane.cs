@@ -106,7 +106,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
     protected override IReadOnlyList<AgentView> RowsOf(ClusterView view)
     {
         _faults.Update(view);
-        return [.. view.AllAgents.Where(AgentFacts.IsListed)];
+        return view.ListedAgents;
     }
 
     protected override string IdOf(AgentView row) => row.Id.Value;

@@ -107,13 +107,12 @@ internal sealed class OffersPane : TablePane<OfferRow>
     protected override bool WriteDetail(OfferRow row, int index, TextLine line)
     {
         var offer = row.Offer;
-        var host = View?.FindAgent(offer.AgentId)?.Hostname;
         TextLine[] lines =
         [
             new TextLine().Add(row.Tone, row.Describe(Now)).Add(Tone.Text, $"  {row.Result}"),
             Labelled("resources", offer.Resources.Text),
             Labelled("framework", $"{NameOf(offer.FrameworkId)}  {offer.FrameworkId.Value}"),
-            Labelled("agent", $"{host}  {offer.AgentId.Value}"),
+            Labelled("agent", $"{offer.Hostname}  {offer.AgentId.Value}"),
         ];
         if (lines.SelectMany(text => _wrap(text.Finish())).ElementAtOrDefault(index) is not { } one)
         {

@@ -328,7 +328,8 @@ internal sealed class ConsoleHost : IDisposable
             return;
         }
 
-        if (_viewsWanted > 0 || _time.GetElapsedTime(_lastInputAt) < BusyTime)
+        var awaitsView = _viewsWanted > 0 && _views?.RestsFor(IdleTimeMax) != true;
+        if (awaitsView || _time.GetElapsedTime(_lastInputAt) < BusyTime)
         {
             Thread.Sleep(ITerminalKeeper.TurnInterval / 2);
         }

@@ -63,7 +63,7 @@ internal sealed class Excuses(Presence presence, Simulator simulator)
 
         if (host.IsStopped)
         {
-            return new(DoubtKind.FaultActive, "a restart or pause of its process");
+            return new(DoubtKind.FaultActive, "a kill, restart or pause of its process");
         }
 
         if (presence.IsTakenOver)

@@ -83,7 +83,11 @@ public sealed partial class ClusterView
     private HashSet<TaskView> UnknownTaskSet => field ??= [.. UnknownTasks];
 
     /// <summary>How many tasks run on although no master knows them.</summary>
-    internal int UnknownTaskCount => AllAgents.Sum(agent => agent.UnknownTaskCount);
+    internal int UnknownTaskCount => AgentsWithUnknownTasks.Sum(agent => agent.UnknownTaskCount);
+
+    /// <summary>The agents that a console lists: all but the removed ones.</summary>
+    internal IReadOnlyList<AgentView> ListedAgents =>
+        field ??= [.. AllAgents.Where(agent => agent.Status != AgentStatus.Removed)];
 
     /// <summary>The stories; the one that the user has begun or ended last comes last.</summary>
     internal IReadOnlyList<ActionStory> StoriesByLastAction =>
@@ -304,6 +308,9 @@ public sealed partial class ClusterView
         var ended = Frameworks.SelectMany(framework => framework.CompletedTasks);
         return [.. unknown.Except(ended).OrderBy(task => task.LaunchedAt)];
     }
+
+    private AgentView[] AgentsWithUnknownTasks =>
+        field ??= [.. AllAgents.Where(agent => agent.UnknownTaskCount > 0)];
 
     private Dictionary<AgentId, AgentView> AgentsById =>
         field ??= AllAgents.ToDictionary(agent => agent.Id);

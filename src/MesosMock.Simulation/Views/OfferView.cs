@@ -36,6 +36,8 @@ public sealed partial class OfferView
     /// <summary>The agent whose resources are offered.</summary>
     public AgentId AgentId { get; }
 
+    internal string Hostname => _agent.Hostname;
+
     /// <summary>The role that the resources are offered to.</summary>
     public string Role { get; }
 

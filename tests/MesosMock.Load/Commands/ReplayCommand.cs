@@ -48,6 +48,9 @@ internal static class ReplayCommand
             mock.Press("f");
             mock.Press("d");
             await mock.WaitForAsync("exited with code 1", ending);
+
+            // For a moment the exit stands alone, and is not yet a part of the story.
+            await mock.WaitForAsync("told sample-python", ending);
             await File.WriteAllTextAsync(script, source, ending);
 
             var watch = Stopwatch.StartNew();

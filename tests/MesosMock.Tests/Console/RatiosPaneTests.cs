@@ -121,7 +121,7 @@ public sealed class RatiosPaneTests
         using var console = new DrivenConsole().Press("6", "w");
 
         Assert.Equal("ratio save", Assert.Single(console.Answers).Line);
-        Assert.Contains("there is no configuration file to save to", console.Screen());
+        Assert.Contains("saving needs a start with -c FILE", console.Screen());
     }
 
     [Fact]

@@ -107,6 +107,37 @@ public sealed class OfferReasonTests
     }
 
     [Fact]
+    public void A_declined_offer_names_its_attributes_and_the_quota_that_has_cut_it()
+    {
+        var options = TestCluster.Options(agents: 1, Usual, CapacityMode.Finite);
+        var cluster = new TestCluster(
+            options with { Agents = [options.Agents[0] with { Attributes = "disk:ssd" }] });
+        SetQuota(cluster, "dev", "limits", cpus: 1);
+        var web = cluster.Subscribe("web", ["dev"]);
+
+        web.Decline(web.Offers.Single());
+
+        Assert.EndsWith(
+            "with attributes disk:ssd, since its own role dev has a quota limit of cpus:1;mem:1024",
+            WordsOf(cluster, web).Text);
+    }
+
+    [Fact]
+    public void Maintenance_and_the_offer_timeout_are_named()
+    {
+        var cluster = new TestCluster(
+            TestCluster.Options() with { OfferTimeout = TimeSpan.FromSeconds(2) });
+        cluster.Subscribe("web");
+        cluster.Act("agents maintenance all --in 5s");
+        cluster.Advance(6);
+
+        var notes = LaunchReasons.Summarize(cluster.Simulator).Skip(1).Select(note => note.Text);
+
+        Assert.Equal(
+            ["offers expire after 2 s", "machines are down for maintenance: mesos-agent-0"], notes);
+    }
+
+    [Fact]
     public void The_constraint_that_an_agent_fails_is_named()
     {
         var cluster = Start();

@@ -11,7 +11,7 @@ internal abstract class Chooser : ListDialog
     public abstract string Detail { get; }
 
     /// <summary>What stands in place of an empty list.</summary>
-    public string NoMatchText => string.IsNullOrWhiteSpace(Text)
+    public virtual string NoMatchText => string.IsNullOrWhiteSpace(Text)
         ? ""
         : $"nothing matches \"{Text.Trim()}\"; Ctrl-U clears the search";
 

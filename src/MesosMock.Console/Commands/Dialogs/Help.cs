@@ -47,6 +47,9 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOvervie
 
     public override int Count => ShowsOverview ? overview.Count + 1 : _found.Count;
 
+    public override string NoMatchText =>
+        $"nothing matches \"{Text.Trim()}\"; Esc and then : searches all failures";
+
     private bool ShowsOverview => !_showsMore && Text.Length == 0;
 
     public static Help For(ConsoleApp app)
@@ -141,7 +144,7 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOvervie
             return;
         }
 
-        line.Add(Tone.Text, "more: Enter lists all keys and actions, and typing searches them");
+        line.Add(Tone.Text, "more: Enter lists all keys, typing searches them; : finds failures");
     }
 
     private bool Matches(HelpLine line) =>

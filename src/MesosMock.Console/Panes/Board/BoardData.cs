@@ -15,8 +15,7 @@ internal sealed class BoardData(ClusterView view)
 
     public ClusterView View => view;
 
-    public IReadOnlyList<AgentView> Agents =>
-        field ??= [.. view.AllAgents.Where(AgentFacts.IsListed)];
+    public IReadOnlyList<AgentView> Agents => view.ListedAgents;
 
     /// <summary>The tasks that have just ended, except as TASK_FINISHED, by agent.</summary>
     public ILookup<AgentId, TaskView> Ended => field ??= view.Frameworks

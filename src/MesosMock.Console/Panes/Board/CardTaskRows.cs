@@ -56,7 +56,9 @@ internal sealed class CardTaskRows
             .Add(Tone.Accent, MarkOf(task))
             .Add(tone == Tone.Running ? Tone.Text : tone, name);
         var cells = _columns.Select(column => column.TextOf(task).PadLeft(column.Width));
-        var words = FindStateWord(task) ?? string.Join(Gap, cells);
+        var words = FindStateWord(task) is { } state
+            ? FitState(task, state, room: _width - line.Span.Length - 1)
+            : string.Join(Gap, cells);
         if (words.Length > 0 && line.Span.Length + words.Length < _width)
         {
             line.PadTo(_width - words.Length).Add(tone == Tone.Running ? Tone.Dim : tone, words);
@@ -97,6 +99,19 @@ internal sealed class CardTaskRows
                 room -= needed;
             }
         }
+    }
+
+    /// <summary>The state, with the task's name if that fits, or else as much as fits.</summary>
+    private static string FitState(TaskView task, string state, int room)
+    {
+        const int LettersMin = 6;
+        var named = $"{NameBesideId(task)}{Gap}{state}".TrimStart();
+        if (named.Length <= room)
+        {
+            return named;
+        }
+
+        return state.Length > room && room > LettersMin ? $"{state[..(room - 1)]}…" : state;
     }
 
     private static string MarkOf(TaskView task) => task.Process is null ? "" : RealMark;

@@ -5,6 +5,8 @@ namespace MesosMock.Simulation.Actions;
 /// <summary>Actions on all ratios, and ratios written as KEY=VALUE pairs.</summary>
 internal static class RatioLines
 {
+    public const string NoFile = "there is no configuration file to save to";
+
     public static readonly PlainAction[] Actions =
     [
         new(new ActionInfo(
@@ -30,7 +32,7 @@ internal static class RatioLines
         {
             Refuse = context => context.Simulator.Options.HasFile
                 ? null
-                : "there is no configuration file to save to",
+                : NoFile,
             Act = Save,
         },
     ];

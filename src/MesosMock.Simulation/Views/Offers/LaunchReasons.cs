@@ -21,9 +21,11 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
         return [.. launches.Connected.Take(FrameworksMax).SelectMany(launches.Explain)];
     }
 
-    /// <summary>The lines that a console shows without being asked.</summary>
+    /// <summary>The lines that a console shows without being asked. A framework that holds offers
+    /// comes after those that lack them.</summary>
     public IEnumerable<OfferNote> FindWarnings() => Connected
         .Where(framework => IsLate(framework) || FindRefusal(framework) is not null)
+        .OrderBy(framework => framework.Offers.Count > 0)
         .Take(FrameworksMax)
         .SelectMany(framework =>
             !IsLate(framework) && FindRefusal(framework) is { } note ? [note] : Explain(framework));
@@ -94,6 +96,13 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
         if (framework.Metrics.OffersSent == 0)
         {
             yield break;
+        }
+
+        if (framework.Metrics.OffersRescinded > 0 && simulator.Options.OfferTimeout is { } timeout)
+        {
+            yield return new(
+                $"offers expire after {SpanText.Exact(timeout)}",
+                "answer sooner, or raise [master] offer_timeout");
         }
 
         foreach (var rule in simulator.Faults.Rules)

@@ -243,11 +243,11 @@ internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator 
 
     private NoOfferWords OfQuotaLimit()
     {
-        var limits = OfferWords.Compact($"{simulator.Roles.QuotaOf(role.Role).Limits}");
+        var limits = simulator.Roles.QuotaOf(role.Role).Limits;
+        var quota = DescribeQuota(role.Role, "limit", $"{limits}");
         return new(
             "quota limit",
-            $"role {OfferWords.Clip(role.Role)} has a quota limit of {limits}, which leaves "
-                + $"{_name} too little of {_id}",
+            $"{quota}, which leaves {_name} too little of {_id}",
             "UPDATE_QUOTA with a higher limit ends that");
     }
 
@@ -275,7 +275,10 @@ internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator 
         };
         var times = $"{Since(filter.SetAt)} ago, filtered for {Until(filter.Due)}";
         var text = $"{answer} {times}; {DescribeContents(resources)}";
-        return new($"filter {Until(filter.Due)}", text, "REVIVE ends the filter")
+        var advice = filter.Origin == OfferOutcome.Declined
+            ? "REVIVE brings that offer again"
+            : "REVIVE ends the filter";
+        return new($"filter {Until(filter.Due)}", text, advice)
         {
             Summary = $"{verb} {times}",
         };
@@ -308,15 +311,45 @@ internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator 
     private string DescribeContents(ResourceSet resources)
     {
         var lacks = FindUnavailable().Select(part => part.Words.Text).Take(ListedMax).ToList();
-        var isCutByQuota = !resources.Equals(Usable(simulator.Allocator.FreeOf(agent)));
-        if (isCutByQuota)
+        var cutByQuota = Usable(simulator.Allocator.FreeOf(agent)).Subtract(resources);
+        if (!cutByQuota.IsEmpty)
         {
-            lacks.Insert(0, "a quota holds back the other free resources");
+            lacks.Insert(0, DescribeQuotas(cutByQuota));
         }
 
         var contents = $"an offer would have {OfferWords.Of(resources)}";
+        if (!agent.Info.Attributes.IsEmpty)
+        {
+            var pairs = agent.Info.Attributes.Select(
+                one => $"{one.Name}:{OfferWords.ValueOf(one)}");
+            contents += $" with attributes {OfferWords.Compact(string.Join(';', pairs))}";
+        }
+
         return lacks is [] ? contents : $"{contents}, since {string.Join(", and ", lacks)}";
     }
+
+    /// <summary>The quotas that have a say in the resources which an offer lacks.</summary>
+    private string DescribeQuotas(ResourceSet lacking)
+    {
+        var names = lacking.Quantities.Items.Select(item => item.Name).ToList();
+        var limits = simulator.Roles.QuotaOf(role.Role).Limits;
+        var guaranteed = simulator.Roles.Quotas
+            .Where(quota => quota.Key != role.Role)
+            .Where(quota => names.Exists(name => quota.Value.Guarantees[name] > 0))
+            .Take(ListedMax);
+        var quotas = guaranteed
+            .Select(quota => DescribeQuota(quota.Key, "guarantee", $"{quota.Value.Guarantees}"))
+            .ToList();
+        if (names.Exists(name => limits.Find(name) is not null))
+        {
+            quotas.Insert(0, $"its own {DescribeQuota(role.Role, "limit", $"{limits}")}");
+        }
+
+        return quotas is [] ? "the rest is kept for a quota" : string.Join(", and ", quotas);
+    }
+
+    private static string DescribeQuota(string owner, string kind, string amounts) =>
+        $"role {OfferWords.Clip(owner)} has a quota {kind} of {OfferWords.Compact(amounts)}";
 
     private string Since(Instant time) => SpanText.Rough(simulator.Now - time);
 

@@ -76,6 +76,11 @@ internal sealed class OfferReasons(Simulator simulator)
             .OrderByDescending(reason => reason.Cause)
             .Take(ReasonsMax)
             .ToList();
+        if (FindMaintenance() is { } maintenance)
+        {
+            reasons.Add(new(framework.Id, Cause: null, Agents: [], maintenance));
+        }
+
         if (roles.Length < framework.Roles.Count || Agents.Skip(agentsMax).Any())
         {
             var limit = new OfferNote(
@@ -160,7 +165,25 @@ internal sealed class OfferReasons(Simulator simulator)
                 "with MULTI_ROLE, its FrameworkInfo needs roles, such as \"*\"");
         }
 
-        return Agents.Any() ? null : new("the cluster has no agent", "\"agents add\" ends that");
+        return Agents.Any()
+            ? null
+            : FindMaintenance() ?? new("the cluster has no agent", "\"agents add\" ends that");
+    }
+
+    /// <summary>The master removes the agents of a machine that is down.</summary>
+    private OfferNote? FindMaintenance()
+    {
+        var down = simulator.Maintenance.DownMachines.ToArray();
+        if (down is [])
+        {
+            return null;
+        }
+
+        var names = down.Take(ListedMax)
+            .Select(one => OfferWords.Clip($"{one.Hostname ?? one.Ip}"));
+        return new(
+            $"machines are down for maintenance: {OfferWords.List(names, down.Length)}",
+            "STOP_MAINTENANCE or /machine/up brings their agents back");
     }
 
     private IEnumerable<OfferReason> Of(RoleSubscription role, Agent[] agents) => agents

@@ -1,3 +1,4 @@
+using System.Globalization;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Views;
@@ -43,4 +44,14 @@ internal static class OfferWords
     public static string Clip(string text, int lengthMax = NameMax) => text.Length <= lengthMax
         ? text
         : $"{string.Concat(text.EnumerateRunes().Take(lengthMax - 1))}…";
+
+    public static string ValueOf(AgentAttribute attribute) => attribute switch
+    {
+        { Text: { } text } => text.Value,
+        { Scalar: { } scalar } => scalar.Value.ToString(CultureInfo.InvariantCulture),
+        { Ranges: { } ranges } => "[" + string.Join(',', ranges.Range.Select(TextOfRange)) + "]",
+        _ => "{" + string.Join(',', attribute.Set?.Item ?? []) + "}",
+    };
+
+    private static string TextOfRange(ValueRange range) => $"{range.Begin}-{range.End}";
 }
