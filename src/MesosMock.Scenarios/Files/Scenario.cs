@@ -75,6 +75,9 @@ internal sealed record Step(string Number, int Line, Verb Verb)
     /// <c>SUBSCRIBED</c>; null if it begins with something else.</summary>
     public string? AwaitedEvent { get; init; }
 
+    /// <summary>The same for a call, such as <c>RECONCILE</c>.</summary>
+    public string? AwaitedCall { get; init; }
+
     /// <summary>Names, and the selectors whose targets they count.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Counts { get; init; } = [];
 

@@ -140,7 +140,12 @@ internal sealed partial class StepReader(
         }
 
         var id = RegisterId(table, step);
-        return step with { Id = id, AwaitedEvent = ReadLeadingEvent(step.Expression ?? "") };
+        return step with
+        {
+            Id = id,
+            AwaitedEvent = ReadLeadingType("event", step.Expression ?? ""),
+            AwaitedCall = ReadLeadingType("call", step.Expression ?? ""),
+        };
     }
 
     private static Step ReadTimes(ScenarioTable table, Step step) => step with
@@ -173,15 +178,15 @@ internal sealed partial class StepReader(
         return table.TryRead(key, Rounds, out var count) ? count : null;
     }
 
-    private static string? ReadLeadingEvent(string expression)
+    private static string? ReadLeadingType(string function, string expression)
     {
-        var match = LeadingEvent().Match(expression);
-        return match.Success ? match.Groups["type"].Value : null;
+        var match = LeadingMessage().Match(expression);
+        return match.Groups["function"].Value == function ? match.Groups["type"].Value : null;
     }
 
     // Captures SUBSCRIBED from "event(SUBSCRIBED, framework=web) and …".
-    [GeneratedRegex(@"^\s*event\s*\(?(?<type>\w*)")]
-    private static partial Regex LeadingEvent();
+    [GeneratedRegex(@"^\s*(?<function>event|call)\s*\(?(?<type>\w*)")]
+    private static partial Regex LeadingMessage();
 
     private Step ReadLinks(ScenarioTable table, Step step)
     {

@@ -1,3 +1,5 @@
+using MesosMock.Simulation.Master;
+
 namespace MesosMock.Scenarios.Grading;
 
 /// <summary>The sentences of a <see cref="CheckVerdict"/>.</summary>
@@ -68,7 +70,14 @@ internal sealed class CheckSentences(
     public string DescribeOffers()
     {
         var timeline = result.Timeline;
-        return $"meanwhile {timeline.Count(Timeline.Offers)} OFFERS, "
+        var offers = timeline.Count(Timeline.Offers);
+        var why = (offers, result.Wire.OwnObstacle) switch
+        {
+            (0, NoOfferCause.Suppressed) => " (it had suppressed them)",
+            (0, NoOfferCause.Filtered) => " (its own filters withheld them)",
+            _ => "",
+        };
+        return $"meanwhile {offers} OFFERS{why}, "
             + $"{timeline.Count("ACCEPT")} ACCEPT, {timeline.Count("REVIVE")} REVIVE, "
             + $"{timeline.Count("RECONCILE")} RECONCILE";
     }

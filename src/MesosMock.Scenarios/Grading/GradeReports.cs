@@ -12,7 +12,12 @@ internal sealed class GradeReports(GradeResult grade) : IReports
 
     private FrameworkFacts Facts => grade.Facts;
 
-    private IEnumerable<CheckResult> NoteworthyFirst => grade.Noteworthy.Union(grade.Checks);
+    private List<Cause> Causes => field ??= [.. grade.Causes.Where(cause => cause.IsBlamed)];
+
+    private IEnumerable<CheckResult> NoteworthyFirst => Causes
+        .SelectMany(cause => cause.Checks, (_, found) => found.Result)
+        .Union(grade.Noteworthy)
+        .Union(grade.Checks);
 
     private string Kind => Facts.AbortReason is null ? TextTypes.WordOf(Facts.Kind) : "";
 
@@ -33,6 +38,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         json.WriteEndObject();
         json.WriteAll("checks", grade.Checks, check => Write(json, check));
         json.WriteAll("not_counted", grade.Unplanned, check => Write(json, check));
+        json.WriteAll("causes", Causes, cause => Write(json, cause));
         json.Write(grade.LateFindings);
     });
 
@@ -97,6 +103,25 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         row.Parts.Length > 0
             ? $"{row.What} {row.Number} ({row.Parts})"
             : $"{row.What} {row.Number}";
+
+    private static void Write(Utf8JsonWriter json, Cause cause)
+    {
+        var text = new CauseText(cause);
+        json.WriteString("title", text.Title);
+        json.WriteString("remedy", text.Remedy);
+        json.Write("checks", cause.Checks.Select(one => CheckIds.Released(one.Result.Check.Id)));
+        json.Write(cause.Checks[0].Evidence);
+    }
+
+    /// <returns>Null unless the framework is to blame.</returns>
+    private Cause? CauseOf(CheckResult result) =>
+        Causes.Find(cause => cause.Find(result) is not null);
+
+    private HtmlGroup GroupOf(Cause cause)
+    {
+        var text = new CauseText(cause);
+        return new(Causes.IndexOf(cause), text.Title, text.Remedy);
+    }
 
     private string ConsoleCommandOf(CheckResult result) =>
         TerminalLines.Join(TerminalLines.InConsole(grade.Again(result.Check)));
@@ -164,7 +189,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
             Type = result.Word,
             Message = known?.Text ?? result.Sentence,
             Lines = result.Verdict is Verdict.Weak or Verdict.Fail or Verdict.Unclear
-                ? [.. GradeText.Explain(grade, result)]
+                ? [.. GradeText.Explain(grade, result, CauseOf(result))]
                 : [],
         };
     }
@@ -186,13 +211,15 @@ internal sealed class GradeReports(GradeResult grade) : IReports
             .. result.Notes,
             result.Repetition,
         ];
+        var cause = CauseOf(result);
         return new(result.Check.Id, result.Verdict, word, result.Sentence)
         {
             Description = result.Check.Description,
             Duration = result.Duration,
             Notes = [.. notes.OfType<string>()],
             Timeline = result.Timeline,
-            Evidence = result.Evidence,
+            Group = cause is null ? null : GroupOf(cause),
+            Evidence = cause?.Find(result)?.Evidence ?? result.Evidence,
             Findings = result.Findings,
             Output = result.Output,
             Again = grade.Again(result.Check),

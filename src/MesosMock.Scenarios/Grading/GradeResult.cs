@@ -10,6 +10,9 @@ internal sealed record GradeResult(
     /// <summary>Checks that others needed, and that did not pass. They are not counted.</summary>
     public IReadOnlyList<CheckResult> Unplanned { get; init; } = [];
 
+    /// <summary>All checks that ran only because others needed them.</summary>
+    public IReadOnlyList<CheckResult> Prerequisites { get; init; } = [];
+
     /// <summary>Errors and warnings that came too late to count for a check.</summary>
     public IReadOnlyList<ProvenFinding> LateFindings { get; init; } = [];
 
@@ -46,9 +49,8 @@ internal sealed record GradeResult(
     public IEnumerable<CheckResult> Noteworthy =>
         [.. FailedOrWeak, .. Checks.Where(IsUnclearBaseline), .. Unplanned];
 
-    /// <summary>The noteworthy checks, grouped by cause. Known failures stay apart.</summary>
-    public IEnumerable<IReadOnlyList<CheckResult>> Causes =>
-        Noteworthy.GroupBy(GroupOf).Select(checks => checks.ToList());
+    /// <inheritdoc cref="Cause.FindAll"/>
+    public IReadOnlyList<Cause> Causes => Cause.FindAll(this);
 
     /// <summary>The stated design, with what the run has learned.</summary>
     public FrameworkDesign LearnedDesign
@@ -102,10 +104,6 @@ internal sealed record GradeResult(
 
     private static bool IsUnclearBaseline(CheckResult result) =>
         result.Check == CheckCatalogue.Baseline && result.Verdict == Verdict.Unclear;
-
-    private Cause GroupOf(CheckResult result) => Baseline.Excuse(result) is null
-        ? result.Cause
-        : new Cause(Symptom: null, Situation: result.Check.Id);
 }
 
 /// <summary>What came of a check.</summary>
@@ -188,10 +186,14 @@ internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence
 
     public Symptom Symptom => Symptom.From(this);
 
-    /// <summary>Missing work may have many causes, so there the situation counts, too.</summary>
-    public Cause Cause => IsAboutWork && !HasFailedLiveness
-        ? new Cause(Symptom, Check.Family)
-        : new Cause(Symptom, Situation: null);
+    public WireLog Wire => Played?.Wire ?? WireLog.Empty;
+
+    /// <summary>The fault that it is about; may be empty. A crash point uses one only as a tool.
+    /// </summary>
+    public string Fault => Check.Steps.Any(step => step.IsCrash) ? "" : Wire.LastFault;
+
+    /// <summary>Whether it has restarted the framework's process.</summary>
+    public bool HasRestart => Timeline.Marks.Any(mark => mark.Text == Step.Restart);
 
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
 

@@ -8,6 +8,7 @@ internal static class GradeText
     public const string Observing = "observing the framework; that takes 40 s or more";
 
     private const int EvidenceShown = 12;
+    private const int OutputLinesShown = 6;
 
     private const string SupervisorAdvice =
         "If a supervisor restarts this process in production, give --supervise.";
@@ -104,15 +105,13 @@ internal static class GradeText
             lines.AddRange(row.Select(line => line.TrimEnd()));
         }
 
-        foreach (var checks in grade.Causes)
+        var causes = grade.Causes;
+        lines.AddRange(Overview(grade, causes));
+        foreach (var cause in causes)
         {
             lines.Add("");
-            lines.AddRange(Explain(grade, checks[0]));
-            if (checks.Count > 1)
-            {
-                var others = string.Join(", ", checks.Skip(1).Select(other => other.Check.Id));
-                lines.AddRange(Wrap(Indent, $"the same in {others}"));
-            }
+            lines.AddRange(Explain(grade, cause.Simplest, cause, OutputLinesShown));
+            lines.AddRange(ListOthers(cause));
         }
 
         foreach (var paragraph in Rest(grade))
@@ -149,22 +148,25 @@ internal static class GradeText
     }
 
     /// <summary>Why a check did not pass, with its evidence.</summary>
-    public static IEnumerable<string> Explain(GradeResult grade, CheckResult result)
+    public static IEnumerable<string> Explain(GradeResult grade, CheckResult result) =>
+        Explain(grade, result, grade.Causes.FirstOrDefault(one => one.Find(result) is not null));
+
+    /// <param name="grade">The grade.</param>
+    /// <param name="result">The check.</param>
+    /// <param name="cause">Its cause; null for none.</param>
+    /// <param name="outputLinesMax">Limits the last output of a framework that is to blame.</param>
+    public static IEnumerable<string> Explain(
+        GradeResult grade, CheckResult result, Cause? cause, int outputLinesMax = int.MaxValue)
     {
-        var word = result.Verdict == Verdict.Fail ? result.Word.ToUpperInvariant() : result.Word;
-        var head = Wrap($"{word,-9}{result.Check.Id.PadRight(IdWidth)}", result.Sentence);
+        var head = Wrap(LabelOf(result) + result.Check.Id.PadRight(IdWidth), result.Sentence);
         if (grade.Baseline.Excuse(result) is { } known)
         {
             return [.. head, .. Wrap(Indent, known.Text)];
         }
 
-        List<string> lines = [.. head];
-        if (result.Verdict == Verdict.Fail)
-        {
-            lines.AddRange(Wrap(Indent, result.Check.Description));
-        }
-
-        lines.AddRange(Evidence(result));
+        var lines = cause is { IsBlamed: true } && cause.Find(result) is { } blame
+            ? Describe(new CauseText(cause), blame, outputLinesMax)
+            : [.. head, .. Evidence(result)];
         lines.AddRange(result.Notes.SelectMany(note => Wrap(Indent, note)));
         if (result is { Damage: Damage.Dead, ExitCode: not null } && !grade.Plan.IsSupervised)
         {
@@ -183,21 +185,13 @@ internal static class GradeText
     /// <summary>The decisive entries, the linter's remedies, and the last output.</summary>
     public static IEnumerable<string> Evidence(CheckResult result)
     {
-        var remedies = result.Findings
-            .Select(proven => proven.Finding)
-            .Where(finding => finding.Severity > Severity.Hint)
-            .DistinctBy(finding => finding.Rule)
-            .SelectMany(finding => Wrap(Indent, $"{finding.Rule}: {finding.Remedy}"));
+        var remedies = RemediesOf(result.Findings);
         if (result.Verdict == Verdict.Weak)
         {
             return remedies;
         }
 
-        var decisive = result.Evidence
-            .Where(entry => entry.IsDecisive)
-            .TakeLast(EvidenceShown)
-            .Select(entry => entry with { LeftOut = 0 });
-        List<string> lines = [.. FormatEvidence(decisive), .. remedies];
+        List<string> lines = [.. FormatEvidence(DecisiveOf(result)), .. remedies];
         if (result.Output.Count > 0)
         {
             // The output begins with an empty line, which is not wanted here.
@@ -206,6 +200,15 @@ internal static class GradeText
 
         return lines;
     }
+
+    /// <summary>The evidence of a check in which no single message is to blame.</summary>
+    public static IReadOnlyList<Evidence> DecisiveOf(CheckResult result) =>
+    [
+        .. result.Evidence
+            .Where(entry => entry.IsDecisive)
+            .TakeLast(EvidenceShown)
+            .Select(entry => entry with { LeftOut = 0 }),
+    ];
 
     /// <summary>What was not judged, and what the baseline no longer needs.</summary>
     public static IEnumerable<string> Rest(GradeResult grade)
@@ -227,8 +230,11 @@ internal static class GradeText
         string[] unverified = [.. grade.Checks.SelectMany(check => check.Unverified).Distinct()];
         if (unverified is not [])
         {
-            yield return $"not verified: {JudgementText.List(unverified, countMax: 3)}. State "
-                + "what healthy means in [framework], or give --probe; see mesosmock help verdicts";
+            var advice = grade.Facts.Seen.HasStatedHealth
+                ? ""
+                : ". State what healthy means in [framework], or give --probe";
+            yield return $"not verified: {JudgementText.List(unverified, countMax: 3)}{advice}; "
+                + "see mesosmock help verdicts";
         }
 
         if (grade.Unplanned.Count > 0)
@@ -249,6 +255,65 @@ internal static class GradeText
                 + string.Join(", ", grade.NowPassing.Select(check => check.Check.Id));
         }
     }
+
+    /// <summary>Names several causes at once, since the first one fills a screen.</summary>
+    private static List<string> Overview(GradeResult grade, IReadOnlyList<Cause> causes)
+    {
+        var titles = causes
+            .Where(cause => cause.IsBlamed && grade.Baseline.Excuse(cause.Simplest) is null)
+            .Select(cause =>
+                $"{new CauseText(cause).Title} ({Counts.Of(cause.Checks.Count, "check")})")
+            .ToList();
+        var lines = titles.SelectMany((title, index) => Wrap($"  cause {index + 1,-4}", title));
+        return titles.Count > 1 ? [.. lines] : [];
+    }
+
+    private static IEnumerable<string> ListOthers(Cause cause)
+    {
+        var word = cause.Simplest.Word;
+        var others = cause.Checks.Skip(1).Select(other => other.Result).Select(other =>
+            other.Word == word ? other.Check.Id : $"{other.Check.Id} ({other.Word})");
+        var text = $"the same in {string.Join(", ", others)}; both commands take any of these "
+            + "after --only";
+        return cause.Checks.Count > 1 ? Wrap(Indent, text) : [];
+    }
+
+    private static string LabelOf(CheckResult result)
+    {
+        var word = result.Verdict == Verdict.Fail ? result.Word.ToUpperInvariant() : result.Word;
+        return word.PadRight(Indent.Length);
+    }
+
+    private static List<string> Describe(CauseText text, Blame blame, int outputLinesMax)
+    {
+        var result = blame.Result;
+        List<string> lines =
+        [
+            .. Wrap(LabelOf(result), text.Title),
+            .. Wrap("  fix    ", text.Remedy),
+            .. Wrap("  check  ", $"{result.Check.Id}: {result.Check.Description}"),
+            .. FormatEvidence(blame.Evidence),
+        ];
+        if (result.Output.Count > 0)
+        {
+            var output = OutputOf(result.ExitCode, [.. result.Output.TakeLast(outputLinesMax)]);
+            lines.AddRange(output.Skip(1));
+        }
+        else if (blame.Mistake.Kind != MistakeKind.Other)
+        {
+            lines.AddRange(Wrap("  result ", result.Sentence));
+        }
+
+        var rule = blame.Finding?.Finding.Rule;
+        lines.AddRange(RemediesOf(result.Findings.Where(proven => proven.Finding.Rule != rule)));
+        return lines;
+    }
+
+    private static IEnumerable<string> RemediesOf(IEnumerable<ProvenFinding> findings) => findings
+        .Select(proven => proven.Finding)
+        .Where(finding => finding.Severity > Severity.Hint)
+        .DistinctBy(finding => finding.Rule)
+        .SelectMany(finding => Wrap(Indent, $"{finding.Rule}: {finding.Remedy}"));
 
     private static string ListWithReason(string[] ids, string reason) =>
         $"{JudgementText.List(ids)} ({reason})";

@@ -104,7 +104,7 @@ internal sealed class Grader(
         await Task.WhenAll(_results.Values);
     }
 
-    /// <summary>Runs one check of each cause again, to tell how well its failure repeats.</summary>
+    /// <summary>Runs the simplest check of each cause again, to tell whether it repeats.</summary>
     private async Task RepeatFailuresAsync(FreshPlayer player)
     {
         if (plan.Checks.Count <= 1 || plan.IsByHand)
@@ -112,11 +112,12 @@ internal sealed class Grader(
             return;
         }
 
-        var failures = plan.Checks
-            .Where(check => check != CheckCatalogue.Baseline)
-            .Select(check => _results[check].Result)
+        var grade = Conclude([], Verdict.Skipped, Interrupted) with { Baseline = plan.Known };
+        var failures = grade.Causes
+            .Select(cause => cause.Simplest)
+            .Where(result => result.Check != CheckCatalogue.Baseline)
+            .Where(result => plan.Checks.Contains(result.Check))
             .Where(result => result.Verdict == Verdict.Fail && plan.Known.Excuse(result) is null)
-            .DistinctBy(result => result.Cause)
             .ToArray();
         if (failures.Length > 0)
         {
@@ -154,6 +155,7 @@ internal sealed class Grader(
         {
             HasNoFramework = _baseline is not null && _facts.Seen.Info is null,
             Unplanned = [.. unplanned],
+            Prerequisites = [.. Results.Where(result => !plan.Checks.Contains(result.Check))],
             LateFindings = [.. lateFindings],
         };
     }

@@ -43,16 +43,11 @@ internal sealed partial record Symptom(Verdict Verdict, Damage? Damage, WeakReas
             Problem = result.DecidingProblem,
             Claim = result.DecidingClaim,
             Doubt = result.Doubt?.Kind,
-            LastOutput = hasLastOutput ? WordWithDigit().Replace(result.Output[^1], "") : "",
+            LastOutput = hasLastOutput ? VaryingWord().Replace(result.Output[^1], "") : "",
         };
     }
 
-    // Matches ids, counts and times, such as web-3 or 12:04:59.
-    [GeneratedRegex(@"\S*\d\S*")]
-    private static partial Regex WordWithDigit();
+    // Matches ids, counts, times and states, such as web-3, 12:04:59 or TASK_LOST.
+    [GeneratedRegex(@"\S*(\d|TASK_)\S*")]
+    private static partial Regex VaryingWord();
 }
-
-/// <summary>Reports show the checks with an equal cause together.</summary>
-/// <param name="Symptom">Null if only the situation counts.</param>
-/// <param name="Situation">A check or its family; null if only the symptom counts.</param>
-internal sealed record Cause(Symptom? Symptom, string? Situation);

@@ -42,28 +42,76 @@ internal static class HtmlPage
         html.AddMarkup("</header><main>");
         WriteTable(html, sections);
         TimelinePicture.WriteLegend(html);
-        foreach (var (index, section) in sections.Index())
+        foreach (var row in RowsOf(sections))
         {
-            Write(html, section, index);
+            WriteSections(html, row);
         }
 
         html.Add($"</main><footer>mesosmock {ProgramVersion.Text}</footer></html>");
         stream.Write(Encoding.UTF8.GetBytes($"{html}"));
     }
 
+    /// <summary>The sections of a group share a row of the table.</summary>
+    private static IEnumerable<(int Index, HtmlSection Item)[]> RowsOf(
+        IReadOnlyList<HtmlSection> sections) => sections.Index()
+        .GroupBy(section => (section.Item.Group, section.Item.Group is null ? section.Index : 0))
+        .Select(row => row.ToArray());
+
     private static void WriteTable(HtmlText html, IReadOnlyList<HtmlSection> sections)
     {
         html.AddMarkup("<table><thead><tr><th>verdict<th>name<th>what came of it<th>time<tbody>");
-        foreach (var (index, section) in sections.Index())
+        foreach (var row in RowsOf(sections))
         {
+            var (index, section) = row[0];
             html.Add($"""
                 <tr><td><b class="badge {ToneOf(section.Verdict)}">{section.Word}</b>
                 <th><a href="#s{index}">{section.Name}</a>
-                <td>{section.Sentence}<td>{Watch.Text(section.Duration)}
                 """);
+            if (section.Group is { } group)
+            {
+                html.Add($"<td><b>{group.Title}</b><br>Fix: {group.Remedy}");
+                WriteLinks(html, row[1..]);
+            }
+            else
+            {
+                html.Add($"<td>{section.Sentence}");
+            }
+
+            html.Add($"<td>{Watch.Text(section.Duration)}");
         }
 
         html.AddMarkup("</table>");
+    }
+
+    private static void WriteLinks(HtmlText html, (int Index, HtmlSection Item)[] others)
+    {
+        if (others.Length > 0)
+        {
+            html.AddMarkup("<br>The same in");
+        }
+
+        foreach (var (index, section) in others)
+        {
+            var separator = index == others[^1].Index ? "" : ",";
+            html.Add($"""<a href="#s{index}">{section.Name}</a>{separator}""");
+        }
+    }
+
+    private static void WriteSections(HtmlText html, (int Index, HtmlSection Item)[] row)
+    {
+        Write(html, row[0].Item, row[0].Index);
+        if (row.Length == 1)
+        {
+            return;
+        }
+
+        html.Add($"<details><summary>The same in {row.Length - 1} more</summary>");
+        foreach (var (index, section) in row[1..])
+        {
+            Write(html, section, index);
+        }
+
+        html.AddMarkup("</details>");
     }
 
     private static void Write(HtmlText html, HtmlSection section, int index)
@@ -74,6 +122,14 @@ internal static class HtmlPage
             <p class="quiet">{section.Description}</p>
             <p class="sentence">{section.Sentence}</p>
             """);
+        if (section.Group is { } group)
+        {
+            html.Add($"""
+                <p class="finding {ToneOf(section.Verdict)}"><b>{group.Title}</b><br>
+                Fix: {group.Remedy}</p>
+                """);
+        }
+
         foreach (var note in section.Notes.Take(NotesMax))
         {
             html.Add($"""<p class="quiet">{note}</p>""");
@@ -157,6 +213,9 @@ internal static class HtmlPage
     };
 }
 
+/// <summary>The cause that some checks share.</summary>
+internal sealed record HtmlGroup(int Number, string Title, string Remedy);
+
 /// <summary>A check or a scenario on the page.</summary>
 /// <param name="Name">Its name.</param>
 /// <param name="Verdict">Decides its colour.</param>
@@ -166,6 +225,9 @@ internal sealed record HtmlSection(string Name, Verdict Verdict, string Word, st
 {
     /// <summary>What was tried.</summary>
     public string Description { get; init; } = "";
+
+    /// <summary>Null if it has no cause to tell.</summary>
+    public HtmlGroup? Group { get; init; }
 
     public TimeSpan Duration { get; init; }
 

@@ -129,7 +129,7 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
         return count == 1 && entry.Sequence == sequence ? [entry] : [];
     }
 
-    private static Evidence EvidenceOf(JournalEntry entry)
+    public static Evidence EvidenceOf(JournalEntry entry)
     {
         var time = DateTime.UnixEpoch.AddTicks(entry.Time.Ticks);
         var text = PrefixOf(entry.Kind) + ShortId.Shorten(WithShortIds(entry).Text);

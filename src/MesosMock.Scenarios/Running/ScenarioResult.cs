@@ -33,6 +33,8 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
 
     public Timeline Timeline { get; init; } = Timeline.Empty;
 
+    public WireLog Wire { get; init; } = WireLog.Empty;
+
     public IReadOnlyList<ProvenFinding> Findings { get; init; } = [];
 
     /// <summary>The last lines that the framework's process wrote.</summary>

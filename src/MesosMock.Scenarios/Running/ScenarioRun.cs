@@ -200,6 +200,7 @@ internal sealed class ScenarioRun(
             Duration = Now,
             SubscribeTime = SubscribeTime,
             Findings = new JournalCursor(Journal, _firstEntry).Prove(findings, _findingsBefore),
+            Wire = WireLog.Read(new JournalCursor(Journal, _firstEntry), Cluster.Simulator, result),
         };
     }
 

@@ -30,10 +30,10 @@ public sealed class GradeReportTests
         Assert.Matches(
             @"(?s)survived  2 of 3 +1 passed, 1 weak\n"
                 + @"  failed    1 +1 lost work\n  unjudged  1 +1 not applicable\n"
-                + @"\nLOST +agent-gone .*TASK_GONE_BY_OPERATOR.*"
+                + @"\nLOST .*check  agent-gone: .*TASK_GONE_BY_OPERATOR.*"
                 + @"again: mesosmock grade --only agent-gone -- ./flawed\n"
                 + @" +console: mesosmock grade --only agent-gone --console -- ./flawed\n"
-                + @"\nweak +agent-dies .*"
+                + @" +the same in agent-dies \(weak\).*"
                 + @"not judged: kill-lost \(no KILL\)\n\n# Learned in this run.*\n"
                 + @"\[framework]\nkind = .service.\nreplicas = 3$",
             string.Join('\n', lines));

@@ -167,7 +167,8 @@ public sealed class GraderTests
     {
         var grade = await RunAsync(new(Bug.GivesUpAtFailure), Only("offer-rescinded"));
 
-        Assert.Contains(GradeText.Summary(grade), line => line.StartsWith("DEAD     task-failed"));
+        Assert.Matches(
+            "(?s)\nDEAD .*\n  check  task-failed", string.Join('\n', GradeText.Summary(grade)));
     }
 
     [Fact]

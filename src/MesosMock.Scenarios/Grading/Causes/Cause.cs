@@ -1,0 +1,84 @@
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>The checks that show one mistake.</summary>
+/// <param name="Checks">The failed ones before the weak ones, and the simplest first.</param>
+/// <param name="Handled">The ends of tasks that the framework replaced in any check.</param>
+internal sealed record Cause(IReadOnlyList<Blame> Checks, IReadOnlyList<TaskEnd> Handled)
+{
+    public CheckResult Simplest => Checks[0].Result;
+
+    public Mistake Mistake => Checks[0].Mistake;
+
+    /// <summary>Whether the framework is to blame.</summary>
+    public bool IsBlamed => Simplest.Verdict is Verdict.Fail or Verdict.Weak;
+
+    /// <summary>Groups the noteworthy checks, the worst cause first. Each known failure stays
+    /// apart, and comes last.</summary>
+    public static IReadOnlyList<Cause> FindAll(GradeResult grade)
+    {
+        TaskEnd[] handled =
+        [
+            .. grade.Checks.Concat(grade.Prerequisites)
+                .SelectMany(result => new TaskEnds(result).Replaced),
+        ];
+        var blames = grade.Noteworthy
+            .OrderBy(result => (result.Verdict != Verdict.Fail, grade.Unplanned.Contains(result)))
+            .ThenBy(ComplexityOf)
+            .Select(result => new MistakeFinder(result, handled).Find())
+            .ToList();
+        var causes = blames
+            .Select(found => found with { Mistake = Generalize(found, blames) })
+            .GroupBy(found => (found.Mistake, IsKnown(found.Result) ? found.Result.Check : null))
+            .Select(checks => new Cause([.. checks], handled));
+        return
+        [
+            .. causes.OrderBy(cause => (IsKnown(cause.Simplest), !cause.IsBlamed))
+                .ThenByDescending(cause => cause.Checks.Max(found => found.Result.Damage)),
+        ];
+
+        bool IsKnown(CheckResult result) => grade.Baseline.Excuse(result) is not null;
+    }
+
+    /// <returns>Null if the check has another cause, or none.</returns>
+    public Blame? Find(CheckResult result) =>
+        Checks.FirstOrDefault(found => found.Result.Check == result.Check);
+
+    /// <summary>A circumstance is no part of a mistake that the framework also makes without it.
+    /// </summary>
+    private static Mistake Generalize(Blame found, List<Blame> all)
+    {
+        var mistake = found.Mistake;
+        var sameReason = all.Find(other => other.Mistake.Kind == MistakeKind.IgnoredReason
+            && other.Last?.Reason == found.Last?.Reason);
+        var revivesAnyway = all.Find(other => other.Mistake.Kind == MistakeKind.IgnoredState
+            && other.Last is { } update
+            && other.Result.Wire.After(update).Any(entry => entry.IsCall("REVIVE")));
+        Mistake?[] wider = mistake.Kind switch
+        {
+            MistakeKind.IgnoredState => [sameReason?.Mistake],
+            MistakeKind.DeclinedOffers => [revivesAnyway?.Mistake],
+            MistakeKind.DroppedWorkAtSubscribe or MistakeKind.DroppedWorkAtRestart =>
+            [
+                sameReason?.Mistake, new(MistakeKind.DroppedWork),
+                new(MistakeKind.DroppedWorkAtSubscribe),
+            ],
+
+            // A framework that has forgotten its tasks both kills and copies them, in any order.
+            MistakeKind.LaunchAtRestart or MistakeKind.KillAtSubscribe =>
+                [new(MistakeKind.LaunchAtSubscribe)],
+
+            // Offers come at any time, so also while a process dies of an update.
+            MistakeKind.Exited when mistake.Subject == Timeline.Offers =>
+                [mistake with { Subject = "UPDATE", Fault = "" }, mistake with { Fault = "" }],
+            _ => [mistake with { Fault = "" }],
+        };
+        return Array.Find(wider, one => all.Exists(other => other.Mistake == one)) ?? mistake;
+    }
+
+    private static (bool, bool, Profile, int, TimeSpan) ComplexityOf(CheckResult result) => (
+        result.Check.IsDeep,
+        result.HasFailedLiveness,
+        result.Check.Profile,
+        result.Timeline.Marks.Count,
+        result.Check.Estimate);
+}

@@ -1,0 +1,206 @@
+using MesosMock.Simulation.Journal;
+using MesosMock.Simulation.Master;
+
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>Says what the framework did wrong, and what to change.</summary>
+internal sealed class CauseText(Cause cause)
+{
+    private const string Unreachable = "TASK_UNREACHABLE";
+
+    public string Title => cause.Mistake.Kind switch
+    {
+        MistakeKind.BrokeRule => $"{First.Finding?.Finding.Message} ({Subject})",
+        MistakeKind.Exited => $"its process exited {DescribeFatalMessage()}",
+        MistakeKind.NoSubscribe when Fault is "" =>
+            "no SUBSCRIBE reached the leading master after its stream had ended",
+        MistakeKind.NoSubscribe => "it sent no further SUBSCRIBE after one had failed",
+        MistakeKind.KeptSilentStream => "it sent no SUBSCRIBE when the heartbeats stopped",
+        MistakeKind.ShortFailoverTimeout => "its failover_timeout ran out before it was back",
+        MistakeKind.IgnoredState when cause.Handled is [] =>
+            $"it did not replace a task after {States}",
+        MistakeKind.IgnoredState =>
+            $"it replaced a task after {HandledStates}, but not after {States}",
+        MistakeKind.IgnoredReason =>
+            $"it replaced a task after {States}, but not when the update had {Reasons}",
+        MistakeKind.DroppedWork =>
+            $"it replaced a task after {States} at other times, but not here",
+        MistakeKind.DroppedWorkAtSubscribe =>
+            $"it replaced a task after {States}, but not once it had subscribed again",
+        MistakeKind.DroppedWorkAtRestart =>
+            $"it replaced a task after {States}, but not once its process was restarted",
+        MistakeKind.NoRevive =>
+            $"it sent no REVIVE after {States}, so its own {Obstacle} kept the offers away",
+        MistakeKind.DeclinedOffers => $"it asked for offers after {States}, but used none of them",
+        MistakeKind.NoRetry => $"it did not repeat a {Subject} that was refused",
+        MistakeKind.NoLaunchTimeout => "it kept waiting for a launch that got no update",
+        MistakeKind.NoExplicitReconcile =>
+            "it sent no RECONCILE with its task ids, although it may have missed updates",
+        MistakeKind.NoImplicitReconcile =>
+            "a replaced task came back unreported, and it sent no RECONCILE that finds it",
+        MistakeKind.NoSecondReconcile =>
+            "its RECONCILE got no answer for a task, and it did not ask again",
+        MistakeKind.NoKill => "it sent no KILL when a task that it had replaced came back",
+        MistakeKind.NoSecondKill => "it did not repeat a KILL, although the task ran on",
+        MistakeKind.NeedlessLaunch => "it launched work that it had launched already",
+        MistakeKind.LaunchAtSubscribe => "it launched the same work again after a new SUBSCRIBE",
+        MistakeKind.LaunchAtRestart => "it launched the same work again after its restart",
+        MistakeKind.KillAtSubscribe => "it sent a KILL for a healthy task after a new SUBSCRIBE",
+        MistakeKind.NeedlessKill => "it sent a KILL for a healthy task",
+        MistakeKind.Slow => "it was slow to replace a task",
+        _ => cause.Simplest.Sentence,
+    };
+
+    public string Remedy => cause.Mistake.Kind switch
+    {
+        MistakeKind.BrokeRule => $"{First.Finding?.Finding.Remedy} {RemedyOfMoment}".TrimEnd(),
+        MistakeKind.Exited => RemedyOfExit,
+        MistakeKind.NoSubscribe => MustOf(Fault)
+            ?? "Whenever the stream ends or a call gets 403, subscribe again with backoff until "
+            + "that succeeds. Follow a 307, and go back to the other masters if one is down.",
+        MistakeKind.KeptSilentStream =>
+            "After five missed heartbeats, close the stream and subscribe again with the same id.",
+        MistakeKind.ShortFailoverTimeout =>
+            "Set failover_timeout in FrameworkInfo to more than any outage, such as a week.",
+        MistakeKind.IgnoredState => RemedyOfIgnoredState,
+        MistakeKind.IgnoredReason =>
+            "Act on the state of every update, whatever its reason, and also if it has no uuid.",
+        MistakeKind.DroppedWork => "Keep each piece of work until it runs again, however late the "
+            + "update or the offer comes and however many tasks end. Limit your backoff.",
+        MistakeKind.DroppedWorkAtSubscribe => "Keep waiting work and its timers when the stream "
+            + "ends. After SUBSCRIBED, handle updates and offers as before, and send REVIVE.",
+        MistakeKind.DroppedWorkAtRestart => "Store waiting work before you acknowledge an update. "
+            + "After a restart, reconcile the stored tasks, and launch all that do not run.",
+        MistakeKind.NoRevive => "Send REVIVE whenever there is work to launch. If the code does "
+            + $"that already, make it count {States} as the end of a task.",
+        MistakeKind.DeclinedOffers =>
+            "Launch the replacement on any offer that fits, also of another agent or agent id.",
+        MistakeKind.NoRetry => $"Check the status of each {Subject}, and retry it with backoff.",
+        MistakeKind.NoLaunchTimeout => "Time out the wait for a task's first update, also across "
+            + "a new subscription. Then reconcile the task, and launch again with a new task id.",
+        MistakeKind.NoExplicitReconcile => "After each SUBSCRIBED, and periodically, send "
+            + "RECONCILE with all your tasks. An empty list reports no task that has ended.",
+        MistakeKind.NoImplicitReconcile => "After each SUBSCRIBED, and periodically, also send "
+            + "RECONCILE with an empty list. Kill the tasks that you do not want.",
+        MistakeKind.NoSecondReconcile =>
+            "Repeat RECONCILE with backoff until each of your tasks has an answer.",
+        MistakeKind.NoKill => "When TASK_RUNNING comes for a task that you have replaced or do "
+            + "not know, kill it or its replacement.",
+        MistakeKind.NoSecondKill => "Remember each KILL, also across a new subscription, and "
+            + "repeat it with backoff until the task's terminal update comes.",
+        MistakeKind.NeedlessLaunch => "Launch work again only when its current task id has "
+            + $"ended. {MustOf(Fault)}".TrimEnd(),
+        MistakeKind.LaunchAtSubscribe => "Keep your tasks across subscriptions and restarts, and "
+            + "reconcile them. Launch again only after an update says that a task was lost.",
+        MistakeKind.LaunchAtRestart => "Store each launch before its ACCEPT, and each update "
+            + "before its ACKNOWLEDGE. After a restart, load that and reconcile before you launch.",
+        MistakeKind.KillAtSubscribe => "Keep your list of tasks across subscriptions and restarts, "
+            + "so that reconciliation does not make them look unknown.",
+        MistakeKind.NeedlessKill => "Match each update by its task id, and kill only tasks that "
+            + $"you no longer want. {MustOf(Fault)}".TrimEnd(),
+        MistakeKind.Slow => "Shorten the pause before a launch, or give a longer --timeout.",
+        _ => RemedyOfSymptom,
+    };
+
+    private Blame First => cause.Checks[0];
+
+    private string Subject => cause.Mistake.Subject;
+
+    private string Fault => cause.Mistake.Fault;
+
+    private IEnumerable<JournalEntry> Messages =>
+        cause.Checks.Select(check => check.Last).OfType<JournalEntry>();
+
+    private string States => ListStates(Messages);
+
+    private string HandledStates => ListStates(cause.Handled.Select(end => end.Update));
+
+    private string Reasons => ListWithOr(Messages.Select(update => update.Reason ?? "no reason"));
+
+    private string Obstacle =>
+        cause.Simplest.Wire.OwnObstacle == NoOfferCause.Suppressed ? "SUPPRESS" : "refuse_seconds";
+
+    /// <summary>A rule's own remedy is not enough if the framework usually follows it.</summary>
+    private string RemedyOfMoment => (Subject, cause.Simplest) switch
+    {
+        (CheckVerdict.NewIdRule, { Check.IsDeep: true }) =>
+            "Store each new id at once, and keep it when a SUBSCRIBE fails.",
+        ("LAUNCH-SAME-ID", { HasRestart: true }) => "Store each launch before its ACCEPT.",
+        _ => "",
+    };
+
+    private string RemedyOfIgnoredState
+    {
+        get
+        {
+            var remedy = $"Launch the work again after {States}, with a new task id.";
+            if (cause.Handled is [] && cause.Simplest.Wire.OwnObstacle is not null)
+            {
+                remedy += $" Send REVIVE then, since your {Obstacle} keeps offers away.";
+            }
+
+            return Messages.Any(update => update.State == Unreachable)
+                ? $"{remedy} If it waits for unreachable tasks by design, state "
+                    + $"{FrameworkDesign.UnreachableWaitKey} in [{FrameworkDesign.Table}]."
+                : remedy;
+        }
+    }
+
+    private string RemedyOfExit
+    {
+        get
+        {
+            var remedy = First.Last?.Kind switch
+            {
+                JournalKind.End => "Subscribe again with backoff, however the stream ends.",
+                JournalKind.Event => "Mend the code that handles this event.",
+                null => "Mend the error in its output.",
+                _ => "Do not exit when a call fails.",
+            };
+            return $"{remedy} {MustOf(cause.Simplest.Fault)}".TrimEnd();
+        }
+    }
+
+    private string RemedyOfSymptom => cause.Simplest.Problem?.Kind switch
+    {
+        ProblemKind.Left => "Send TEARDOWN only when all work is done: it kills all tasks.",
+        ProblemKind.NoExit => "Count each finished piece of work once, and exit after the last.",
+        ProblemKind.NewId => "Store the id of SUBSCRIBED, and send it with each later SUBSCRIBE.",
+        ProblemKind.CallFlood => "Pause between repeated calls, and let the pauses grow.",
+        ProblemKind.UpdateUnacknowledged => "Acknowledge each update that has a uuid.",
+        _ when MustOf(Fault) is { } must => must,
+        _ when cause.Simplest.WeakReason == WeakReason.Slow =>
+            "Shorten the pauses before it tries again, or give a longer --timeout.",
+        _ => "Store the framework's id and each launch before you act on them. Reconcile after "
+            + "a failure, and launch exactly the work that is missing.",
+    };
+
+    /// <returns>Null if there is no such fault.</returns>
+    private static string? MustOf(string fault) => FaultCatalogue.Find(fault)?.Must;
+
+    /// <summary>Only the first state has its prefix: TASK_LOST or GONE.</summary>
+    private static string ListStates(IEnumerable<JournalEntry> updates)
+    {
+        const string Prefix = "TASK_";
+        var states = updates.Select(update => update.State).OfType<string>()
+            .Select(state => state.Replace(Prefix, "", StringComparison.Ordinal));
+        return Prefix + ListWithOr(states);
+    }
+
+    private static string ListWithOr(IEnumerable<string> words)
+    {
+        string[] all = [.. words.Distinct()];
+        return all.Length > 1 ? $"{string.Join(", ", all[..^1])} or {all[^1]}" : string.Concat(all);
+    }
+
+    private string DescribeFatalMessage() => First.Last switch
+    {
+        null => "before it got a message",
+        { Kind: JournalKind.End } => "after its stream had ended",
+        { Kind: JournalKind.Refusal } =>
+            $"after a refused {ListWithOr(Messages.Select(call => call.Type))}",
+        { Kind: JournalKind.Event } when Subject is "UPDATE" => $"after an UPDATE with {States}",
+        { Kind: JournalKind.Event } => $"after the event {Subject}",
+        _ => "after a refused SUBSCRIBE",
+    };
+}

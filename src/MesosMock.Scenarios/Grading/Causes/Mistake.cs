@@ -1,0 +1,113 @@
+using MesosMock.Simulation.Journal;
+
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>What a framework did wrong, as the wire shows it. It names no check, task or time, so
+/// that one bug gives equal values in all checks.</summary>
+/// <param name="Kind">The kind.</param>
+/// <param name="Subject">What the kind says that it names; may be empty.</param>
+internal sealed record Mistake(MistakeKind Kind, string Subject = "")
+{
+    /// <summary>The fault under which it was made, if that may matter; else empty.</summary>
+    public string Fault { get; init; } = "";
+
+    /// <summary>Tells apart what the wire does not, such as two crashes; else null.</summary>
+    public Symptom? Symptom { get; init; }
+}
+
+/// <summary><see cref="CauseText"/> has the title and the remedy of each.</summary>
+internal enum MistakeKind
+{
+    /// <summary>Only the symptom is known.</summary>
+    Other,
+
+    /// <summary>The subject is the linter's rule.</summary>
+    BrokeRule,
+
+    /// <summary>The subject is the type of the last event, or the kind of another entry.</summary>
+    Exited,
+    NoSubscribe,
+    KeptSilentStream,
+    ShortFailoverTimeout,
+
+    /// <summary>It replaced no task that ended in some states.</summary>
+    IgnoredState,
+
+    /// <summary>It handles the state, but not with some reasons.</summary>
+    IgnoredReason,
+
+    /// <summary>It handles the same update elsewhere.</summary>
+    DroppedWork,
+    DroppedWorkAtSubscribe,
+    DroppedWorkAtRestart,
+    NoRevive,
+    DeclinedOffers,
+
+    /// <summary>The subject is the type of the refused call.</summary>
+    NoRetry,
+    NoLaunchTimeout,
+    NoExplicitReconcile,
+    NoImplicitReconcile,
+    NoSecondReconcile,
+    NoKill,
+    NoSecondKill,
+    NeedlessLaunch,
+    LaunchAtSubscribe,
+    LaunchAtRestart,
+    NeedlessKill,
+    KillAtSubscribe,
+    Slow,
+}
+
+/// <summary>The mistake that one check shows.</summary>
+/// <param name="Result">The check.</param>
+/// <param name="Mistake">The mistake.</param>
+/// <param name="Last">The message that was ignored, or the call that was wrong; null if the wire
+/// shows neither.</param>
+internal sealed record Blame(CheckResult Result, Mistake Mistake, JournalEntry? Last = null)
+{
+    private const int ActionsShown = 2;
+    private const int UpdatesShown = 2;
+
+    /// <summary>The finding of a broken rule; else null.</summary>
+    public ProvenFinding? Finding { get; init; }
+
+    /// <summary>The few entries that lead to <see cref="Last"/>, and end with it.</summary>
+    public IReadOnlyList<Evidence> Evidence
+    {
+        get
+        {
+            if (Last is not { } last)
+            {
+                return GradeText.DecisiveOf(Result);
+            }
+
+            var entries = FindContext(last).Append(last).Select(JournalCursor.EvidenceOf);
+            var all = entries.UnionBy(Finding?.Evidence ?? [], entry => entry.Sequence);
+            return [.. all.OrderBy(entry => entry.Sequence)];
+        }
+    }
+
+    private IEnumerable<JournalEntry> FindContext(JournalEntry last)
+    {
+        var before = Result.Wire.UpTo(last).SkipLast(1).ToList();
+        var related = before
+            .Where(entry => entry.IsEvent("UPDATE") && TaskEnds.IsEnd(entry))
+            .Where(update => update.Task == last.Task || last.IsCall("ACCEPT"));
+        JournalEntry?[] latest =
+        [
+            before.Latest(entry => entry.Kind == JournalKind.Fault),
+            before.Latest(entry => entry.Kind == JournalKind.Note),
+            before.Latest(entry => entry.Kind == JournalKind.End
+                || entry.StreamChange == StreamChange.ClosedByClient),
+            before.Latest(entry => entry.IsEvent("SUBSCRIBED")),
+            before.Latest(entry => entry.IsEvent("ERROR")),
+        ];
+        return
+        [
+            .. before.Where(entry => entry.Kind == JournalKind.Action).TakeLast(ActionsShown),
+            .. related.TakeLast(UpdatesShown),
+            .. latest.OfType<JournalEntry>(),
+        ];
+    }
+}

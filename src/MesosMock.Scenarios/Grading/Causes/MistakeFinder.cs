@@ -1,0 +1,367 @@
+using MesosMock.Simulation.Journal;
+
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>Finds the mistake behind a verdict, and never changes the verdict. A method that
+/// returns null has found nothing.</summary>
+/// <param name="result">A check that did not pass.</param>
+/// <param name="handled">The ends of tasks that the framework replaced in any check.</param>
+internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> handled)
+{
+    // Events that are this close were sent together.
+    private static readonly TimeSpan BurstTime = TimeSpan.FromMilliseconds(100);
+
+    // An offer that comes this soon after a task's end may fall into the framework's backoff.
+    private static readonly TimeSpan BackoffTime = TimeSpan.FromSeconds(3);
+
+    private readonly TaskEnds _ends = new(result);
+
+    private WireLog Wire => result.Wire;
+
+    private IReadOnlyList<JournalEntry> Entries => Wire.Entries;
+
+    private IEnumerable<Lane> Tasks =>
+        result.Timeline.Lanes.Where(lane => lane.Kind == LaneKind.Task);
+
+    private IEnumerable<ProvenFinding> Findings => result.Findings.Where(proven => !proven.IsLate);
+
+    private JournalEntry? LastSubscribed => Entries.Latest(entry => entry.IsEvent("SUBSCRIBED"));
+
+    private bool HasSubscribedAgain => LastSubscribed is { } subscribed
+        && (subscribed.Time - Wire.Start).TotalSeconds >= result.Timeline.FirstFailure?.At;
+
+    public Blame Find()
+    {
+        var found = result.Verdict == Verdict.Unclear
+            ? null
+            : FindExit() ?? FindRule(IsRootError) ?? FindByDamage() ?? FindRule(HasDecided);
+        return found ?? DescribeSymptom();
+    }
+
+    private static bool IsFault(JournalEntry entry) => entry.Kind == JournalKind.Fault;
+
+    private static bool IsInbound(JournalEntry entry) =>
+        entry.Kind is JournalKind.Event or JournalKind.Refusal or JournalKind.End;
+
+    /// <summary>The excepted rules tell of damage that also shows without them, and sooner.
+    /// </summary>
+    private static bool IsRootError(ProvenFinding proven) => proven.Finding is
+    {
+        Severity: Severity.Error, Rule: not ("TASK-TWO-COPIES" or "KILL-FORGOTTEN" or "HB-IGNORED"),
+    };
+
+    private bool HasDecided(ProvenFinding proven) => proven.Finding.Rule == result.Rule;
+
+    private Blame Found(MistakeKind kind, JournalEntry? last, string fault = "") =>
+        new(result, new Mistake(kind) { Fault = fault }, last);
+
+    private Blame DescribeSymptom()
+    {
+        var forbidden = result.Played?.Steps
+            .FirstOrDefault(step => step is { Verdict: Verdict.Fail, Step.Verb: Verb.Never });
+        var call = forbidden?.Step.AwaitedCall is { } type
+            ? Entries.Latest(entry => entry.IsCall(type))
+            : null;
+        var mistake = new Mistake(MistakeKind.Other)
+        {
+            Fault = result.Verdict == Verdict.Unclear ? "" : result.Fault,
+            Symptom = result.Symptom,
+        };
+        return new(result, mistake, call);
+    }
+
+    private Blame? FindExit()
+    {
+        if (result is not { Damage: Damage.Dead, ExitCode: not null })
+        {
+            return null;
+        }
+
+        var message = FindFatalMessage();
+        var subject = message is { Kind: JournalKind.Event } ? message?.Type : $"{message?.Kind}";
+
+        // Without output, only the fault tells two crashes at one type of event apart.
+        var output = result.Symptom.LastOutput;
+        var needsFault = output is "" && message is { Kind: JournalKind.Event };
+        var symptom = new Symptom(Verdict.Fail, Damage.Dead, WeakReason.Other)
+        {
+            LastOutput = output,
+        };
+        var mistake = new Mistake(MistakeKind.Exited, subject ?? "")
+        {
+            Fault = needsFault ? result.Fault : "",
+            Symptom = symptom,
+        };
+        return new(result, mistake, message);
+    }
+
+    /// <summary>The master sends on until it notices the exit, so the last message may be innocent.
+    /// </summary>
+    private JournalEntry? FindFatalMessage()
+    {
+        if (Entries.Latest(IsInbound) is not { } last)
+        {
+            return null;
+        }
+
+        var attempt =
+            Entries.Latest(entry => entry.StreamChange == StreamChange.SubscribeAttempted);
+        if (attempt is { } refused && refused.Sequence > last.Sequence)
+        {
+            return Wire.After(refused).Earliest(IsFault) ?? refused;
+        }
+
+        var lastCall = Entries.Latest(entry => entry.Kind == JournalKind.Call);
+        var burst = Entries.Where(IsInbound)
+            .Where(one => one.Sequence > lastCall?.Sequence || last.Time - one.Time <= BurstTime)
+            .ToList();
+        return burst.Latest(entry => entry.IsEvent("ERROR") || entry.Kind == JournalKind.Refusal)
+            ?? burst.Latest(entry => entry.Kind == JournalKind.End)
+            ?? burst.Latest(entry => entry.IsEvent("UPDATE") && TaskEnds.IsEnd(entry))
+            ?? burst.Latest(entry => entry.IsEvent("UPDATE"))
+            ?? burst.First(entry => last.Time - entry.Time <= BurstTime);
+    }
+
+    private Blame? FindRule(Func<ProvenFinding, bool> matches)
+    {
+        if (Findings.Where(matches).MinBy(proven => proven.Finding.Number) is not { } first)
+        {
+            return null;
+        }
+
+        var last = Entries.Latest(
+            entry => first.Evidence.Any(proof => proof.Sequence == entry.Sequence));
+        var mistake = new Mistake(MistakeKind.BrokeRule, first.Finding.Rule);
+        return new(result, mistake, last) { Finding = first };
+    }
+
+    private Blame? FindByDamage() => result switch
+    {
+        { Problem.Kind: ProblemKind.Removed } => Found(
+            MistakeKind.ShortFailoverTimeout,
+            Entries.Earliest(entry => entry.Kind is JournalKind.End or JournalKind.Stream)),
+        { Problem.Kind: ProblemKind.HealthyTaskKilled, Problem.Tasks: var tasks } =>
+            FindNeedlessKill(tasks),
+        { Problem.Kind: ProblemKind.UpdateUnacknowledged } =>
+            FindRule(proven => proven.Finding.Rule == "ACK-MISSING"),
+        { Problem.Kind: ProblemKind.Left or ProblemKind.NoExit or ProblemKind.NewId } => null,
+        { Problem.Kind: ProblemKind.StreamSilent } or { Rule: "HB-IGNORED" } => Found(
+            MistakeKind.KeptSilentStream,
+            Entries.Latest(entry => entry.Kind == JournalKind.Action)),
+        { Damage: Damage.Dead } => FindMissingSubscribe(),
+        { Damage: Damage.Twice } or { Rule: "KILL-FORGOTTEN" } => FindCopy(),
+        { Rule: "LAUNCH-UNCONFIRMED" } => FindUnconfirmedLaunch(),
+        { Rule: "RECON-MISSING" } => Found(MistakeKind.NoExplicitReconcile, LastSubscribed),
+        { Damage: Damage.Lost } or { Verdict: Verdict.Weak, Problem.Damage: Damage.Lost } =>
+            FindMissingWork(),
+        { WeakReason: WeakReason.Slow, Rule: null } => FindDelay(),
+        { Verdict: Verdict.Weak, Rule: null } => FindAwaitedReconcile(),
+        _ => null,
+    };
+
+    private Blame? FindAwaitedReconcile()
+    {
+        var isAwaited = result.Played?.Steps.Any(
+            step => step is { Verdict: Verdict.Weak, Step.AwaitedCall: "RECONCILE" });
+        return isAwaited is true ? Found(MistakeKind.NoExplicitReconcile, LastSubscribed) : null;
+    }
+
+    private Blame FindMissingSubscribe()
+    {
+        var since = LastSubscribed is { } subscribed ? [.. Wire.After(subscribed)] : Entries;
+        var attempt = since.Latest(entry =>
+            entry.IsCall("SUBSCRIBE") || entry.StreamChange == StreamChange.SubscribeAttempted);
+        if (attempt is { } tried && Wire.After(tried).Earliest(IsFault) is { } fault)
+        {
+            return Found(MistakeKind.NoSubscribe, fault, fault.Type);
+        }
+
+        var end = since.Latest(entry =>
+            entry.Kind is JournalKind.End or JournalKind.Stream or JournalKind.Refusal);
+        return Found(MistakeKind.NoSubscribe, end ?? since.Latest(IsFault));
+    }
+
+    private Blame? FindCopy()
+    {
+        var live = Tasks.Where(lane => lane.Stretches is [.., { Phase: Phase.Well }]).ToList();
+        var kill = Entries.Latest(
+            entry => entry.IsCall("KILL") && live.Exists(lane => lane.Name == entry.Task));
+        if (kill is not null)
+        {
+            return Found(MistakeKind.NoSecondKill, kill);
+        }
+
+        var returned = _ends.Replaced.Find(end => live.Exists(
+            lane => lane.WasLost && lane.Name == end.Update.Task));
+        if (returned is null)
+        {
+            return FindNeedlessLaunch();
+        }
+
+        var news = Wire.After(returned.Update).Earliest(entry => entry.IsEvent("UPDATE")
+            && entry.Task == returned.Update.Task && !TaskEnds.IsEnd(entry));
+        return news is null
+            ? Found(MistakeKind.NoImplicitReconcile, LastSubscribed)
+            : Found(MistakeKind.NoKill, news);
+    }
+
+    private Blame? FindNeedlessLaunch()
+    {
+        var copies = Tasks.GroupBy(lane => lane.Work).SelectMany(work => work.Skip(1));
+        var ids = copies.Select(lane => lane.Name).ToHashSet();
+        var failedAt = result.Timeline.FirstFailure?.At ?? 0;
+        var additions = _ends.Additions
+            .Where(added => (added.Accept.Time - Wire.Start).TotalSeconds >= failedAt)
+            .OrderByDescending(added => ids.Contains(added.Task));
+        if (additions.ToList() is not [var (_, accept), ..])
+        {
+            return null;
+        }
+
+        // After an ERROR, the mistake is that it went on at all.
+        if (Wire.UpTo(accept).Any(entry => entry.IsEvent("ERROR")))
+        {
+            return DescribeSymptom() with { Last = accept };
+        }
+
+        if (!HasSubscribedAgain)
+        {
+            return Found(MistakeKind.NeedlessLaunch, accept, result.Fault);
+        }
+
+        var kind = result.HasRestart ? MistakeKind.LaunchAtRestart : MistakeKind.LaunchAtSubscribe;
+        return Found(kind, accept);
+    }
+
+    private Blame FindNeedlessKill(IReadOnlyList<string> tasks)
+    {
+        var kill = Entries.Earliest(entry => entry.IsCall("KILL") && tasks.Contains(entry.Task));
+        return HasSubscribedAgain
+            ? Found(MistakeKind.KillAtSubscribe, kill)
+            : Found(MistakeKind.NeedlessKill, kill, result.Fault);
+    }
+
+    private Blame? FindMissingWork()
+    {
+        var missing = result.Problem?.Tasks ?? [];
+        var end = _ends.Unreplaced.FindLast(open => missing.Contains(open.Work))
+            ?? _ends.Unreplaced.LastOrDefault();
+        if (end is null)
+        {
+            // Stated health does not say whether too few tasks run, or too many.
+            var mayBeCopy = result.Problem is { IsOfStatedHealth: true };
+            return FindUnreportedEnd() ?? (mayBeCopy ? FindCopy() : null);
+        }
+
+        // The last launch of a periodic job may just have had no time for an update.
+        var hasTried = _ends.UnconfirmedAccept is { } accept
+            && accept.Sequence > end.First.Sequence
+            && (accept.Time - Wire.Start + BackoffTime).TotalSeconds < result.Timeline.Seconds;
+        return hasTried ? FindUnconfirmedLaunch() : FindRefusal(end.First) ?? FindIgnoredEnd(end);
+    }
+
+    private Blame? FindUnconfirmedLaunch() =>
+        _ends.UnconfirmedAccept is { } accept ? Found(MistakeKind.NoLaunchTimeout, accept) : null;
+
+    private Blame? FindRefusal(JournalEntry since)
+    {
+        var last = Wire.After(since).Latest(entry => entry.Type == "REVIVE");
+        return last is { Kind: JournalKind.Refusal } refusal
+            ? new Blame(result, new Mistake(MistakeKind.NoRetry, refusal.Type), refusal)
+            : null;
+    }
+
+    private Blame? FindUnreportedEnd()
+    {
+        var reported = Entries.Where(entry => entry.IsEvent("UPDATE") && TaskEnds.IsEnd(entry))
+            .Select(update => update.Task)
+            .ToHashSet();
+        var gone =
+            Tasks.Where(lane => lane.Stretches is [.., { Phase: Phase.Ended or Phase.Away }]);
+        var hasLeft = Entries.Any(entry => entry.IsCall("TEARDOWN"));
+        if (hasLeft || gone.All(lane => reported.Contains(lane.Name)))
+        {
+            return null;
+        }
+
+        var since = LastSubscribed is { } subscribed ? [.. Wire.After(subscribed)] : Entries;
+        var calls = since.Where(entry => entry.IsCall("RECONCILE")).ToList();
+        return calls.Latest(call => call.Count > 0) is { } unanswered
+            ? Found(MistakeKind.NoSecondReconcile, unanswered)
+            : Found(MistakeKind.NoExplicitReconcile, calls.Latest(_ => true) ?? LastSubscribed);
+    }
+
+    private Blame FindIgnoredEnd(TaskEnd end)
+    {
+        var update = end.Update;
+        var later = Wire.After(end.First).ToList();
+        var revive = later.Latest(entry => entry.IsCall("REVIVE"));
+        var hasOffers = later.Exists(
+            entry => entry.IsEvent(Timeline.Offers) && entry.Time - end.First.Time > BackoffTime);
+        var everRevives = revive is not null || handled.Any(other => other.HasRevived);
+        if (Wire.OwnObstacle is not null && !hasOffers && !everRevives)
+        {
+            return Found(MistakeKind.NoRevive, update);
+        }
+
+        // A REVIVE shows that it wants to launch, unless that was for another task or stream.
+        var hasOtherReason =
+            later.Exists(entry => entry.IsCall("ACCEPT") || entry.IsEvent("SUBSCRIBED"));
+
+        // Some frameworks revive on a timer, so the offers must also have changed.
+        var hasLostAgent = result.Timeline.Lanes.Any(lane => lane.Kind == LaneKind.Agent);
+        if (hasLostAgent && later.Exists(IsAnsweredRevive) && !hasOtherReason)
+        {
+            return Found(MistakeKind.DeclinedOffers, update);
+        }
+
+        var sameState = handled.Where(other => other.Update.State == update.State).ToList();
+        if (sameState is [])
+        {
+            return Found(MistakeKind.IgnoredState, update);
+        }
+
+        var isReasonHandled = sameState.Exists(other => other.Update.Reason == update.Reason);
+        var isInterrupted = LastSubscribed?.Sequence > end.First.Sequence;
+        return isReasonHandled || isInterrupted
+            ? FindDroppedWork(update)
+            : Found(MistakeKind.IgnoredReason, update);
+    }
+
+    private bool IsAnsweredRevive(JournalEntry call) => call.IsCall("REVIVE") && Wire.After(call)
+        .TakeWhile(entry => entry.Time - call.Time <= BackoffTime)
+        .Any(entry => entry.IsEvent(Timeline.Offers));
+
+    private Blame FindDroppedWork(JournalEntry update)
+    {
+        if (!HasSubscribedAgain)
+        {
+            return Found(MistakeKind.DroppedWork, update, result.Fault);
+        }
+
+        return result.HasRestart
+            ? Found(MistakeKind.DroppedWorkAtRestart, update)
+            : Found(MistakeKind.DroppedWorkAtSubscribe, update);
+    }
+
+    private Blame? FindDelay()
+    {
+        var slowest = _ends.Replaced.MaxBy(end => end.Accept?.Time - end.First.Time);
+        if (result.DecidingClaim is not null || slowest is not { Accept: { } accept })
+        {
+            return null;
+        }
+
+        if (handled.All(other => other.Update.State != slowest.First.State))
+        {
+            return Found(MistakeKind.IgnoredState, slowest.First);
+        }
+
+        var offers = Wire.After(slowest.First).Earliest(entry =>
+            entry.IsEvent(Timeline.Offers) && entry.Time - slowest.First.Time > BackoffTime);
+        var hasWaitedForOffers = offers?.Time - slowest.First.Time > accept.Time - offers?.Time;
+        return hasWaitedForOffers && !handled.Any(other => other.HasRevived)
+            ? Found(MistakeKind.NoRevive, slowest.First)
+            : Found(MistakeKind.Slow, accept);
+    }
+}

@@ -1,0 +1,147 @@
+using MesosMock.Simulation.Journal;
+
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>Pairs the updates that ended tasks in a check with the launches that followed.
+/// </summary>
+internal sealed class TaskEnds
+{
+    private readonly CheckResult _result;
+    private readonly ILookup<string, Lane> _lanes;
+
+    // The piece of work of each task that has been seen.
+    private readonly Dictionary<string, string> _work = [];
+
+    // Tasks that were replaced or killed, and whose end therefore asks for nothing.
+    private readonly HashSet<string> _unwanted = [];
+    private JournalEntry? _accept;
+    private long _lastRevive;
+
+    public TaskEnds(CheckResult result)
+    {
+        _result = result;
+        var tasks = result.Timeline.Lanes.Where(lane => lane.Kind == LaneKind.Task).ToList();
+        _lanes = tasks.ToLookup(lane => lane.Name);
+        foreach (var lane in tasks.Where(lane => !lane.IsLaunch))
+        {
+            _work[lane.Name] = lane.Work;
+        }
+
+        foreach (var entry in result.Wire.Entries)
+        {
+            Observe(entry);
+        }
+    }
+
+    public List<TaskEnd> Replaced { get; } = [];
+
+    public List<TaskEnd> Unreplaced { get; } = [];
+
+    /// <summary>The ACCEPTs of tasks that replaced nothing, by the ids of those tasks.</summary>
+    public List<(string Task, JournalEntry Accept)> Additions { get; } = [];
+
+    /// <summary>The last ACCEPT, if no new task was reported after it; else null.</summary>
+    public JournalEntry? UnconfirmedAccept { get; private set; }
+
+    /// <summary>Whether an update says that its task has ended, or may have.</summary>
+    public static bool IsEnd(JournalEntry update) =>
+        update.State is not ("TASK_STAGING" or "TASK_STARTING" or "TASK_RUNNING" or "TASK_KILLING");
+
+    private void Observe(JournalEntry entry)
+    {
+        if (entry.IsCall("ACCEPT") && entry.Operations != default)
+        {
+            _accept = entry;
+            UnconfirmedAccept = entry;
+        }
+        else if (entry.IsCall("REVIVE"))
+        {
+            _lastRevive = entry.Sequence;
+        }
+        else if (entry.IsCall("KILL") && entry.Task is { } killed)
+        {
+            _unwanted.Add(killed);
+        }
+        else if (entry.IsEvent("UPDATE") && entry.Task is { } task)
+        {
+            ObserveUpdate(task, entry);
+        }
+    }
+
+    private void ObserveUpdate(string task, JournalEntry update)
+    {
+        var earlier = Unreplaced.Find(end => end.Update.Task == task);
+        var isIdReused = _lanes[task].Count() > 1 && _accept?.Sequence > earlier?.Update.Sequence;
+        if (isIdReused || !_work.ContainsKey(task))
+        {
+            ObserveLaunch(task);
+            _unwanted.Remove(task);
+        }
+
+        if (_unwanted.Contains(task))
+        {
+            return;
+        }
+
+        var hasEndedForGood = _lanes[task].LastOrDefault() is { HasEnded: true, WasLost: false };
+        if (IsEnd(update) || !hasEndedForGood)
+        {
+            Unreplaced.RemoveAll(end => end.Update.Task == task);
+        }
+
+        if (IsEnd(update) && !IsFinishedJob(task, update))
+        {
+            Unreplaced.Add(new TaskEnd(_work[task], update) { First = earlier?.First ?? update });
+        }
+    }
+
+    private bool IsFinishedJob(string task, JournalEntry update)
+    {
+        var isMissed = _result.Problem?.Tasks.Contains(_work[task]) ?? false;
+        var hasJobs = _result.Played is { Framework.HasJobs: true };
+        return update.State == "TASK_FINISHED" && hasJobs && !isMissed;
+    }
+
+    private void ObserveLaunch(string task)
+    {
+        var work = _lanes[task].FirstOrDefault()?.Work;
+        var end = FindPredecessor(work);
+        _work[task] = work ?? end?.Work ?? task;
+        UnconfirmedAccept = null;
+        if (end is { Update.Task: { } predecessor })
+        {
+            Unreplaced.Remove(end);
+            _unwanted.Add(predecessor);
+            Replaced.Add(
+                end with { Accept = _accept, HasRevived = _lastRevive > end.First.Sequence });
+        }
+        else if (_accept is { } accept)
+        {
+            Additions.Add((task, accept));
+        }
+    }
+
+    /// <param name="work">Null for a launch that the master never took.</param>
+    private TaskEnd? FindPredecessor(string? work)
+    {
+        var earlier = Unreplaced.FindAll(end => end.First.Sequence < _accept?.Sequence);
+        var isNameless = work is null || _result.Played is { Framework.IsByNumber: true };
+        var sameWork = earlier.FindLast(end => end.Work == work);
+        return sameWork ?? (isNameless ? earlier.LastOrDefault() : null);
+    }
+}
+
+/// <summary>The end of a task, as the framework was told of it.</summary>
+/// <param name="Work">The task's piece of work.</param>
+/// <param name="Update">The last update before its replacement, if it has one.</param>
+internal sealed record TaskEnd(string Work, JournalEntry Update)
+{
+    /// <summary>The first update that told of an end.</summary>
+    public JournalEntry First { get; init; }
+
+    /// <summary>The call that replaced it; null for none.</summary>
+    public JournalEntry? Accept { get; init; }
+
+    /// <summary>Whether a REVIVE came between the end and the replacement.</summary>
+    public bool HasRevived { get; init; }
+}

@@ -1,0 +1,99 @@
+using MesosMock.Simulation;
+using MesosMock.Simulation.Journal;
+using MesosMock.Simulation.Master;
+
+namespace MesosMock.Scenarios.Running;
+
+/// <summary>What the framework under test sent and got in a scenario, and what was done to it.
+/// </summary>
+/// <param name="Entries">The newest such entries of the journal.</param>
+/// <param name="Start">The time from which the timeline counts.</param>
+internal sealed record WireLog(IReadOnlyList<JournalEntry> Entries, Instant Start)
+{
+    private const int EntriesMax = 20_000;
+
+    public static WireLog Empty { get; } = new([], default);
+
+    /// <summary>The framework's own SUPPRESS or filters, if they kept offers away at the end; else
+    /// null.</summary>
+    public NoOfferCause? OwnObstacle { get; init; }
+
+    /// <summary>The last fault that had a rule, even if it never fired; may be empty.</summary>
+    public string LastFault { get; init; } = "";
+
+    public static WireLog Read(JournalCursor cursor, Simulator simulator, ScenarioResult result)
+    {
+        var name = result.Framework.Name;
+        var entries = new List<JournalEntry>();
+        var lastFault = "";
+        cursor.Read(entry =>
+        {
+            if (entry.Kind == JournalKind.Fault)
+            {
+                lastFault = entry.Type;
+            }
+
+            if (Concerns(entry, name))
+            {
+                entries.Add(entry);
+            }
+        });
+
+        var start = simulator.Now + TimeSpan.FromSeconds(-result.Timeline.Seconds);
+        return new([.. entries.TakeLast(EntriesMax)], start)
+        {
+            LastFault = lastFault,
+            OwnObstacle = FindOwnObstacle(simulator, name),
+        };
+    }
+
+    public IEnumerable<JournalEntry> After(JournalEntry earlier) =>
+        Entries.SkipWhile(entry => entry.Sequence <= earlier.Sequence);
+
+    public IEnumerable<JournalEntry> UpTo(JournalEntry last) =>
+        Entries.TakeWhile(entry => entry.Sequence <= last.Sequence);
+
+    private static bool Concerns(JournalEntry entry, string? name) => entry.Kind switch
+    {
+        JournalKind.Action => true,
+        JournalKind.Fault => entry.State == WireEntries.Fired,
+        JournalKind.Call or JournalKind.Refusal or JournalKind.Event or JournalKind.Stream
+            or JournalKind.End => entry.Framework is null || entry.Framework == name,
+
+        // The status update of a real task does not say why its process has failed.
+        JournalKind.Note => entry.Type == "warning" && entry.Framework == name,
+        _ => false,
+    };
+
+    private static NoOfferCause? FindOwnObstacle(Simulator simulator, string? name)
+    {
+        var reasons = new OfferReasons(simulator);
+        return reasons.Frameworks
+            .Where(framework => framework.Info.Name == name)
+            .SelectMany(framework => reasons.Of(framework, OfferReasons.WatchedPairsMax))
+            .Select(reason => reason.Cause)
+            .FirstOrDefault(cause => cause is NoOfferCause.Suppressed or NoOfferCause.Filtered);
+    }
+}
+
+/// <summary>Questions about the entries of a <see cref="WireLog"/>.</summary>
+internal static class WireEntries
+{
+    public static string Fired { get; } = EnumNames<FaultMoment>.Name(FaultMoment.Fired);
+
+    public static bool IsCall(this JournalEntry entry, string type) =>
+        entry.Kind == JournalKind.Call && entry.Type == type;
+
+    public static bool IsEvent(this JournalEntry entry, string type) =>
+        entry.Kind == JournalKind.Event && entry.Type == type;
+
+    /// <returns>Null if none matches.</returns>
+    public static JournalEntry? Earliest(
+        this IEnumerable<JournalEntry> entries, Func<JournalEntry, bool> matches) =>
+        entries.Where(matches).Select(entry => (JournalEntry?)entry).FirstOrDefault();
+
+    /// <returns>Null if none matches.</returns>
+    public static JournalEntry? Latest(
+        this IEnumerable<JournalEntry> entries, Func<JournalEntry, bool> matches) =>
+        entries.Where(matches).Select(entry => (JournalEntry?)entry).LastOrDefault();
+}

@@ -1,0 +1,162 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using static MesosMock.Tests.Grading.SimulatedGrade;
+
+namespace MesosMock.Tests.Grading;
+
+/// <summary>One bug reads as one, and two bugs read as two.</summary>
+public sealed class CauseTests
+{
+    // The checks that a bug fails, its mistake, and the last entry of its evidence.
+    private static readonly Dictionary<Bug, (string Checks, MistakeKind Kind, string End)> Shown =
+        new()
+        {
+            [Bug.IgnoresLost] =
+                ("agent-new-id agent-maintenance task-lost", MistakeKind.IgnoredState, "TASK_LOST"),
+            [Bug.StaysOnItsAgent] =
+                ("agent-dies agent-gone agent-drained", MistakeKind.DeclinedOffers, "TASK_GONE"),
+            [Bug.NeverResubscribes] =
+                ("stream-closed stream-flaps master-down", MistakeKind.NoSubscribe, "stream:"),
+            [Bug.IgnoresHeartbeats] = ("stream-silent", MistakeKind.KeptSilentStream, "silence"),
+            [Bug.RelaunchesWhenSubscribed] =
+                ("master-failover master-refuses", MistakeKind.LaunchAtSubscribe, "-> ACCEPT"),
+            [Bug.RepeatsLaunchBlindly] = ("call-ambiguous", MistakeKind.NeedlessLaunch, "ACCEPT"),
+            [Bug.KeepsReplacedTasks] =
+                ("agent-returns half-the-agents", MistakeKind.NoKill, "TASK_RUNNING"),
+            [Bug.KillsOnlyOnce] = ("kill-lost refused-kill", MistakeKind.NoSecondKill, "-> KILL"),
+            [Bug.HasNoLaunchTimeout] = ("launch-lost", MistakeKind.NoLaunchTimeout, "-> ACCEPT"),
+            [Bug.DropsWorkWithoutOffers] = ("offer-drought", MistakeKind.DroppedWork, "FAILED"),
+            [Bug.ReconcilesOnlyImplicitly] =
+                ("down-agent-gone away-agent-gone", MistakeKind.NoExplicitReconcile, "RECONCILE"),
+            [Bug.ReconcilesOnlyExplicitly] =
+                ("down-task-returns", MistakeKind.NoImplicitReconcile, "SUBSCRIBED"),
+            [Bug.StaysSuppressedAfterLostRevive] =
+                ("refused-revive", MistakeKind.NoRetry, "refused REVIVE"),
+            [Bug.ChokesOnSplitRecords] = ("split-records", MistakeKind.Other, "-> SUBSCRIBE"),
+            [Bug.ForgetsItsId] = ("scheduler-restart", MistakeKind.BrokeRule, "-> SUBSCRIBE"),
+            [Bug.NeedsOptionalFields] = ("update-sparse", MistakeKind.Exited, "<- UPDATE"),
+            [Bug.CrashesAtUpdateAfterEnd] = ("update-late", MistakeKind.Exited, "TASK_RUNNING"),
+        };
+
+    private static readonly Dictionary<Bug, Lazy<Task<GradeResult>>> Grades = Shown.ToDictionary(
+        shown => shown.Key,
+        shown => new Lazy<Task<GradeResult>>(() => RunAsync(
+            new(shown.Key), Only(shown.Value.Checks.Split(' ')).As(FrameworkKind.Service))));
+
+    public static TheoryData<Bug> Bugs => [.. Shown.Keys];
+
+    [Theory]
+    [MemberData(nameof(Bugs))]
+    public async Task One_bug_is_one_cause_whose_evidence_ends_at_the_mistake(Bug bug)
+    {
+        var grade = await Grades[bug].Value;
+
+        var cause = Assert.Single(grade.Causes);
+
+        Assert.Equal(Shown[bug].Kind, cause.Mistake.Kind);
+        Assert.Equal(grade.Checks.Count, cause.Checks.Count);
+        Assert.Contains(Shown[bug].End, cause.Checks[0].Evidence[^1].Text);
+        Assert.Contains(new CauseText(cause).Remedy, FirstScreenOf(grade));
+    }
+
+    [Fact]
+    public async Task Any_two_bugs_stay_two_causes_and_the_first_screen_names_both()
+    {
+        var grades = await Task.WhenAll(Grades.Values.Select(grade => grade.Value));
+
+        var pairs = grades.SelectMany(
+            (_, index) => grades.Take(index),
+            (one, other) => one with { Checks = [.. one.Checks, .. other.Checks] });
+
+        Assert.All(pairs, both =>
+        {
+            Assert.Equal(2, both.Causes.Count);
+            Assert.Contains(new CauseText(both.Causes[1]).Title, FirstScreenOf(both));
+        });
+    }
+
+    [Fact]
+    public async Task The_simplest_check_comes_first_and_only_it_is_repeated()
+    {
+        var grade = await Grades[Bug.IgnoresLost].Value;
+
+        var repeated = Assert.Single(grade.Checks, check => check.SecondRun is not null);
+
+        Assert.Equal("task-lost", repeated.Check.Id);
+        Assert.Matches(
+            "after TASK_FAILED.*, but not after TASK_LOST fix .* check task-lost: ",
+            FirstScreenOf(grade));
+    }
+
+    [Fact]
+    public async Task The_page_has_a_row_for_the_cause_and_the_files_a_case_for_each_check()
+    {
+        var reports = new GradeReports(await Grades[Bug.IgnoresLost].Value);
+
+        var page = TextOf(reports.WriteHtml);
+        var json = JsonDocument.Parse(TextOf(reports.WriteJson)).RootElement;
+
+        Assert.Equal((1, 3), (Regex.Count(page, "<tr><td><b"), Regex.Count(page, "--console")));
+        Assert.Equal(3, Regex.Count(TextOf(reports.WriteJUnit), "<failure"));
+        Assert.Equal(3, json.GetProperty("checks").GetArrayLength());
+        Assert.Equal(3, json.GetProperty("causes")[0].GetProperty("checks").GetArrayLength());
+    }
+
+    [Fact]
+    public async Task A_known_failure_does_not_hide_a_new_one_with_the_same_cause()
+    {
+        var known = new Dictionary<string, KnownFailure> { ["task-lost"] = new("lost", "") };
+
+        var grade = await Grades[Bug.IgnoresLost].Value with { Baseline = new(known) };
+
+        Assert.Equal([2, 1], grade.Causes.Select(cause => cause.Checks.Count));
+    }
+
+    [Theory]
+    [InlineData(false, "no REVIVE after TASK_FAILED, so its own SUPPRESS")]
+    [InlineData(true, "but not here")]
+    public async Task Its_own_suppress_is_blamed_only_if_it_never_revives(
+        bool revivesElsewhere, string expected)
+    {
+        var grade = await Grades[Bug.StaysSuppressedAfterLostRevive].Value;
+        var check = grade.Checks[0];
+        var entries = check.Wire.Entries.Where(entry => entry.Type != "REVIVE");
+        var played = check.Played! with { Wire = check.Wire with { Entries = [.. entries] } };
+
+        grade = grade with
+        {
+            Checks = [check with { Played = played }],
+            Prerequisites = revivesElsewhere ? grade.Prerequisites : [],
+        };
+
+        Assert.Contains(expected, FirstScreenOf(grade));
+        Assert.Contains("0 OFFERS (it had suppressed them)", check.Sentence);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Nobody_is_asked_to_state_health_twice(bool isStated)
+    {
+        var seen = SeenFramework.None with { HasStatedHealth = isStated };
+        var check = new CheckResult(CheckCatalogue.TaskFailed, Verdict.Pass, "")
+        {
+            Unverified = ["that job-1 ran again"],
+        };
+        var grade = new GradeResult(Quick(), FrameworkFacts.Typical with { Seen = seen }, [check]);
+
+        var text = Assert.Single(GradeText.Rest(grade));
+
+        Assert.Equal(!isStated, text.Contains("State what healthy means"));
+    }
+
+    private static string FirstScreenOf(GradeResult grade) =>
+        Regex.Replace(string.Join(' ', GradeText.Summary(grade).Take(24)), " +", " ");
+
+    private static string TextOf(Action<Stream> write)
+    {
+        using var stream = new MemoryStream();
+        write(stream);
+        return System.Text.Encoding.UTF8.GetString(stream.ToArray());
+    }
+}
