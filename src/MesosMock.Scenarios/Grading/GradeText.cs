@@ -1,14 +1,15 @@
+using System.Text.RegularExpressions;
 using static MesosMock.Scenarios.Reports.TerminalLines;
 
 namespace MesosMock.Scenarios.Grading;
 
 /// <summary>The report of a grade for a terminal.</summary>
-internal static class GradeText
+internal static partial class GradeText
 {
     public const string Observing = "observing the framework; that takes 40 s or more";
 
     private const int EvidenceShown = 12;
-    private const int OutputLinesShown = 6;
+    private const int ErrorRowsMax = 3;
 
     private const string SupervisorAdvice =
         "If a supervisor restarts this process in production, give --supervise.";
@@ -110,7 +111,7 @@ internal static class GradeText
         foreach (var cause in causes)
         {
             lines.Add("");
-            lines.AddRange(Explain(grade, cause.Simplest, cause, OutputLinesShown));
+            lines.AddRange(Explain(grade, cause.Simplest, cause));
             lines.AddRange(ListOthers(cause));
         }
 
@@ -154,9 +155,7 @@ internal static class GradeText
     /// <param name="grade">The grade.</param>
     /// <param name="result">The check.</param>
     /// <param name="cause">Its cause; null for none.</param>
-    /// <param name="outputLinesMax">Limits the last output of a framework that is to blame.</param>
-    public static IEnumerable<string> Explain(
-        GradeResult grade, CheckResult result, Cause? cause, int outputLinesMax = int.MaxValue)
+    public static IEnumerable<string> Explain(GradeResult grade, CheckResult result, Cause? cause)
     {
         var head = Wrap(LabelOf(result) + result.Check.Id.PadRight(IdWidth), result.Sentence);
         if (grade.Baseline.Excuse(result) is { } known)
@@ -165,7 +164,7 @@ internal static class GradeText
         }
 
         var lines = cause is { IsBlamed: true } && cause.Find(result) is { } blame
-            ? Describe(new CauseText(cause), blame, outputLinesMax)
+            ? Describe(new CauseText(cause), blame)
             : [.. head, .. Evidence(result)];
         lines.AddRange(result.Notes.SelectMany(note => Wrap(Indent, note)));
         if (result is { Damage: Damage.Dead, ExitCode: not null } && !grade.Plan.IsSupervised)
@@ -284,20 +283,23 @@ internal static class GradeText
         return word.PadRight(Indent.Length);
     }
 
-    private static List<string> Describe(CauseText text, Blame blame, int outputLinesMax)
+    private static List<string> Describe(CauseText text, Blame blame)
     {
         var result = blame.Result;
+
+        // A stack trace would push the error's own line off the screen.
+        var error = result.Output.Where(line => ErrorLine().IsMatch(line)).TakeLast(1);
         List<string> lines =
         [
             .. Wrap(LabelOf(result), text.Title),
+            .. error.SelectMany(line => Wrap("  wrote  ", line.Trim()).Take(ErrorRowsMax)),
             .. Wrap("  fix    ", text.Remedy),
             .. Wrap("  check  ", $"{result.Check.Id}: {result.Check.Description}"),
             .. FormatEvidence(blame.Evidence),
         ];
         if (result.Output.Count > 0)
         {
-            var output = OutputOf(result.ExitCode, [.. result.Output.TakeLast(outputLinesMax)]);
-            lines.AddRange(output.Skip(1));
+            lines.AddRange(OutputOf(result.ExitCode, result.Output).Skip(1));
         }
         else if (blame.Mistake.Kind != MistakeKind.Other)
         {
@@ -314,6 +316,10 @@ internal static class GradeText
         .Where(finding => finding.Severity > Severity.Hint)
         .DistinctBy(finding => finding.Rule)
         .SelectMany(finding => Wrap(Indent, $"{finding.Rule}: {finding.Remedy}"));
+
+    // Matches the line of an uncaught error in Python, Node, Java, .NET, Go and Rust.
+    [GeneratedRegex(@"(Error|Exception)(:|$)|^panic:|panicked at")]
+    private static partial Regex ErrorLine();
 
     private static string ListWithReason(string[] ids, string reason) =>
         $"{JudgementText.List(ids)} ({reason})";

@@ -75,6 +75,29 @@ public sealed class CauseTests
         });
     }
 
+    [Theory]
+    [InlineData(Bug.NeverReconciles, "master-failover down-agent-gone down-task-returns "
+        + "pending-launch-reconnect pending-kill-restart")]
+    [InlineData(Bug.TakesReconciledTaskAsAlive, "agent-gone task-rare-ends launch-lost "
+        + "refused-connection down-agent-gone")]
+    public async Task A_bug_with_several_effects_is_one_cause(Bug bug, string checks)
+    {
+        var grade = await RunAsync(new(bug), Only(checks.Split(' ')).As(FrameworkKind.Service));
+
+        Assert.InRange(Assert.Single(grade.Causes).Checks.Count, 3, 5);
+    }
+
+    [Fact]
+    public async Task The_error_of_a_long_stack_trace_is_on_the_first_screen()
+    {
+        var grade = await Grades[Bug.NeedsOptionalFields].Value;
+        string[] output = [.. Enumerable.Repeat("  File x", 19), "KeyError: 'reason'"];
+
+        grade = grade with { Checks = [grade.Checks[0] with { Output = output }] };
+
+        Assert.Contains("KeyError: 'reason'", FirstScreenOf(grade));
+    }
+
     [Fact]
     public async Task The_simplest_check_comes_first_and_only_it_is_repeated()
     {

@@ -56,6 +56,9 @@ internal sealed record Cause(IReadOnlyList<Blame> Checks, IReadOnlyList<TaskEnd>
         Mistake?[] wider = mistake.Kind switch
         {
             MistakeKind.IgnoredState => [sameReason?.Mistake],
+            MistakeKind.NoLaunchTimeout or MistakeKind.NoImplicitReconcile
+                or MistakeKind.NoSecondKill when found.LacksReconcile
+                && found.Result.Check.IsDeep => [new(MistakeKind.NoExplicitReconcile)],
             MistakeKind.DeclinedOffers => [revivesAnyway?.Mistake],
             MistakeKind.DroppedWorkAtSubscribe or MistakeKind.DroppedWorkAtRestart =>
             [

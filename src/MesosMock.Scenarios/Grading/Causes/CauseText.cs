@@ -79,7 +79,7 @@ internal sealed class CauseText(Cause cause)
         MistakeKind.NoLaunchTimeout => "Time out the wait for a task's first update, also across "
             + "a new subscription. Then reconcile the task, and launch again with a new task id.",
         MistakeKind.NoExplicitReconcile => "After each SUBSCRIBED, and periodically, send "
-            + "RECONCILE with all your tasks. An empty list reports no task that has ended.",
+            + "RECONCILE with all your task ids, and then one with an empty list.",
         MistakeKind.NoImplicitReconcile => "After each SUBSCRIBED, and periodically, also send "
             + "RECONCILE with an empty list. Kill the tasks that you do not want.",
         MistakeKind.NoSecondReconcile =>

@@ -72,6 +72,11 @@ internal sealed record Blame(CheckResult Result, Mistake Mistake, JournalEntry? 
     /// <summary>The finding of a broken rule; else null.</summary>
     public ProvenFinding? Finding { get; init; }
 
+    /// <summary>Whether it has subscribed in this check, and sent no RECONCILE since.</summary>
+    public bool LacksReconcile =>
+        Result.Wire.Entries.Latest(one => one.IsEvent("SUBSCRIBED") || one.IsCall("RECONCILE"))
+            is { Kind: JournalKind.Event };
+
     /// <summary>The few entries that lead to <see cref="Last"/>, and end with it.</summary>
     public IReadOnlyList<Evidence> Evidence
     {

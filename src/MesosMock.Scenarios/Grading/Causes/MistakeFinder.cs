@@ -47,7 +47,8 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
     /// </summary>
     private static bool IsRootError(ProvenFinding proven) => proven.Finding is
     {
-        Severity: Severity.Error, Rule: not ("TASK-TWO-COPIES" or "KILL-FORGOTTEN" or "HB-IGNORED"),
+        Severity: Severity.Error,
+        Rule: not ("TASK-TWO-COPIES" or "KILL-FORGOTTEN" or "HB-IGNORED" or "RECON-MISSING"),
     };
 
     private bool HasDecided(ProvenFinding proven) => proven.Finding.Rule == result.Rule;

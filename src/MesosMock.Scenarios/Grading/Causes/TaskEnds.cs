@@ -124,7 +124,8 @@ internal sealed class TaskEnds
     /// <param name="work">Null for a launch that the master never took.</param>
     private TaskEnd? FindPredecessor(string? work)
     {
-        var earlier = Unreplaced.FindAll(end => end.First.Sequence < _accept?.Sequence);
+        var earlier =
+            Unreplaced.FindAll(end => work is null || end.First.Sequence < _accept?.Sequence);
         var isNameless = work is null || _result.Played is { Framework.IsByNumber: true };
         var sameWork = earlier.FindLast(end => end.Work == work);
         return sameWork ?? (isNameless ? earlier.LastOrDefault() : null);
