@@ -20,6 +20,10 @@ internal sealed record Assumptions : Expectation
     /// <summary>How long it may take to subscribe, if that is more than the host allows.</summary>
     public TimeSpan SubscribeTimeout { get; init; }
 
+    /// <summary>The sort of task that <c>{task}</c> and <c>{agent}</c> aim at; null for any. With
+    /// a sort, <c>{task}</c> is chosen anew after each action.</summary>
+    public TaskSort? Victim { get; init; }
+
     /// <summary>Whether its process is started again when it exits.</summary>
     public bool IsSupervised { get; init; }
 

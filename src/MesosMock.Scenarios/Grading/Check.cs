@@ -21,7 +21,7 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
 
     /// <summary>Whether it begins with the framework's start, and not when that is steady.
     /// </summary>
-    public bool IsFromStart => Needs == Needs.Start;
+    public bool IsFromStart => Needs.HasFlag(Needs.Start);
 
     /// <summary>How long a service stays undisturbed between its start and the first step.
     /// </summary>
@@ -64,6 +64,9 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
 
     /// <summary>Whether a service must neither kill its tasks nor launch them again.</summary>
     public bool KeepsTasks { get; init; }
+
+    /// <summary>Whether it is played for each sort of task.</summary>
+    public bool HitsEachSort { get; init; }
 
     /// <summary>Whether it destroys the data on an agent. A database may wait for a person then.
     /// </summary>
@@ -109,6 +112,12 @@ internal enum Needs
 
     /// <summary>It launches long-running tasks as soon as it starts.</summary>
     Start = 32 | Service,
+
+    /// <summary>It asks for the status of operations, such as RESERVE, as it starts.</summary>
+    Operations = 64 | Start,
+
+    /// <summary>It has a custom executor.</summary>
+    Executor = 128 | Tasks,
 }
 
 /// <summary>What must hold at the end of a check.</summary>
@@ -151,11 +160,13 @@ internal sealed record CheckStep(string Text, Damage Damage = Damage.Wrong)
     public bool AwaitsFirstTask { get; init; }
 
     /// <summary>Whether it waits for the replacement of an unreachable task.</summary>
-    public bool AwaitsReplacement => Template.NamesIn(Text).Contains(CheckFile.ReplacementLimit);
+    public bool AwaitsReplacement => Uses(CheckFile.ReplacementLimit);
 
     /// <summary>Whether it waits for <c>steady</c> at the end of a round of the check.</summary>
     public bool AwaitsRecovery { get; init; }
 
     /// <summary>Whether the step makes sense for a framework.</summary>
     public Predicate<FrameworkFacts> Fits { get; init; } = _ => true;
+
+    public bool Uses(string variable) => Template.NamesIn(Text).Contains(variable);
 }

@@ -11,7 +11,8 @@ internal static class CheckCatalogue
         "scheduler-restart", "agent-returns", "agent-dies", "agent-gone", "agent-restarts",
         "agent-new-id", "agent-drained", "agent-maintenance",
         "agent-black-hole", "half-the-agents", "task-failed", "task-lost", "task-rare-ends",
-        "crash-loop", "launch-lost", "kill-lost", "update-twice", "update-lost", "update-sparse",
+        "task-finished", "crash-loop", "launch-lost", "kill-lost",
+        "update-twice", "update-lost", "update-sparse",
         "update-late", "update-storm", "unknown-event", "split-records", "offer-rescinded",
         "offer-drought", "offer-share", "offer-held", "call-ambiguous", "crash-start",
         "crash-launch", "crash-acknowledge", "crash-subscription", "crash-kill", "crash-teardown",
@@ -19,14 +20,15 @@ internal static class CheckCatalogue
         "pending-acknowledge", "pending-duplicate", "pending-backoff", "pending-loss",
         "pending-return", "pending-kill", "pending-killing", "pending-agents", "pending-two",
         "pending-all", "pending-same-agent", "pending-replacement", "pending-flap", "pending-cut",
-        "pending-gone", "refused-call", "refused-kill", "refused-connection", "twice",
+        "pending-gone", "refused-call", "refused-kill", "refused-connection",
+        "refused-stale", "operation-failed", "operation-pending", "twice",
         "down-task-failed", "down-new-task", "down-agent-gone", "down-agent-returns",
         "down-task-returns", "down-failover", "down-refused", "down-paused", "down-paused-agent",
         "away-handshake", "away-mute", "away-task-failed", "away-task-returns", "away-agent-gone",
-        "away-agent-missing", "away-reconcile", "away-record",
+        "away-agent-new-id", "away-agent-missing", "away-reconcile", "away-record",
 
         // After these the framework may be gone.
-        "down-new-id", "takeover", "id-removed",
+        "executor-message", "refused-credentials", "down-new-id", "takeover", "id-removed",
     ];
 
     public static IReadOnlyList<Check> All { get; } = [.. Files.SelectMany(CheckReader.Read)];

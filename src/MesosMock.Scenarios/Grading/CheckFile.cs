@@ -41,7 +41,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     public IReadOnlyList<CheckStep> OwnSteps =>
     [
         .. Opening,
-        .. check.Steps.Where(step => step.Fits(facts)).Concat(Closing).Select(AllowWaiting),
+        .. Aim(check.Steps.Where(step => step.Fits(facts))).Concat(Closing).Select(AllowWaiting),
     ];
 
     /// <summary>The last steps in <c>full</c>. A framework that sits still is steady, too, and
@@ -235,6 +235,32 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         return $"# {check.Description}\nname = '{check.Id}'\n"
             + Write([.. Opening, .. lint, .. afterOpening], Variables)
             + string.Concat(GradeCluster.LinesOf(plan.Server).Select(line => $"{line}\n"));
+    }
+
+    /// <summary>Lets the steps wait for a task of the chosen sort, and hit that.</summary>
+    private IEnumerable<CheckStep> Aim(IEnumerable<CheckStep> steps)
+    {
+        const string AnyTask = "task(state=RUNNING,framework={framework})";
+        if (facts.Victim is null)
+        {
+            return steps;
+        }
+
+        var wait = new CheckStep($"need = 'count({LiveRunner.ById}) > 0', within = '{{prompt}}'");
+        var aimed = new List<CheckStep>();
+        foreach (var step in steps)
+        {
+            var text = step.Text.Replace(AnyTask, LiveRunner.ById, StringComparison.Ordinal);
+            var next = step with { Text = text };
+            if (aimed is [] || next.Uses(Template.Task))
+            {
+                aimed.Add(wait);
+            }
+
+            aimed.Add(next);
+        }
+
+        return aimed;
     }
 
     private CheckStep AllowWaiting(CheckStep step) => step.AwaitsRecovery && MayWait

@@ -91,6 +91,14 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     /// <summary>Whether a job is known to leave out work that it did on another mock.</summary>
     public bool SharesCheckpoint { get; init; }
 
+    /// <summary>The sort of task that a check is to hit; null for any.</summary>
+    public TaskSort? Victim { get; init; }
+
+    /// <summary>Whether a task that finishes leaves work missing. Among several sorts of task, or
+    /// in a pod, one may be a job that only runs on because the mock lets none end.</summary>
+    public bool MustReplaceFinished =>
+        Seen.HasStatedHealth || (Seen.Sorts is [{ IsInPod: false }] && !MayBeQueue);
+
     public bool HasProcess => Seen.HasProcess;
 
     public bool IsPartitionAware => Seen.Info is { } info && info.Capabilities.Any(
@@ -183,7 +191,9 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
             "the check needs long-running tasks",
         Needs.Restart or Needs.Signals when !HasProcess =>
             "its process was not started by mesosmock",
-        Needs.Start when NeedsWork => "it launches nothing at its start",
+        Needs.Executor when !Seen.HasCustomExecutors => "it has no custom executor",
+        Needs.Operations when !Seen.HasOperations => "it asks for the status of no operation",
+        Needs.Start or Needs.Operations when NeedsWork => "it launches nothing at its start",
         Needs.Signals when OperatingSystem.IsWindows() => "Windows cannot suspend a process",
         Needs.Restart when !HasFailoverTimeout() => "its failover_timeout is 0",
         _ => null,

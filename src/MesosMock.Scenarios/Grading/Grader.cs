@@ -258,12 +258,12 @@ internal sealed class Grader(
 
         var facts = await learnedFacts;
         facts = required.Aggregate(facts, (known, earlier) => known.LearnDesign(earlier));
-        var result = await player.PlayAsync(check, facts);
+        var result = await EachSort.PlayAsync(player, check, facts);
         var isGuessed = plan.Design.ReplacesHealthyTasks is null && MayShowOwnKills(result);
         if (isGuessed && await KillsWithoutFaultAsync(result, player))
         {
             facts = facts.ReplacingHealthyTasks(plan.Design);
-            result = await player.PlayAsync(check, facts);
+            result = await EachSort.PlayAsync(player, check, facts);
         }
 
         return Report(result);

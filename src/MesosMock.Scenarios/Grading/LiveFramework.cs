@@ -57,6 +57,8 @@ internal sealed class LiveFramework(FrameworkId id)
                 HasProcess = framework.Info.Name == simulator.Observers.Scheduler.Name,
                 HasPods = services.Any(TaskTraits.IsInPod),
                 HasVolumes = services.Any(TaskTraits.HasVolume),
+                HasCustomExecutors = services.Any(TaskTraits.HasCustomExecutor),
+                Sorts = [.. services.Select(task => TaskSorts.Of(task, simulator)).Distinct()],
             },
             NeedsWork = simulator.Observers.Scheduler.Flags?.Work is not null,
 

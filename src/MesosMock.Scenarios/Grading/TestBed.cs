@@ -61,6 +61,7 @@ internal sealed class TestBed(
             MustKeepTasks = file.MustKeepTasks,
             KnowsEndOfFailure = true,
             GangSize = facts.GangSize,
+            Victim = facts.Victim,
 
             // These checks expect an exit, which a supervisor would hide.
             IsSupervised = plan.IsSupervised && !check.MayExit,

@@ -38,6 +38,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         }
 
         run.Conclude(step, Verdict.Pass, details: []);
+        run.Variables.ForgetVictim();
         if (step.Every is { } every)
         {
             // Inside a repeat, the new rounds replace those that the step has started before.

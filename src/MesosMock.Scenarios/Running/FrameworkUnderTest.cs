@@ -3,6 +3,7 @@ using MesosMock.Simulation;
 using MesosMock.Simulation.Journal;
 using MesosMock.Simulation.Master;
 using MesosMock.Simulation.Selectors;
+using EventType = MesosMock.Protocol.V1.Scheduler.EventType;
 
 namespace MesosMock.Scenarios.Running;
 
@@ -13,6 +14,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
 {
     private readonly JournalCursor _cursor = new(journal, 0);
     private readonly HashSet<string> _faults = [];
+    private readonly TaskSorts _sorts = new();
+    private readonly HashSet<TaskSort> _hitSorts = [];
     private Simulator _simulator = null!; // set by Begin
     private TimelineRecorder _recorder = null!; // set by Begin
     private Judge? _judge;
@@ -25,6 +28,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     private bool _hasNewWork;
     private bool _hasPods;
     private bool _hasVolumes;
+    private bool _hasOperations;
     private string? _firstId;
     private bool _hasCalled;
 
@@ -139,6 +143,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
             simulator.Now, keepsFinished: assumptions.Kind == FrameworkKind.Batch);
         _standstillBefore = simulator.Observers.RealTime.Standstill;
         _wasStopped = false;
+        _hitSorts.Clear();
         if (assumptions.LearnsAnew)
         {
             _isDisturbed = false;
@@ -163,6 +168,11 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         {
             Info = first.Info;
             _judge = new Judge(first, Assumptions, _simulator);
+        }
+
+        if (!_isDisturbed)
+        {
+            _sorts.Observe(Running, _simulator);
         }
 
         _cursor.Read(ObserveEntry);
@@ -323,6 +333,10 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         HasJobs = _judge is { HasJobs: true },
         HasPods = _hasPods,
         HasVolumes = _hasVolumes,
+        HasCustomExecutors = _sorts.Seen.Any(sort => sort.HasCustomExecutor),
+        HasOperations = _hasOperations,
+        Sorts = _sorts.Seen,
+        HitSorts = [.. _hitSorts],
         Others =
             [.. Clients.Select(known => known.Info.Name).Where(name => name != Name).Distinct()],
     };
@@ -338,8 +352,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         Template.Framework => _judge is null
             ? null
             : SelectorWriter.Quote(_judge.Framework.Id.Value),
-        Template.Agent => FindBusiestAgent(),
-        Template.Task => FindVictim() is { } task ? SelectorWriter.Quote(task.Id.Value) : null,
+        Template.Agent => ChooseAgent(),
+        Template.Task => ChooseTask(),
         _ => LearnReplicas(),
     };
 
@@ -347,16 +361,51 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         ? lane.Kind == LaneKind.Stream
         : problem.Tasks.Contains(lane.Name) || problem.Tasks.Contains(lane.Work);
 
-    /// <summary>The oldest job of a queue may end before the action comes.</summary>
-    private ClusterTask? FindVictim() =>
-        Replicas == 0 ? Running.LastOrDefault() : Running.FirstOrDefault();
+    private ClusterTask? FindVictim()
+    {
+        var sort = Assumptions.Victim;
+        var candidates = sort is null
+            ? Running
+            : Running.Where(task => SortOf(task) == sort)
+                .DistinctBy(task => task.Group?[0] ?? task);
 
-    private string? FindBusiestAgent() => Running
-        .CountBy(task => task.Agent)
-        .OrderByDescending(count => count.Value)
-        .ThenBy(count => count.Key.Index)
-        .Select(count => SelectorMatcher.ShortIdOf(count.Key))
-        .FirstOrDefault();
+        // The oldest job may end before the action comes.
+        var wantsJob = Replicas == 0 || sort is { IsJob: true };
+        return wantsJob ? candidates.LastOrDefault() : candidates.FirstOrDefault();
+    }
+
+    private string? ChooseTask()
+    {
+        if (FindVictim() is not { } task)
+        {
+            return null;
+        }
+
+        _hitSorts.Add(SortOf(task));
+        return SelectorWriter.Quote(task.Id.Value);
+    }
+
+    private string? ChooseAgent()
+    {
+        var agent = Assumptions.Victim is null ? FindBusiestAgent() : FindVictim()?.Agent;
+        _hitSorts.UnionWith(Running.Where(task => task.Agent == agent).Select(SortOf));
+        return agent is null ? null : SelectorMatcher.ShortIdOf(agent);
+    }
+
+    /// <summary>Before the first task runs, an operation may wait for an agent that is cut off.
+    /// </summary>
+    private Agent? FindBusiestAgent()
+    {
+        var withTasks = Running
+            .CountBy(task => task.Agent)
+            .OrderByDescending(count => count.Value)
+            .ThenBy(count => count.Key.Index)
+            .Select(count => count.Key);
+        var withOperations = Record?.Operations.Select(operation => operation.Agent) ?? [];
+        return withTasks.Concat(withOperations.Where(agent => !agent.IsReachable)).FirstOrDefault();
+    }
+
+    private TaskSort SortOf(ClusterTask task) => TaskSorts.Of(task, _simulator);
 
     private string? LearnReplicas()
     {
@@ -384,6 +433,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     {
         var isOwn = Name is not null && entry.Framework == Name;
         _recorder.Observe(entry, isOwn);
+        _hasOperations |=
+            isOwn && entry.Type == EnumNames<EventType>.Name(EventType.UpdateOperationStatus);
         if (entry.Kind == JournalKind.Fault
             && entry.State == EnumNames<FaultMoment>.Name(FaultMoment.Fired))
         {

@@ -131,6 +131,18 @@ internal sealed record SeenFramework(FrameworkInfo? Info, int? Replicas, string?
     /// <summary>Whether its tasks had persistent volumes when it was first steady.</summary>
     public bool HasVolumes { get; init; }
 
+    /// <summary>Whether it has run a task on an executor of its own.</summary>
+    public bool HasCustomExecutors { get; init; }
+
+    /// <summary>Whether it has got the status of an operation, and so gives them ids.</summary>
+    public bool HasOperations { get; init; }
+
+    /// <summary>The sorts of task that it ran before the first failure.</summary>
+    public IReadOnlyList<TaskSort> Sorts { get; init; } = [];
+
+    /// <summary>The sorts of <c>{task}</c>, and of the tasks on <c>{agent}</c>.</summary>
+    public IReadOnlyList<TaskSort> HitSorts { get; init; } = [];
+
     /// <summary>The work that has finished, if it is a batch job.</summary>
     public JobOutcome Job { get; init; } = new(Finished: [], ExitCode: null);
 

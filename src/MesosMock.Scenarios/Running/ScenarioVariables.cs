@@ -12,6 +12,15 @@ internal sealed partial class ScenarioVariables(
 
     public void Set(string name, long number) => _values[name] = $"{number}";
 
+    /// <summary>A check that aims at a sort of task hits the replacement next.</summary>
+    public void ForgetVictim()
+    {
+        if (subject.Assumptions.Victim is not null)
+        {
+            _values.Remove(Template.Task);
+        }
+    }
+
     /// <summary>The built-in variables of a step that have no value yet.</summary>
     /// <param name="step">The step.</param>
     /// <param name="withLines">Whether those of its action lines count.</param>

@@ -9,6 +9,8 @@ internal static class TaskTraits
     public static bool IsInPod(ClusterTask task) =>
         task.Executor?.Info.Type == ExecutorInfoType.Default;
 
+    public static bool HasCustomExecutor(ClusterTask task) => task.Executor is { IsDefault: false };
+
     public static bool HasVolume(ClusterTask task) =>
         task.Info.Resources.Any(resource => resource.Disk?.Persistence is not null);
 }

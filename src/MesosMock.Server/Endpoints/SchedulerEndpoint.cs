@@ -111,6 +111,12 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
             ? new Command.AtDeposed(services.Master, streamId, call)
             : new Command.Scheduler(streamId, call) { Principal = principal };
         var reply = await services.Loop.PostAsync(command);
+        if (reply.Status == StatusCodes.Status307TemporaryRedirect)
+        {
+            // A fault asks for it, and only the server knows the address.
+            reply = new RedirectEndpoint(services).Redirect(context);
+        }
+
         if (services.Logger.IsEnabled(LogLevel.Debug))
         {
             var frameworkId = call.FrameworkId?.Value ?? "";

@@ -212,6 +212,19 @@ public sealed class WireFaultTests
     }
 
     [Fact]
+    public async Task A_stale_call_is_redirected_to_the_leader()
+    {
+        await using var master = await StartAsync(Fault("call.stale", "answer=redirect"));
+        using var framework = await Subscriber.SubscribeAsync(master.Port);
+        using var call = Call(master.Port, framework, "REVIVE");
+
+        var response = await call.ReadResponseAsync();
+
+        Assert.Equal(307, response.Status);
+        Assert.Matches("^//.+/master/api/v1/scheduler$", response.Header("Location"));
+    }
+
+    [Fact]
     public async Task An_ambiguous_call_is_carried_out_and_its_answer_lost()
     {
         await using var master = await StartAsync(Fault("call.ambiguous", "call=TEARDOWN"));

@@ -90,15 +90,17 @@ public sealed class CheckTests
             .Select(one => one.Split(' ')[0]);
 
         // These have tests of their own.
-        Assert.Equal(["baseline"], Plain().Checks.Select(check => check.Id).Except(hit));
+        Assert.Equal(
+            ["baseline", "task-finished", "executor-message"],
+            Plain().Checks.Select(check => check.Id).Except(hit));
         Assert.Equal(
             [
                 Bug.None, Bug.NeverAcknowledges, Bug.ReusesTaskIds, Bug.RelaunchesLate,
                 Bug.NeverForgetsFailures, Bug.CrashesAtFinish, Bug.CrashesAtSecondEnd,
                 Bug.ExitsSoonAfterItsStream, Bug.MovesToEmptyVolume, Bug.LeaksReservations,
                 Bug.KillsTasksWhenSubscribed, Bug.DropsIdAtSilence, Bug.ExitsAfterItsReturn,
-                Bug.CrashesAtUnknown, Bug.LeavesAfterReplacing, Bug.DropsFailedWork,
-                Bug.ReplacesWithOtherApp,
+                Bug.CrashesAtUnknown, Bug.LeavesAfterReplacing, Bug.CrashesAtExecutorFailure,
+                Bug.DropsFailedWork, Bug.ReplacesWithOtherApp,
             ],
             Enum.GetValues<Bug>().Except(OfServices.Keys)
                 .Where(bug => bug < DeepBugTests.First));
@@ -114,7 +116,10 @@ public sealed class CheckTests
 
         Assert.Equal(("", 0), (Problems(grade), grade.ExitCode));
         Assert.Equal(
-            ["offer-held", "crash-suppress", "crash-teardown"],
+            [
+                "offer-held", "crash-suppress", "crash-teardown", "operation-failed",
+                "operation-unreachable", "operation-failover", "operation-gone", "executor-message",
+            ],
             grade.Checks.Where(check => check.Verdict != Verdict.Pass)
                 .Select(check => check.Check.Id));
         Assert.DoesNotContain(
@@ -130,7 +135,7 @@ public sealed class CheckTests
     {
         var grade = await RunAsync(new() { Name = name, TaskName = name }, Plain());
 
-        Assert.Equal(("", 39), (Problems(grade), grade.Count(Verdict.Pass)));
+        Assert.Equal(("", 40), (Problems(grade), grade.Count(Verdict.Pass)));
     }
 
     [Fact]

@@ -20,6 +20,8 @@ public sealed class DeepBugTests
         [Bug.LosesLaunchTimerAtReconnect] = "pending-launch-failover lost",
         [Bug.StopsLaunchingAfterReconnect] = "stream-closed lost",
         [Bug.RemembersOneFailure] = "pending-two lost",
+        [Bug.DropsIdAtBadRequest] = "refused-unknown-framework lost",
+        [Bug.HangsAtUnauthorized] = "refused-credentials dead",
         [Bug.SavesIdAtFirstUpdate] = "crash-first-accept lost",
         [Bug.SavesOnlyLaunchedWork] = "pending-offer-restart lost",
         [Bug.SparesTaskWithoutReplacement] = "pending-replacement twice",
@@ -40,6 +42,7 @@ public sealed class DeepBugTests
         [Bug.TakesUnreachableTaskAsKilled] = "pending-flap twice",
         [Bug.ClearsStoreBeforeTeardown] = "crash-teardown twice",
         [Bug.CountsJobsFromSavedWork] = "pending-offer-restart twice",
+        [Bug.ExpungesUnknownTasks] = "away-agent-new-id lost",
         [Bug.OrdersUpdatesByTimestamp] = "pending-acknowledge-reconnect lost",
         [Bug.CrashesAtSubscribeWithWaitingWork] = "crash-first-accept dead",
         [Bug.TruncatesIdBeforeSubscribing] = "crash-subscribe lost",
@@ -72,7 +75,7 @@ public sealed class DeepBugTests
 
     [Fact]
     public void The_bugs_that_no_check_finds_are_known() => Assert.Equal(
-        [Bug.ExpungesUnknownTasks, Bug.RerunsJobFinishedWhileAway],
+        [Bug.RerunsJobFinishedWhileAway],
         Enum.GetValues<Bug>().Where(bug => bug >= First).Except(Found.Keys));
 
     [Fact]

@@ -10,6 +10,8 @@ public sealed class DesignTests
         ["batch job"] = new(Purpose: Purpose.Batch),
         ["pods"] = new() { Design = Design.Pod },
         ["database"] = new() { Design = Design.Database },
+        ["custom executor"] = new() { Design = Design.Executor, HasExtras = true },
+        ["operation feedback"] = new() { Design = Design.Reserving },
         ["cron"] = new() { TimeLimit = 20 },
         ["gang"] = new() { Design = Design.Gang },
         ["gang job"] = new(Purpose: Purpose.Batch) { Design = Design.Gang },

@@ -47,6 +47,8 @@ public sealed class FailurePageTests
         new("agent.black-hole", "agents black-hole", "agent-black-hole"),
         new("A task fails", "tasks force", "task-failed", "task_failed"),
         new("A task is lost", "tasks force", "task-lost", "task_lost"),
+        new("A task of a service exits with 0", "tasks force", "task-finished"),
+        new("An executor sends an unknown message", "tasks message", "executor-message"),
         new("update.rare-states", "tasks force", "task-rare-ends", "task_dropped,task_gone"),
         new("task.crash-loop", "tasks crash-loop", "crash-loop"),
         new("task.stuck-staging", "tasks stick"),

@@ -16,6 +16,7 @@ internal abstract class FlawedClient(
     private readonly bool _foundOpenLaunch = store.Saved.HasOpenLaunch;
     private bool _hasStream;
     private bool _isSubscribed;
+    private bool _hasGivenUp;
     private int _acceptedCalls;
     private int _refusals;
     private int _leader = 1;
@@ -42,11 +43,12 @@ internal abstract class FlawedClient(
         ExitIf(Has(Bug.RefusesStoreWithOpenLaunch) && _foundOpenLaunch);
         ExitIf(Has(Bug.ExitsSoonAfterItsStream) && _breaks.Count > 0 && Now >= _subscribeAt);
         ExitIf(Has(Bug.ExitsAfterItsReturn) && Subscriptions > 1 && Now >= _subscribeAt + 3);
-        if (ExitCode is null && !_hasStream && Now >= _subscribeAt)
+        if (ExitCode is null && !_hasStream && !_hasGivenUp && Now >= _subscribeAt)
         {
             Subscribe();
         }
         else if (_hasStream && Now - _heardAt > 15 && !Has(Bug.IgnoresHeartbeats)
+            && traits.Gap is not { Message: EventType.Heartbeat, Crashes: false }
             && (_isSubscribed || !Has(Bug.HasNoHandshakeTimeout)))
         {
             Meet(Mishap.Silence);
@@ -77,7 +79,19 @@ internal abstract class FlawedClient(
 
     public void Receive(Event message, bool isUnknown, bool isSplit)
     {
+        if (Misses(message.Type))
+        {
+            return;
+        }
+
+        if (isUnknown)
+        {
+            // That is a record of its own before the event.
+            CrashAt(EventType.Unknown);
+        }
+
         _heardAt = Now;
+        ExitIf(Has(Bug.CrashesAtExecutorFailure) && message.Failure?.ExecutorId is not null);
         ExitIf(Has(Bug.CrashesAtUnknown) && isUnknown);
         ExitIf(Has(Bug.OverflowsItsQueue) && ++_unhandled > 500);
         if ((isUnknown && Has(Bug.ChokesOnUnknown)) || (isSplit && Has(Bug.ChokesOnSplitRecords)))
@@ -135,6 +149,16 @@ internal abstract class FlawedClient(
         _ => false,
     };
 
+    /// <summary>Whether it does not handle a message, at which it may also exit.</summary>
+    protected bool Misses(object? message)
+    {
+        CrashAt(message);
+        return IsGap(message);
+    }
+
+    protected void CrashAt(object? message) =>
+        ExitIf(traits.Gap is { Crashes: true } && IsGap(message));
+
     /// <summary>Leaves the stream for good, while the process runs on.</summary>
     protected void Hang()
     {
@@ -168,7 +192,21 @@ internal abstract class FlawedClient(
         }
 
         var status = _isSubscribed ? master.Call(call) : 0;
-        if (status == 403)
+        if (Misses(new HttpAnswer(status, IsToSubscribe: false)))
+        {
+            return true;
+        }
+
+        if (status == 400 && Has(Bug.DropsIdAtBadRequest))
+        {
+            Id = null;
+            Disconnect();
+        }
+        else if (status == 401 && Has(Bug.HangsAtUnauthorized))
+        {
+            Hang();
+        }
+        else if (status is 307 or 403)
         {
             ExitIf(Has(Bug.QuitsAtForbidden));
             Disconnect();
@@ -176,6 +214,16 @@ internal abstract class FlawedClient(
 
         _acceptedCalls += status == 202 ? 1 : 0;
         return status == 202;
+    }
+
+    private bool IsGap(object? message) => traits.Gap is { } gap && gap.Message.Equals(message)
+        && !master.Cluster.Simulator.Observers.Stories.IsEmpty;
+
+    /// <summary>An answer that it does not handle ends its attempts.</summary>
+    private bool TakeAnswer(int status)
+    {
+        _hasGivenUp |= Misses(new HttpAnswer(status, IsToSubscribe: true));
+        return !_hasGivenUp && status is 200 or 307;
     }
 
     /// <summary>Mishaps without an accepted call between them count as one.</summary>
@@ -202,6 +250,7 @@ internal abstract class FlawedClient(
         if (asked.Leader > asked.Number)
         {
             Meet(Mishap.Redirect);
+            return TakeAnswer(307) && ExitCode is null;
         }
 
         return asked.Leader is not null && ExitCode is null;
@@ -214,22 +263,27 @@ internal abstract class FlawedClient(
             store.Id = null;
         }
 
-        var info = TestCluster.InfoOf(
-            traits.Name,
-            new TaskDesign(traits).Roles,
-            traits.IsPartitionAware ? [FrameworkInfoCapabilityType.PartitionAware] : []) with
+        List<FrameworkInfoCapabilityType> capabilities =
+            traits.IsPartitionAware ? [FrameworkInfoCapabilityType.PartitionAware] : [];
+        if (traits.HasExtras)
+        {
+            capabilities.Add(FrameworkInfoCapabilityType.TaskKillingState);
+        }
+
+        var roles = new TaskDesign(traits).Roles;
+        var info = TestCluster.InfoOf(traits.Name, roles, [.. capabilities]) with
         {
             Id = Id,
             FailoverTimeout = Has(Bug.HasNoFailoverTimeout) ? 0 : 3600,
             Checkpoint = !Has(Bug.IgnoresLossByRestart),
         };
         _heardAt = Now;
-        _hasStream = TryReachLeader() && master.Subscribe(new()
+        _hasStream = TryReachLeader() && TakeAnswer(master.Subscribe(new()
         {
             Type = CallType.Subscribe,
             FrameworkId = Id,
             Subscribe = new() { FrameworkInfo = info },
-        });
+        }));
         _refusals = _hasStream ? 0 : _refusals + 1;
         if (Has(Bug.DropsIdWhenRefusedAtStart) && !_hasStream && Subscriptions == 0)
         {

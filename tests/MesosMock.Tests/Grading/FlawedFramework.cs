@@ -55,6 +55,7 @@ internal sealed partial class FlawedFramework(
         RollUpdate();
         UseOffers();
         AskAndKill();
+        AskForOperations();
     }
 
     protected override void OnEvent(Event message)
@@ -72,6 +73,9 @@ internal sealed partial class FlawedFramework(
                 break;
             case { Update.Status: var status }:
                 OnUpdate(status);
+                break;
+            default:
+                OnRareEvent(message);
                 break;
         }
     }
@@ -121,6 +125,7 @@ internal sealed partial class FlawedFramework(
         }
 
         _wantsOffers = null;
+        _askForOperationsAt = 0;
         _unreconciled.Clear();
         _offers.Clear();
         if (Has(Bug.DropsKillsAtReconnect))
@@ -176,7 +181,7 @@ internal sealed partial class FlawedFramework(
 
         var isEarly = Has(Bug.AcknowledgesBeforeSaving);
         Acknowledge(status, isEarly);
-        Handle(status);
+        HandleUnlessMissed(status);
         Save();
         Acknowledge(status, !isEarly && !Has(Bug.NeverAcknowledges));
     }
@@ -304,7 +309,7 @@ internal sealed partial class FlawedFramework(
             return;
         }
 
-        if (Traits.Design == Design.Pod && status.State != TaskState.Unreachable)
+        if (_design.Of(slot) == Design.Pod && status.State != TaskState.Unreachable)
         {
             Kill(TaskDesign.SidecarOf(slot));
         }
@@ -422,6 +427,7 @@ internal sealed partial class FlawedFramework(
     }
 
     private bool IsWaiting(WorkSlot slot) => slot.Task is null && Now >= slot.Due && MayLaunch
+        && slot.Operation is null
         && !(Has(Bug.WaitsForEndedTaskToReconcile) && _unreconciled.Count > 0)
         && !(Has(Bug.StopsLaunchingAfterReconnect) && Subscriptions > 1);
 
@@ -438,7 +444,7 @@ internal sealed partial class FlawedFramework(
 
             if (slot is not null && (wanted ?? offer.AgentId) == offer.AgentId)
             {
-                Launch(slot, offer);
+                ReserveOrLaunch(slot, offer);
             }
             else if (!Has(Bug.HoldsOffers))
             {
@@ -447,7 +453,7 @@ internal sealed partial class FlawedFramework(
             }
         }
 
-        if (Has(Bug.StaysSuppressedAfterLostRevive))
+        if (Traits.Suppresses || Has(Bug.StaysSuppressedAfterLostRevive))
         {
             SuppressOrRevive();
         }
@@ -455,16 +461,6 @@ internal sealed partial class FlawedFramework(
         {
             _reviveAt = Now + 10;
             Send(CallType.Revive);
-        }
-    }
-
-    private void SuppressOrRevive()
-    {
-        var wantsOffers = _slots.Exists(IsWaiting);
-        if (wantsOffers != _wantsOffers)
-        {
-            _wantsOffers = wantsOffers;
-            Send(wantsOffers ? CallType.Revive : CallType.Suppress);
         }
     }
 
@@ -477,7 +473,8 @@ internal sealed partial class FlawedFramework(
     {
         var isReused = Has(Bug.ReusesTaskIds) && slot.EndedId is not null;
         var id = isReused ? slot.EndedId!.Value.Value : Traits.IdOf(slot.Name, ++_launches);
-        var task = TestFramework.TaskOf(offer, id) with { Name = Traits.TaskName ?? slot.Name };
+        var name = Traits.TaskName ?? Traits.NameOf(slot.Name);
+        var task = TestFramework.TaskOf(offer, id) with { Name = name };
         _offers.Remove(offer);
         slot.Task = task.TaskId;
         slot.Agent = offer.AgentId;

@@ -1,4 +1,5 @@
 using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Grading;
 
@@ -18,6 +19,12 @@ public enum Design
 
     /// <summary>One task on each agent.</summary>
     Daemon,
+
+    /// <summary>A task on a custom executor.</summary>
+    Executor,
+
+    /// <summary>A task that is launched once a RESERVE with an id has finished.</summary>
+    Reserving,
 }
 
 /// <summary>What only some correct designs do.</summary>
@@ -48,6 +55,16 @@ internal sealed partial class FlawedFramework
         }
 
         slot.UnreachableId = isUnreachable ? status.TaskId : null;
+    }
+
+    private void SuppressOrRevive()
+    {
+        var wantsOffers = _slots.Exists(IsWaiting);
+        if (wantsOffers != _wantsOffers)
+        {
+            var isTaken = Send(wantsOffers ? CallType.Revive : CallType.Suppress);
+            _wantsOffers = isTaken || Has(Bug.StaysSuppressedAfterLostRevive) ? wantsOffers : null;
+        }
     }
 
     private void RestartGang(WorkSlot ended)

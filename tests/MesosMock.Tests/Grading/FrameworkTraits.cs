@@ -10,10 +10,25 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// <summary>The name of its tasks; null if each has its own.</summary>
     public string? TaskName { get; init; }
 
+    /// <summary>Makes the name of a task from its work.</summary>
+    public Func<string, string> NameOf { get; init; } = work => work;
+
     /// <summary>Makes the id of a task from its work and the number of the launch.</summary>
     public Func<string, int, string> IdOf { get; init; } = (work, launch) => $"{work}.{launch}";
 
     public Design Design { get; init; }
+
+    /// <summary>The only piece of work that has the design and the gap; null for all.</summary>
+    public string? OddWork { get; init; }
+
+    /// <summary>The one message that it does not handle; null for none.</summary>
+    public Gap? Gap { get; init; }
+
+    /// <summary>Whether it asks for TASK_KILLING, and answers inverse offers.</summary>
+    public bool HasExtras { get; init; }
+
+    /// <summary>Whether it suppresses offers while it needs none.</summary>
+    public bool Suppresses { get; init; }
 
     /// <summary>Seconds after which it kills a task, and runs the work again.</summary>
     public double TimeLimit { get; init; } = double.MaxValue;
@@ -154,6 +169,7 @@ public enum Bug
     ExitsAfterItsReturn,
     CrashesAtUnknown,
     LeavesAfterReplacing,
+    CrashesAtExecutorFailure,
 
     // These hide in work that flows, or has several instances.
     DropsFailedWork,
@@ -170,6 +186,8 @@ public enum Bug
     LosesLaunchTimerAtReconnect,
     StopsLaunchingAfterReconnect,
     RemembersOneFailure,
+    DropsIdAtBadRequest,
+    HangsAtUnauthorized,
 
     // The same kind, written by a model that did not know the checks.
     SavesIdAtFirstUpdate,
@@ -244,6 +262,11 @@ internal sealed record WorkSlot(string Name)
 
     /// <summary>The id of its task that was last reported unreachable, until it is back.</summary>
     public TaskId? UnreachableId { get; set; }
+
+    /// <summary>The RESERVE whose status it waits for; null for none.</summary>
+    public OperationId? Operation { get; set; }
+
+    public bool IsReserved { get; set; }
 
     public AgentId? Agent { get; set; }
 

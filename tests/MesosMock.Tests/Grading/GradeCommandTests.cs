@@ -66,9 +66,9 @@ public sealed class GradeCommandTests
     }
 
     [Theory]
-    [InlineData("--list", 128)]
-    [InlineData("--list --profile full", 121)]
-    [InlineData("--list --profile full --skip crash-starting", 121)]
+    [InlineData("--list", 140)]
+    [InlineData("--list --profile full", 133)]
+    [InlineData("--list --profile full --skip crash-starting", 133)]
     [InlineData("--list --only crash-starting", 1)]
     [InlineData("--list --profile quick", 11)]
     [InlineData("--list --only stream-* --skip *-way", 3)]

@@ -150,27 +150,28 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     {
     }
 
-    /// <returns>Whether a stream was opened.</returns>
-    public bool Subscribe(Call call)
+    /// <returns>The status.</returns>
+    public int Subscribe(Call call)
     {
         TakeEffects();
         if (_asksAtTheDoor
-            && _cluster.Apply(new Command.Knock(call)).Content is ReplyContent.Spoilt)
+            && _cluster.Apply(new Command.Knock(call)) is { Content: ReplyContent.Spoilt } refusal)
         {
-            return false;
+            return refusal.Status;
         }
 
         _streamId = $"stream-{_streams}";
         _streams++;
         _shape = StreamShape.Usual;
         Apply(new Command.Subscribe(_streamId, call));
-        return true;
+        return 200;
     }
 
     /// <returns>The status; 0 if no answer came.</returns>
     public int Call(Call call) => Apply(new Command.Scheduler(_streamId, call)) switch
     {
-        { Content: ReplyContent.Spoilt } => 0,
+        { Content: ReplyContent.Spoilt { Spoil: not ReplySpoil.None } } => 0,
+        { Content: ReplyContent.Spoilt, Status: 202 } => 0,
         var reply => reply.Status,
     };
 

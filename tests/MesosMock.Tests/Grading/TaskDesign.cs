@@ -8,7 +8,14 @@ internal sealed class TaskDesign(FrameworkTraits traits)
 {
     private const string Role = "db";
 
-    public IReadOnlyList<string>? Roles => traits.Design == Design.Database ? [Role] : null;
+    public IReadOnlyList<string>? Roles =>
+        traits.Design is Design.Database or Design.Reserving ? [Role] : null;
+
+    public static Resource Disk =>
+        TestFramework.ResourcesOf("disk:100")[0] with { Role = Role, Reservation = new() };
+
+    public Design Of(WorkSlot slot) =>
+        (traits.OddWork ?? slot.Name) == slot.Name ? traits.Design : Design.Task;
 
     /// <summary>The id of the second container of a pod.</summary>
     public static TaskId SidecarOf(WorkSlot slot) => new($"sidecar-{slot.Task?.Value}");
@@ -18,7 +25,7 @@ internal sealed class TaskDesign(FrameworkTraits traits)
     public bool Fits(WorkSlot slot, WireOffer offer) => traits switch
     {
         { Design: Design.Daemon } => slot.Agent == offer.AgentId,
-        { Design: not Design.Database } => true,
+        _ when Of(slot) != Design.Database => true,
         { Bug: Bug.MovesToEmptyVolume } => !slot.HasData || FindVolume(slot, offer) is null,
         _ when FindVolume(slot, offer) is not null => true,
         { Patience: > 0 } when slot.UnreachableId is not null => true,
@@ -28,12 +35,19 @@ internal sealed class TaskDesign(FrameworkTraits traits)
 
     public OfferOperation[] OperationsOf(
         WorkSlot slot, WireOffer offer, TaskInfo task, FrameworkId framework) =>
-        traits.Design switch
+        Of(slot) switch
         {
             Design.Pod => [PodOf(slot, task, framework)],
             Design.Database => WithVolume(slot, offer, task),
+            Design.Executor => [TestFramework.LaunchOf(OnExecutor(task))],
             _ => [TestFramework.LaunchOf(task)],
         };
+
+    private static TaskInfo OnExecutor(TaskInfo task) => task with
+    {
+        Command = null,
+        Executor = new() { ExecutorId = new("own"), Command = new() { Value = "executor" } },
+    };
 
     private static OfferOperation PodOf(WorkSlot slot, TaskInfo task, FrameworkId framework) =>
         new()
@@ -63,11 +77,7 @@ internal sealed class TaskDesign(FrameworkTraits traits)
 
     private OfferOperation[] WithVolume(WorkSlot slot, WireOffer offer, TaskInfo task)
     {
-        var disk = TestFramework.ResourcesOf("disk:100")[0] with
-        {
-            Role = Role,
-            Reservation = new(),
-        };
+        var disk = Disk;
         var known = FindVolume(slot, offer);
         var volume = known ?? disk with
         {

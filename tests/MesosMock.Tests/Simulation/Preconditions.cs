@@ -31,8 +31,14 @@ internal static class Preconditions
         _ => usual,
     };
 
-    public static KeyValuePair<string, string>[] ParametersFor(string name) =>
-        name == "offer.hoard-pressure" ? [new("offer_timeout", "2s")] : [];
+    public static KeyValuePair<string, string>[] ParametersFor(string name) => name switch
+    {
+        "offer.hoard-pressure" => [new("offer_timeout", "2s")],
+
+        // It ends the subscription, so a hit on any other call would change all that follows.
+        "call.stale" => [new("call", "accept")],
+        _ => [],
+    };
 
     public static TaskInfo TaskFor(string name, TaskInfo usual) => name switch
     {

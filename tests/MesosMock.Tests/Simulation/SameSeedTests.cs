@@ -233,6 +233,11 @@ public sealed partial class SameSeedTests
                 case "offer.revive-lost":
                     stream.Send(CallType.Revive);
                     break;
+                case "operation.dropped" when stream.Offers.LastOrDefault() is { } offer:
+                    stream.Accept(
+                        offer,
+                        new OfferOperation { Type = OfferOperationType.Reserve, Id = new("o") });
+                    break;
                 case "recon.interrupted" or "recon.unknown-task":
                     stream.Call("""{"type":"RECONCILE","reconcile":{"tasks":[]}}""");
                     break;

@@ -8,7 +8,7 @@ internal sealed class ConnOneWay : Fault, IActiveFault
     private static readonly TypedParameter<bool> StartTimer = Parameter.Flag(
         "start_failover_timer", byDefault: true, "Whether the failover timeout starts.");
 
-    private readonly List<string> _silent = [];
+    private readonly AbandonedStreams _streams = new();
 
     public override FaultDefinition Definition => new()
     {
@@ -25,18 +25,12 @@ internal sealed class ConnOneWay : Fault, IActiveFault
         Parameters = [For, StartTimer],
     };
 
-    public override bool MayLinger => _silent.Count > 0;
+    public override bool MayLinger => _streams.HasAny;
 
     public override bool HasStepsLeft =>
         Simulator.FrameworkTable.Known.Any(framework => !framework.IsConnected);
 
-    public override void Heal()
-    {
-        foreach (var stream in _silent.ToArray())
-        {
-            Close(stream);
-        }
-    }
+    public override void Heal() => _streams.CloseAll(Simulator);
 
     public bool CanAct(in FaultSubject target) => target.Framework is { IsConnected: true };
 
@@ -44,23 +38,12 @@ internal sealed class ConnOneWay : Fault, IActiveFault
     {
         var framework = target.Framework!; // CanAct checked it
         var stream = framework.StreamId!; // connected, as checked
-        _silent.Add(stream);
-        Simulator.Emit(new Effect.Shape(
-            stream, StreamShape.Usual with { IsSilent = true, Discards = true }));
-        Simulator.Frameworks.OnStreamClosed(stream);
+        _streams.Abandon(stream, Simulator);
         if (!Value(StartTimer))
         {
             Simulator.Frameworks.StopWaitingFor(framework);
         }
 
-        After(DrawOrNever(For, target), () => Close(stream));
-    }
-
-    private void Close(string stream)
-    {
-        if (_silent.Remove(stream))
-        {
-            Simulator.Emit(new Effect.Cut(stream, StreamCut.Fin));
-        }
+        After(DrawOrNever(For, target), () => _streams.Close(stream, Simulator));
     }
 }

@@ -73,6 +73,8 @@ public static class FaultCatalogue
             Define<ReadCut>(),
             Define<ReadStale>(),
             Define<ReadRefused>(),
+            Define<CallStale>(),
+            Define<OperationDropped>(),
         ];
         All = [.. all.OrderBy(fault => fault.Rank)];
         ById = All.ToDictionary(fault => fault.Id, StringComparer.Ordinal);

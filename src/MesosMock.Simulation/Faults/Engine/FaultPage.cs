@@ -113,7 +113,7 @@ public static partial class FaultPage
         "master" or "auth" or "tls" => "Masters",
         "conn" or "subscribe" or "framework" => "Connections and subscriptions",
         "update" or "time" => "Status updates",
-        "offer" => "Offers",
+        "offer" or "operation" => "Offers",
         "kill" or "recon" => "Kills and reconciliation",
         "launch" or "task" => "Launches and tasks",
         "wire" => "Encoding of events",

@@ -87,7 +87,7 @@ public sealed class FaultCatalogueTests
     /// <summary>A short life with everything that faults step in at.</summary>
     private static List<Effect> Play(string id, FaultOptions? fault, uint seed = 1)
     {
-        var options = Preconditions.OptionsFor(id, TestCluster.Options(agents: 2));
+        var options = Preconditions.OptionsFor(id, TestCluster.Options(agents: 3));
         var cluster = new TestCluster(options with
         {
             Seed = seed,
@@ -99,6 +99,14 @@ public sealed class FaultCatalogueTests
         foreach (var offer in framework.Offers.Take(2).ToArray())
         {
             framework.Launch(offer, $"t-{offer.Id.Value[^1]}");
+        }
+
+        if (framework.Offers.LastOrDefault() is { } spare)
+        {
+            framework.Call($$$"""
+                {"type":"ACCEPT","accept":{"offer_ids":[{"value":"{{{spare.Id.Value}}}"}],
+                "operations":[{"id":{"value":"o"},"type":"RESERVE"}]}}
+                """);
         }
 
         cluster.Advance(3);

@@ -1,0 +1,46 @@
+using System.Text.RegularExpressions;
+
+namespace MesosMock.Scenarios.Files;
+
+/// <summary>Tasks that look alike on the wire. A framework may have other code for each sort.
+/// </summary>
+/// <param name="Name">Their name, with <c>*</c> for numbers and ids.</param>
+/// <param name="IsJob">Whether they end by themselves.</param>
+/// <param name="IsInPod">Whether they run in a task group.</param>
+/// <param name="HasCustomExecutor">Whether the framework's own executor runs them.</param>
+/// <param name="HasVolume">Whether they have a persistent volume.</param>
+internal sealed partial record TaskSort(
+    string Name, bool IsJob, bool IsInPod, bool HasCustomExecutor, bool HasVolume)
+{
+    private const int NameLengthMax = 200;
+
+    /// <summary>For example <c>backup-* (job, volume)</c>.</summary>
+    public string Text
+    {
+        get
+        {
+            (bool Holds, string Word)[] traits =
+            [
+                (IsJob, "job"), (IsInPod, "pod"), (HasCustomExecutor, "custom executor"),
+                (HasVolume, "volume"),
+            ];
+            var words = traits.Where(trait => trait.Holds).Select(trait => trait.Word).ToList();
+            return words is [] ? Name : $"{Name} ({string.Join(", ", words)})";
+        }
+    }
+
+    public static string PatternOf(string name) =>
+        Instance().Replace(name[..Math.Min(name.Length, NameLengthMax)], "*");
+
+    // Matches what tells the instances of one app apart.
+    [GeneratedRegex(
+        """
+        [0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}   # a UUID
+        | (?<![a-z0-9])[0-9a-f]{6,}(?![a-z0-9])     # a hash
+        | (?<=[a-z0-9][^a-z0-9])[a-z]*[0-9][a-z0-9]*  # a later word with a digit
+        | [0-9]+
+        """,
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+            | RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex Instance();
+}

@@ -1,0 +1,96 @@
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>Plays a check again for each sort of task that it has not hit. These are runs of their
+/// own, since several failures in one run would add up to a long backoff.</summary>
+internal static class EachSort
+{
+    private const int RunsMax = 8;
+
+    // Names may differ from run to run, and then each run waits for a task that never comes.
+    private const int RunsInVainMax = 2;
+
+    /// <returns>The worst result; of equal ones, the first.</returns>
+    public static async Task<CheckResult> PlayAsync(
+        ICheckPlayer player, Check check, FrameworkFacts facts)
+    {
+        var first = await player.PlayAsync(check, facts);
+        if (!AppliesTo(check, facts) || first.Verdict is not (Verdict.Pass or Verdict.Weak))
+        {
+            return first;
+        }
+
+        List<CheckResult> results = [first];
+        var learned = facts.LearnDesign(first);
+        var runsInVain = 0;
+
+        // Services come first, since they surely run.
+        foreach (var sort in facts.Seen.Sorts.OrderBy(sort => sort.IsJob))
+        {
+            var hasRunsLeft = results.Count + runsInVain < RunsMax && runsInVain < RunsInVainMax;
+            if (!hasRunsLeft || !FindMissed(facts, results).Contains(sort))
+            {
+                continue;
+            }
+
+            var result = await player.PlayAsync(check, learned with { Victim = sort });
+            switch (result.Verdict)
+            {
+                case Verdict.Fail:
+                    return result with { Duration = DurationOf([.. results, result]) };
+                case Verdict.Pass or Verdict.Weak:
+                    results.Add(result);
+                    break;
+                default:
+                    runsInVain++;
+                    break;
+            }
+        }
+
+        return Combine(results, facts);
+    }
+
+    /// <summary>A batch job may have to do an earlier stage again if an agent had its output.
+    /// </summary>
+    private static bool AppliesTo(Check check, FrameworkFacts facts)
+    {
+        var hitsAgent = check.Steps.Any(step => step.Uses(Template.Agent));
+        var mayRedoWork = hitsAgent && facts.Kind == FrameworkKind.Batch;
+        return check.HitsEachSort && facts.Seen.Sorts.Count > 1 && !mayRedoWork;
+    }
+
+    private static TaskSort[] FindMissed(FrameworkFacts facts, List<CheckResult> results)
+    {
+        var hit = results.SelectMany(result => result.Played?.Framework.HitSorts ?? []);
+        return [.. facts.Seen.Sorts.Except(hit)];
+    }
+
+    private static TimeSpan DurationOf(List<CheckResult> results) =>
+        results.Aggregate(TimeSpan.Zero, (sum, result) => sum + result.Duration);
+
+    private static CheckResult Combine(List<CheckResult> results, FrameworkFacts facts)
+    {
+        var worst = results.Find(result => result.Verdict == Verdict.Weak) ?? results[0];
+        var missed = FindMissed(facts, results);
+        var unverified = results.SelectMany(result => result.Unverified).Distinct().ToList();
+        if (missed is not [])
+        {
+            unverified.Add($"the same failure of {List(missed)}");
+        }
+
+        var sentence = worst.Sentence[..^JudgementText.NotVerified(worst.Unverified).Length];
+        if (missed.Length < facts.Seen.Sorts.Count)
+        {
+            sentence += $"; tried with {List(facts.Seen.Sorts.Except(missed))}";
+        }
+
+        return worst with
+        {
+            Duration = DurationOf(results),
+            Sentence = sentence + JudgementText.NotVerified(unverified),
+            Unverified = unverified,
+        };
+    }
+
+    private static string List(IEnumerable<TaskSort> sorts) =>
+        JudgementText.List([.. sorts.Select(sort => sort.Text)]);
+}

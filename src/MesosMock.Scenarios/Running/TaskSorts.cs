@@ -1,0 +1,42 @@
+using MesosMock.Simulation;
+using MesosMock.Simulation.Master;
+
+namespace MesosMock.Scenarios.Running;
+
+/// <summary>The sorts of task that a framework has run on one mock.</summary>
+internal sealed class TaskSorts
+{
+    // A framework may give each task a name of its own.
+    private const int SortsMax = 100;
+
+    private readonly List<TaskSort> _seen = [];
+    private HashSet<ClusterTask> _running = [];
+
+    /// <summary>In the order in which they first ran.</summary>
+    public IReadOnlyList<TaskSort> Seen => [.. _seen];
+
+    /// <summary>A pod is of one sort, since a master loses it only as a whole.</summary>
+    public static TaskSort Of(ClusterTask task, Simulator simulator)
+    {
+        var members = task.Group ?? [task];
+        return new(
+            TaskSort.PatternOf(members[0].Info.Name),
+            IsJob: !members.Any(member => member.IsService(simulator)),
+            TaskTraits.IsInPod(task),
+            TaskTraits.HasCustomExecutor(task),
+            members.Any(TaskTraits.HasVolume));
+    }
+
+    public void Observe(IEnumerable<ClusterTask> running, Simulator simulator)
+    {
+        var started = running.Where(task => !_running.Contains(task)).ToList();
+        if (started is [])
+        {
+            return;
+        }
+
+        _running = [.. running];
+        var sorts = started.Select(task => Of(task, simulator)).Except(_seen).ToList();
+        _seen.AddRange(sorts.Take(SortsMax - _seen.Count));
+    }
+}
