@@ -19,15 +19,18 @@ internal static class EachSort
             return first;
         }
 
+        // A job may have a limit on its retries, which a check for services would exceed.
+        var sparesJobs = check.Needs.HasFlag(Needs.Service);
+        var sorts = facts.Seen.Sorts.Where(sort => !(sort.IsJob && sparesJobs)).ToList();
         List<CheckResult> results = [first];
         var learned = facts.LearnDesign(first);
         var runsInVain = 0;
 
         // Services come first, since they surely run.
-        foreach (var sort in facts.Seen.Sorts.OrderBy(sort => sort.IsJob))
+        foreach (var sort in sorts.OrderBy(sort => sort.IsJob))
         {
             var hasRunsLeft = results.Count + runsInVain < RunsMax && runsInVain < RunsInVainMax;
-            if (!hasRunsLeft || !FindMissed(facts, results).Contains(sort))
+            if (!hasRunsLeft || !FindMissed(sorts, results).Contains(sort))
             {
                 continue;
             }
@@ -46,7 +49,7 @@ internal static class EachSort
             }
         }
 
-        return Combine(results, facts);
+        return Combine(results, sorts);
     }
 
     /// <summary>A batch job may have to do an earlier stage again if an agent had its output.
@@ -58,19 +61,19 @@ internal static class EachSort
         return check.HitsEachSort && facts.Seen.Sorts.Count > 1 && !mayRedoWork;
     }
 
-    private static TaskSort[] FindMissed(FrameworkFacts facts, List<CheckResult> results)
+    private static TaskSort[] FindMissed(List<TaskSort> sorts, List<CheckResult> results)
     {
         var hit = results.SelectMany(result => result.Played?.Framework.HitSorts ?? []);
-        return [.. facts.Seen.Sorts.Except(hit)];
+        return [.. sorts.Except(hit)];
     }
 
     private static TimeSpan DurationOf(List<CheckResult> results) =>
         results.Aggregate(TimeSpan.Zero, (sum, result) => sum + result.Duration);
 
-    private static CheckResult Combine(List<CheckResult> results, FrameworkFacts facts)
+    private static CheckResult Combine(List<CheckResult> results, List<TaskSort> sorts)
     {
         var worst = results.Find(result => result.Verdict == Verdict.Weak) ?? results[0];
-        var missed = FindMissed(facts, results);
+        var missed = FindMissed(sorts, results);
         var unverified = results.SelectMany(result => result.Unverified).Distinct().ToList();
         if (missed is not [])
         {
@@ -78,9 +81,9 @@ internal static class EachSort
         }
 
         var sentence = worst.Sentence[..^JudgementText.NotVerified(worst.Unverified).Length];
-        if (missed.Length < facts.Seen.Sorts.Count)
+        if (missed.Length < sorts.Count)
         {
-            sentence += $"; tried with {List(facts.Seen.Sorts.Except(missed))}";
+            sentence += $"; tried with {List(sorts.Except(missed))}";
         }
 
         return worst with

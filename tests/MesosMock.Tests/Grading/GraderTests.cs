@@ -6,8 +6,8 @@ namespace MesosMock.Tests.Grading;
 public sealed class GraderTests
 {
     [Theory]
-    [InlineData(Purpose.Service, 39, "a service: keeps 3 tasks running (work-0 ran again after")]
-    [InlineData(Purpose.Queue, 39, "a service: keeps 3 tasks running (its work did not end")]
+    [InlineData(Purpose.Service, 40, "a service: keeps 3 tasks running (work-0 ran again after")]
+    [InlineData(Purpose.Queue, 40, "a service: keeps 3 tasks running (its work did not end")]
     [InlineData(Purpose.Batch, 37, "a batch job: finishes 6 tasks in 6.5 s and exits with 0")]
     [InlineData(Purpose.OnDemand, 38, "a batch job: finishes 6 tasks in 6.8 s and stays")]
     [InlineData(Purpose.Idle, 13, "idle: runs no task")]
@@ -203,10 +203,10 @@ public sealed class GraderTests
     }
 
     [Theory]
-    [InlineData(Bug.None, "", 36)]
-    [InlineData(Bug.HoldsOffers, "offer-share wrong", 36)]
+    [InlineData(Bug.None, "", 37)]
+    [InlineData(Bug.HoldsOffers, "offer-share wrong", 37)]
     [InlineData(Bug.DropsWorkWithoutOffers, "offer-drought lost, offer-share unclear, "
-        + "offer-held unclear, call-ambiguous unclear, takeover unclear, id-removed unclear", 32)]
+        + "offer-held unclear, call-ambiguous unclear, takeover unclear, id-removed unclear", 33)]
     [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_framework_that_is_started_by_hand_goes_on_if_it_gets_well_again(
         Bug bug, string expected, int passed)

@@ -32,6 +32,8 @@ internal sealed class CallStale : CallFault
 
     public override bool MayLinger => _streams.HasAny;
 
+    public override Blocks BlocksWhenFiring => base.BlocksWhenFiring | Blocks.Subscriptions;
+
     private enum AnswerKind
     {
         NotSubscribed,
