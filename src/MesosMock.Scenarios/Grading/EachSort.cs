@@ -1,0 +1,99 @@
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>Plays a check again for each sort of task that it has not hit. These are runs of their
+/// own, since several failures in one run would add up to a long backoff.</summary>
+internal static class EachSort
+{
+    private const int RunsMax = 8;
+
+    // Names may differ from run to run, and then each run waits for a task that never comes.
+    private const int RunsInVainMax = 2;
+
+    /// <returns>The worst result; of equal ones, the first.</returns>
+    public static async Task<CheckResult> PlayAsync(
+        ICheckPlayer player, Check check, FrameworkFacts facts)
+    {
+        var first = await player.PlayAsync(check, facts);
+        if (!AppliesTo(check, facts) || first.Verdict is not (Verdict.Pass or Verdict.Weak))
+        {
+            return first;
+        }
+
+        // A job may have a limit on its retries, which a check for services would exceed.
+        var sparesJobs = check.Needs.HasFlag(Needs.Service);
+        var sorts = facts.Seen.Sorts.Where(sort => !(sort.IsJob && sparesJobs)).ToList();
+        List<CheckResult> results = [first];
+        var learned = facts.LearnDesign(first);
+        var runsInVain = 0;
+
+        // Services come first, since they surely run.
+        foreach (var sort in sorts.OrderBy(sort => sort.IsJob))
+        {
+            var hasRunsLeft = results.Count + runsInVain < RunsMax && runsInVain < RunsInVainMax;
+            if (!hasRunsLeft || !FindMissed(sorts, results).Contains(sort))
+            {
+                continue;
+            }
+
+            var result = await player.PlayAsync(check, learned with { Victim = sort });
+            switch (result.Verdict)
+            {
+                case Verdict.Fail:
+                    return result with { Duration = DurationOf([.. results, result]) };
+                case Verdict.Pass or Verdict.Weak:
+                    results.Add(result);
+                    break;
+                default:
+                    runsInVain++;
+                    break;
+            }
+        }
+
+        return Combine(results, sorts);
+    }
+
+    /// <summary>A batch job may have to do an earlier stage again if an agent had its output.
+    /// </summary>
+    private static bool AppliesTo(Check check, FrameworkFacts facts)
+    {
+        var hitsAgent = check.Steps.Any(step => step.Uses(Template.Agent));
+        var mayRedoWork = hitsAgent && facts.Kind == FrameworkKind.Batch;
+        return check.HitsEachSort && facts.Seen.Sorts.Count > 1 && !mayRedoWork;
+    }
+
+    private static TaskSort[] FindMissed(List<TaskSort> sorts, List<CheckResult> results)
+    {
+        var hit = results.SelectMany(result => result.Played?.Framework.HitSorts ?? []);
+        return [.. sorts.Except(hit)];
+    }
+
+    private static TimeSpan DurationOf(List<CheckResult> results) =>
+        results.Aggregate(TimeSpan.Zero, (sum, result) => sum + result.Duration);
+
+    private static CheckResult Combine(List<CheckResult> results, List<TaskSort> sorts)
+    {
+        var worst = results.Find(result => result.Verdict == Verdict.Weak) ?? results[0];
+        var missed = FindMissed(sorts, results);
+        var unverified = results.SelectMany(result => result.Unverified).Distinct().ToList();
+        if (missed is not [])
+        {
+            unverified.Add($"the same failure of {List(missed)}");
+        }
+
+        var sentence = worst.Sentence[..^JudgementText.NotVerified(worst.Unverified).Length];
+        if (missed.Length < sorts.Count)
+        {
+            sentence += $"; tried with {List(sorts.Except(missed))}";
+        }
+
+        return worst with
+        {
+            Duration = DurationOf(results),
+            Sentence = sentence + JudgementText.NotVerified(unverified),
+            Unverified = unverified,
+        };
+    }
+
+    private static string List(IEnumerable<TaskSort> sorts) =>
+        JudgementText.List([.. sorts.Select(sort => sort.Text)]);
+}
