@@ -301,6 +301,11 @@ public sealed class MasterServer : IAsyncDisposable
             options.JournalEntriesMax, options.JournalFile, time, logger.JournalFileEnded));
         var waits = new PendingWaits(journal);
         var cluster = new Cluster(options.Cluster, start, journal);
+        if (options.IsDrivenByTest)
+        {
+            cluster.Simulator.Observers.History = new CallHistory(cluster.Simulator);
+        }
+
         var agents = options.Cluster.AgentPort is null ? null : new AgentListeners(logger);
         opened.Add(agents);
         var realTime = cluster.Simulator.Observers.RealTime;
@@ -372,12 +377,16 @@ public sealed class MasterServer : IAsyncDisposable
         {
             var own = new IPEndPoint(
                 options.ControlAddress ?? options.Address, options.ControlPort ?? options.Port);
-            ControlEndPoint = await StartControlAsync(own).ConfigureAwait(false);
+            ControlEndPoint = await StartControlAsync(own, _web.Tls).ConfigureAwait(false);
         }
-        else if (options is { IsControlEnabled: true, SpareControlPort: { } sparePort })
+
+        // No fault closes the API's own listener, but one can break its certificate.
+        var needsSpare = !options.HasControlListener || options.Tls.IsEnabled;
+        if (needsSpare && options is { IsControlEnabled: true, SpareControlPort: { } sparePort })
         {
             var spare = new IPEndPoint(IPAddress.Loopback, sparePort);
-            SpareControlEndPoint = await StartControlAsync(spare).ConfigureAwait(false);
+            var tls = options.IsDrivenByTest ? null : _web.Tls;
+            SpareControlEndPoint = await StartControlAsync(spare, tls).ConfigureAwait(false);
         }
 
         if (options.Cluster.ZooKeeperRelayPort is { } port
@@ -388,13 +397,13 @@ public sealed class MasterServer : IAsyncDisposable
         }
     }
 
-    private async Task<IPEndPoint> StartControlAsync(IPEndPoint endPoint)
+    private async Task<IPEndPoint> StartControlAsync(IPEndPoint endPoint, TlsServer? tls)
     {
         var socket = BindOrExplain("the control API", endPoint, "[control]");
         var bound = (IPEndPoint)socket.LocalEndPoint!; // A bound socket has one.
         var application = new MasterApplication(
             EndpointTable.CreateControl(_services), _services.Pages);
-        await _web.StartAsync(socket, application).ConfigureAwait(false);
+        await _web.StartAsync(socket, application, tls).ConfigureAwait(false);
         return bound;
     }
 

@@ -22,20 +22,23 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
         : null;
 
     /// <summary>Starts a web server that listens at a bound socket.</summary>
-    public Task StartAsync(Socket socket, MasterApplication application) =>
-        ServeAsync(KestrelFactory.CreateListener(services.Options, socket, loggers), application);
+    public Task StartAsync(Socket socket, MasterApplication application, TlsServer? tls)
+    {
+        var listener = KestrelFactory.CreateListener(services.Options, socket, loggers);
+        return ServeAsync(listener, application, tls);
+    }
 
     /// <summary>Starts a web server whose port a fault can close.</summary>
     public Task StartMasterAsync(Socket socket, MasterApplication application)
     {
         var listener = KestrelFactory.CreateListener(services.Options, socket, loggers);
         _masters.Add(listener);
-        return ServeAsync(listener, application);
+        return ServeAsync(listener, application, Tls);
     }
 
     /// <summary>Starts the web server that all agents share.</summary>
     public Task StartAsync(AgentListeners agents, MasterApplication application) =>
-        ServeAsync(agents, application);
+        ServeAsync(agents, application, Tls);
 
     public void SetMastersRefusing(bool isRefusing) =>
         _masters.ForEach(listener => listener.SetRefusing(isRefusing));
@@ -56,10 +59,11 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
 
     public void Dispose() => _servers.ForEach(server => server.Dispose());
 
-    private Task ServeAsync<TListener>(TListener listener, MasterApplication application)
+    private Task ServeAsync<TListener>(
+        TListener listener, MasterApplication application, TlsServer? tls)
         where TListener : IConnectionListenerFactory, IConnectionListener
     {
-        var server = KestrelFactory.Create(services.Options, listener, Tls, loggers);
+        var server = KestrelFactory.Create(services.Options, listener, tls, loggers);
         _servers.Add(server);
         return server.StartAsync(application, CancellationToken.None);
     }

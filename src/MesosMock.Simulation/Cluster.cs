@@ -62,7 +62,8 @@ public sealed class Cluster
     public int Count(Selector selector)
     {
         ArgumentNullException.ThrowIfNull(selector);
-        return _simulator.Targets.Find(selector.Kind, selector).Count;
+        var targets = _simulator.Targets;
+        return targets.Find(selector.Kind, selector).Count + targets.CountLeftBehind(selector);
     }
 
     internal Simulator Simulator => _simulator;

@@ -35,6 +35,9 @@ internal sealed class Observers
     /// <summary>Null if the run has no linter.</summary>
     public Linter? Linter { get; set; }
 
+    /// <summary>Null unless a test drives the mock.</summary>
+    public CallHistory? History { get; set; }
+
     public StoryRecorder Stories { get; }
 
     public AwaitedFramework Awaited { get; }
@@ -57,10 +60,14 @@ internal sealed class Observers
     {
         _commandEntry = _simulator.Journal.Last;
         Linter?.Turn.Begin(command);
+        History?.OnCommand(command);
     }
 
-    public void OnCommandApplied(Command command, CallReply reply) =>
+    public void OnCommandApplied(Command command, CallReply reply)
+    {
         Linter?.Turn.End(command, _commandEntry, reply);
+        History?.OnCommandApplied(command, _commandEntry, reply);
+    }
 
     public void OnTimerDue(Timer timer) => Linter?.Turn.Begin(timer);
 
@@ -129,6 +136,7 @@ internal sealed class Observers
     {
         Health?.OnLaunch(task);
         Stories.OnLaunch(task);
+        History?.OnLaunch(task);
     }
 
     public void OnOperationDropped(OfferOperation operation, string reason) =>

@@ -118,6 +118,7 @@ public sealed class MockCluster : IAsyncDisposable
             RunProbe = probe is null ? null : probe.RunAsync,
         };
         var loggers = options.Loggers ?? NullLoggerFactory.Instance;
+        settings = settings with { SpareControlPort = 0 };
         var mock = await SupervisedMock
             .StartAsync(settings, plan, loggers, TimeProvider.System, CancellationToken.None)
             .ConfigureAwait(false);
@@ -558,7 +559,9 @@ public sealed class MockCluster : IAsyncDisposable
 
         // A test must be able to end a fault of the certificate. Nobody else can answer at this
         // port, since this process holds it.
-        var control = ControlClient.Create(url, access with { Insecure = true });
+        var endPoint = mock.Server.SpareControlEndPoint ?? mock.Server.EndPoint;
+        var controlUrl = new Uri(ClientSetup.UrlOf(mock.Server, endPoint));
+        var control = ControlClient.Create(controlUrl, access with { Insecure = true });
         var expectations = new Expectations(control, url)
         {
             DefaultTimeout = options.Timeout,

@@ -38,6 +38,19 @@ internal sealed record Settings
     /// <summary>Flags such as <c>--probe</c>, for which a file has no keys.</summary>
     public FrameworkFlags FrameworkFlags { get; init; } = FrameworkFlags.None;
 
+    /// <summary>Where the framework starts; null for here. Flag <c>--cwd</c>.</summary>
+    public string? FrameworkFolder { get; init; }
+
+    /// <summary>The framework's further variables. Flag <c>--env</c>.</summary>
+    public IReadOnlyList<KeyValuePair<string, string>> FrameworkVariables { get; init; } = [];
+
+    /// <summary>The scenario that has the cluster; null for none. Flag <c>--scenario</c>.</summary>
+    public string? ScenarioFile { get; init; }
+
+    /// <summary>Whether the mock has made its control token, which <c>--json</c> then prints.
+    /// </summary>
+    public bool PrintsToken { get; init; }
+
     /// <summary>Whether the agents are those of a saved state.</summary>
     public bool IsCopy { get; init; }
 

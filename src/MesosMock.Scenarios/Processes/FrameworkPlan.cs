@@ -13,6 +13,12 @@ internal sealed record FrameworkPlan
     /// <summary>The command as a line of a shell, or the framework's name.</summary>
     public string CommandLine { get; init; } = "scheduler";
 
+    /// <summary>Where the command starts; null for the mock's folder.</summary>
+    public string? Folder { get; init; }
+
+    /// <summary>Further variables of the command, with their placeholders.</summary>
+    public IReadOnlyList<KeyValuePair<string, string>> Variables { get; init; } = [];
+
     public FrameworkFlags Flags { get; init; } = FrameworkFlags.None;
 
     /// <summary>How long the commands of <c>--work</c> and <c>--reset</c> may run.</summary>
@@ -38,5 +44,6 @@ internal sealed record FrameworkPlan
     public bool NamesStatePerMock => Flags.Reset is not null || MentionsStateFolder;
 
     public bool MentionsStateFolder => Flags.ToWords().Concat(Command ?? [])
+        .Concat(Variables.Select(variable => variable.Value))
         .Any(word => word.Contains("{state_dir}", StringComparison.Ordinal));
 }

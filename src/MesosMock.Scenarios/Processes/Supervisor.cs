@@ -225,6 +225,17 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     {
         var settings = CreateSettings();
         var start = ProgramStart.Of([.. words.Select(settings.FillWithAddress)]);
+        start.WorkingDirectory = _plan.Folder;
+        foreach (var (name, value) in _plan.Variables)
+        {
+            start.Environment[name] = settings.FillWithAddress(value);
+        }
+
+        // The user may name a folder for state in place of the mock's.
+        var more = settings.More.ExceptBy(
+            _plan.Variables.Select(variable => variable.Key),
+            setting => $"MESOSMOCK_{setting.Name.ToUpperInvariant()}");
+        settings = settings with { More = [.. more] };
         onOutput += (text, _) => _plan.OnOutput?.Invoke(text);
         return new ChildProcess(start, settings, _time, new ChildOptions { OnOutput = onOutput });
     }

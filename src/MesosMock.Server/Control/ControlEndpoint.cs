@@ -32,6 +32,14 @@ internal sealed class ControlEndpoint(EndpointServices services)
         new("/output", HttpMethods.Get, services => new OutputHandler(services).ReadAsync),
         new("/wait", HttpMethods.Post, services => new WaitHandler(services).WaitAsync),
         new("/recovery", HttpMethods.Post, services => new RecoveryHandler(services).JudgeAsync),
+        new("/tasks", HttpMethods.Get, services => new HistoryHandlers(services).TasksAsync),
+        new("/calls", HttpMethods.Get, services => new HistoryHandlers(services).CallsAsync),
+        new("/wait/exit", HttpMethods.Post,
+            services => new TestHandlers(services).WaitForExitAsync),
+        new("/checks/run", HttpMethods.Post, services => new TestHandlers(services).RunCheckAsync),
+        new("/scenario", HttpMethods.Post, services => new TestHandlers(services).RunScenarioAsync),
+        new("/evidence", HttpMethods.Post,
+            services => new TestHandlers(services).SaveEvidenceAsync),
         new("/openapi.json", HttpMethods.Get, _ => OpenApiDocument.SendAsync),
     ];
 

@@ -61,7 +61,11 @@ internal sealed record ReportedCluster
                 .Select(framework => (framework.Info.Name, StateWriter.StateOf(framework))),
             Agents = view.AllAgents.Select(
                 agent => (JournalJson.NameOf(agent.Status), agent.IsPartitioned)),
-            Tasks = [.. view.Frameworks.SelectMany(FrameworkModel.TasksOf).Select(Describe)],
+            Tasks =
+            [
+                .. view.Frameworks.Concat(view.CompletedFrameworks)
+                    .SelectMany(FrameworkModel.TasksOf).Select(Describe),
+            ],
             Faults = [.. view.Faults.Select(
                 rule => (rule.Number, rule.FaultId, JournalJson.NameOf(rule.State), rule.Fired))],
             Waits = view.Waits.Select(wait => WaitWords.Tell(wait, view.Now)),
@@ -242,7 +246,7 @@ internal static partial class FailureText
     /// <summary>
     /// A framework's output and names must not steer the terminal, nor break a report in XML.
     /// </summary>
-    private static string Printable(string text)
+    public static string Printable(string text)
     {
         var plain = Colour().Replace(text, "").Replace('\t', ' ');
         return ControlCharacter().Replace(plain, "·");

@@ -107,20 +107,34 @@ internal sealed class WaitAnswers(EndpointServices services)
         return [.. notes.Select(note => note.FullText)];
     }
 
-    private async Task<string> ReportAsync(HttpContext context, FailedExpectation failed)
+    public async Task<string> ReportAsync(HttpContext context, FailedExpectation failed)
     {
         var view = await services.Loop.TakeViewAsync();
-        var journal = services.Journal.Read(
-            services.Journal.Last - ReportedEntriesMax, ReportedEntriesMax, JournalQuery.All);
+        var file = services.Options.IsDrivenByTest
+            ? services.SavedJournal.Write(services.Journal)
+            : "GET journal of the control API";
+        return Report(context, failed, view, services.Journal, file);
+    }
+
+    public static string Report(
+        HttpContext context,
+        FailedExpectation failed,
+        ClusterView view,
+        IClusterJournal journal,
+        string journalFile)
+    {
+        var last = journal.Last;
+        var count = (int)Math.Min(last, ReportedEntriesMax);
+        var entries = journal.Read(last - count, count);
         return FailureText.Format(
             failed with
             {
                 Repeat = [$"start the mock with --seed {view.Options.Seed}"],
                 Started = view.Scheduler is { } scheduler ? [Describe(scheduler)] : [],
                 Stories = [.. view.Stories],
-                JournalFile = "GET journal of the control API",
+                JournalFile = journalFile,
             },
-            ReportedCluster.Of($"{context.Request.Host}", view, journal));
+            ReportedCluster.Of($"{context.Request.Host}", view, entries));
     }
 
     private static (string Status, IReadOnlyList<string> Output) Describe(SchedulerView scheduler)

@@ -93,7 +93,7 @@ internal sealed class WaitHandler(EndpointServices services)
 
             // A batch job exits with 0 when it is done, and a test then looks at what it did.
             var needsNoMoreCalls = asked.IsNever || wait.Met.IsCompleted;
-            if (exitCode == 0 && needsNoMoreCalls && !await _answers.RunsServicesAsync())
+            if (exitCode is { } code && needsNoMoreCalls && await IsExpectedAsync(code))
             {
                 exitCode = null;
             }
@@ -124,6 +124,10 @@ internal sealed class WaitHandler(EndpointServices services)
             services.Waits.Remove(wait);
         }
     }
+
+    private async Task<bool> IsExpectedAsync(int exitCode) =>
+        services.Loop.Scheduler is { IsExitExpected: true }
+        || (exitCode == 0 && !await _answers.RunsServicesAsync());
 
     private ValueTask<bool> HasLastActionMissedAsync()
     {

@@ -24,6 +24,8 @@ internal sealed record EndpointServices
 
     public required JournalStore Journal { get; init; }
 
+    public SavedJournal SavedJournal { get; } = new();
+
     public TrafficLog Traffic => Streams.Traffic;
 
     public required PendingWaits Waits { get; init; }

@@ -10,6 +10,10 @@ internal sealed class SchedulerDriver(
     /// <summary>Null unless the process has exited by itself. Any thread may ask.</summary>
     public int? ExitCode => Watch.View?.ExitCode;
 
+    /// <summary>Whether a test has asked for the exit of this process, so that it is no crash. Any
+    /// thread may use it.</summary>
+    public bool IsExitExpected { get; set; }
+
     private SchedulerWatch Watch => simulator.Observers.Scheduler;
 
     public void Update()
@@ -19,6 +23,10 @@ internal sealed class SchedulerDriver(
         {
             // The stream of a killed process may stay open for a while, so that counts as a pause.
             lint?.IsPaused = view is { IsStopped: true } or { State: SchedulerState.Starting };
+            if (view?.ExitCode is null)
+            {
+                IsExitExpected = false;
+            }
         }
 
         Watch.Update(view);

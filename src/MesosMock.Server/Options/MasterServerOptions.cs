@@ -108,6 +108,13 @@ public sealed record MasterServerOptions
     /// <summary>Completes when the host can play checks; null if it plays none.</summary>
     internal Task<ICheckHost>? Checks { get; init; }
 
+    /// <summary>Completes when the host can play for a test; null if it cannot.</summary>
+    internal Task<ITestHost>? Tests { get; init; }
+
+    /// <summary>Whether a test in another process has started the mock. It then keeps calls, saves
+    /// its journal after a failure, and has no TLS at <see cref="SpareControlPort"/>.</summary>
+    internal bool IsDrivenByTest { get; init; }
+
     /// <summary>Runs the framework's process and its probe; null for a bare server.</summary>
     internal ISchedulerHost? Scheduler { get; init; }
 

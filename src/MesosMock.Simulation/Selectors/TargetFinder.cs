@@ -49,6 +49,15 @@ internal sealed class TargetFinder(Simulator simulator)
         return found;
     }
 
+    /// <summary>Counts the tasks of removed frameworks, if the selector asks for a state. No action
+    /// can hit them, but they are the result of a job that has ended with TEARDOWN.</summary>
+    public int CountLeftBehind(Selector selector) =>
+        selector.Kind == TargetKind.Task && AsksForState(selector)
+            ? simulator.FrameworkTable.Completed
+                .SelectMany(framework => framework.CompletedTasks)
+                .Count(task => task.State.IsTerminal() && selector.Matches(task))
+            : 0;
+
     public IReadOnlyList<Offer> Offers(Selector selector) =>
         [
             .. simulator.FrameworkTable.Known.SelectMany(framework => framework.Offers)

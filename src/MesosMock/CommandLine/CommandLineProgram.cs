@@ -103,7 +103,7 @@ internal static class CommandLineProgram
     /// <summary>Creates all commands, with their options.</summary>
     internal static RootCommand CreateRoot(CommandContext context, string[]? framework)
     {
-        var options = new RunOptions();
+        var options = new RunOptions(context.OpenInput);
         var root = new RootCommand("A mock Apache Mesos master for people who write frameworks.");
         foreach (var option in root.Options.OfType<VersionOption>())
         {
@@ -117,6 +117,7 @@ internal static class CommandLineProgram
         {
             options.AddTo(command);
             supervisor.AddTo(command);
+            options.AddTestOptionsTo(command);
             command.SetAction((result, token) =>
                 RunWithFrameworkAsync(options, supervisor, result, framework, context, token));
         }
@@ -169,8 +170,9 @@ internal static class CommandLineProgram
         CancellationToken cancellationToken)
     {
         // A wrapper script may end its options with a -- that nothing follows.
-        var command = framework is [] ? null : framework;
+        var command = options.Process.Resolve(result, framework is [] ? null : framework);
         List<string> problems = [.. supervisor.FindProblems(result, command)];
+        problems.AddRange(options.Process.FindProblems(result, command));
         if (command is not null && FrameworkCommand.FindStartProblem(command) is { } problem)
         {
             problems.Add(problem);
@@ -186,6 +188,7 @@ internal static class CommandLineProgram
 
         Settings Prepare(Settings settings)
         {
+            settings = options.Process.Apply(result, settings);
             var withFlags = settings with { FrameworkFlags = supervisor.Read(result) };
             return command is null ? withFlags : FrameworkCommand.Prepare(withFlags, command);
         }

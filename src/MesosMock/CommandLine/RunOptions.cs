@@ -4,7 +4,7 @@ using System.CommandLine.Parsing;
 namespace MesosMock.CommandLine;
 
 /// <summary>The options of a run. The types of the file's keys check their values.</summary>
-internal sealed class RunOptions
+internal sealed class RunOptions(Func<Stream> openInput)
 {
     private const string IpKey = "ip";
     private const string ThemeKey = "console.theme";
@@ -52,6 +52,12 @@ internal sealed class RunOptions
         Description = "End when this process has ended, such as the test that starts the mock.",
         HelpName = "PID",
     };
+
+    private readonly Option<string?> _scenario = TextOptions.Create(
+        "--scenario", "FILE", "Start the cluster of a scenario file, which a test then plays.");
+
+    // Standard input can be read only once.
+    private readonly Lazy<byte[]> _input = new(() => InputFile.ReadAll(openInput()));
 
     private readonly RealTaskFlags _realTasks = new();
 
@@ -113,6 +119,15 @@ internal sealed class RunOptions
             IsNumber: false),
     ];
 
+    public ProcessOptions Process { get; } = new();
+
+    /// <summary>Adds the options that only a run with a framework of the user has.</summary>
+    public void AddTestOptionsTo(Command command)
+    {
+        Process.AddTo(command);
+        command.Add(_scenario);
+    }
+
     public void AddTo(Command command)
     {
         _cluster.AddTo(command);
@@ -149,8 +164,16 @@ internal sealed class RunOptions
         path ??= result.GetValue(_cluster.Config);
         var flags = ReadOverrides(result);
         var (state, stateProblem) = _state.Read(result);
-        var loaded = _masterFlags.Load(
-            result, fallbacks => LoadFromSources(path, flags, state, fallbacks));
+        if (path is not null && IsDrivenByTest(result))
+        {
+            var usual = TestConfiguration.Fallbacks(path, hasAgents: state is not null);
+            flags = [.. flags.UnionBy(usual, flag => flag.Key)];
+        }
+
+        var scenario = result.GetValue(_scenario);
+        var loaded = _masterFlags.Load(result, fallbacks => scenario is { Length: > 0 }
+            ? TestConfiguration.LoadScenario(scenario, [.. flags, .. fallbacks])
+            : LoadFromSources(path, flags, state, fallbacks));
         loaded = _console.Complete(loaded, result);
         if (stateProblem is not null)
         {
@@ -162,6 +185,7 @@ internal sealed class RunOptions
             TextOptions.Read(result, _exitWith, TextTypes.Long(1, int.MaxValue), problems);
         problems.AddRange(FindFailOnProblems(result.GetValue(_failOn), loaded.Settings));
         problems.AddRange(FindEmptyPaths(result));
+        problems.AddRange(FindScenarioProblems(result, path is not null || state is not null));
         problems.AddRange(FindSharedFiles(result, path, loaded.Settings));
         problems.AddRange(FindRealTaskProblems(result, loaded.Settings?.Server));
         if (problems.Count > 0)
@@ -213,9 +237,32 @@ internal sealed class RunOptions
         return flags;
     }
 
+    private bool IsDrivenByTest(ParseResult result) =>
+        result.GetValue(_json) && result.GetValue(_exitWith) is not null;
+
+    private IEnumerable<string> FindScenarioProblems(ParseResult result, bool hasCluster)
+    {
+        if (result.GetValue(_scenario) is null)
+        {
+            yield break;
+        }
+
+        if (hasCluster)
+        {
+            yield return $"{_scenario.Name}: the file has its own cluster, so it cannot be "
+                + "combined with a configuration or a saved state";
+        }
+
+        if (!IsDrivenByTest(result))
+        {
+            yield return $"{_scenario.Name}: is for a test, which also gives --json and "
+                + "--exit-with; to play a file, use mesosmock scenario run";
+        }
+    }
+
     private IEnumerable<string> FindEmptyPaths(ParseResult result)
     {
-        foreach (var option in new[] { _portFile, _record })
+        foreach (var option in new[] { _portFile, _record, _scenario })
         {
             if (result.GetValue(option) is { } path && string.IsNullOrWhiteSpace(path))
             {
@@ -241,22 +288,22 @@ internal sealed class RunOptions
         var cluster = result.GetValue(_keepsTasks)
             ? settings.Cluster.KeepingTasksRunning()
             : settings.Cluster;
-        var isDrivenByTest = result.GetValue(_json) && result.GetValue(_exitWith) is not null;
+        var file = result.GetValue(_cluster.Config);
         var server = settings.Server with
         {
             RecordFile = result.GetValue(_record),
-            SpareControlPort = isDrivenByTest ? 0 : null,
             Cluster = cluster,
         };
-        return settings with
+        settings = settings with
         {
             IsHeadless = result.GetValue(_headless) || result.GetValue(_json),
             PortFile = result.GetValue(_portFile),
             FailOn = Severities.Find(result.GetValue(_failOn)),
             PrintsJson = result.GetValue(_json),
             Server = _realTasks.Apply(result, server),
-            File = result.GetValue(_cluster.Config),
+            File = file == TestConfiguration.Input ? null : file,
         };
+        return IsDrivenByTest(result) ? TestConfiguration.Open(settings) : settings;
     }
 
     /// <summary>A file that the run writes must not be another of its files.</summary>
@@ -266,6 +313,7 @@ internal sealed class RunOptions
         (string Name, string? Path, bool IsWritten)[] named =
         [
             (_cluster.Config.Name, path, IsWritten: false),
+            (_scenario.Name, result.GetValue(_scenario), IsWritten: false),
             (StateOption.Name, result.GetValue<string?>(StateOption.Name), IsWritten: false),
             (FlagsOption.Name, result.GetValue<string?>(FlagsOption.Name), IsWritten: false),
             ("[journal] file", settings?.Server.JournalFile, IsWritten: true),
@@ -303,7 +351,7 @@ internal sealed class RunOptions
         }
     }
 
-    private static LoadedConfiguration LoadFromSources(
+    private LoadedConfiguration LoadFromSources(
         string? path,
         IReadOnlyList<FlagValue> flags,
         SavedState? state,
@@ -311,14 +359,14 @@ internal sealed class RunOptions
     {
         if (state is null)
         {
-            return KeyLines.Check(ConfigurationLoader.Load(path, [.. flags, .. fallbacks]));
+            return KeyLines.Check(Read(path, [.. flags, .. fallbacks], agents: null));
         }
 
         var keys = ImportedConfiguration.KeysOf(state)
             .Select(key => new FlagValue(key.Key, StateOption.Name, key.Value, IsNumber: false));
         FlagValue[] values = [.. flags, .. keys, .. fallbacks];
         var agents = AgentGroups.Of(state.Agents, withIds: state.KeepsIds);
-        var loaded = KeyLines.Check(ConfigurationLoader.Load(path, values, agents));
+        var loaded = KeyLines.Check(Read(path, values, agents));
         var notes = state.Notes.Lines.Select(line => $"{StateOption.Name}: {line}");
         var settings = loaded.Settings;
         if (settings is not null)
@@ -328,6 +376,27 @@ internal sealed class RunOptions
         }
 
         return loaded with { Warnings = [.. loaded.Warnings, .. notes], Settings = settings };
+    }
+
+    private LoadedConfiguration Read(
+        string? path, IReadOnlyList<FlagValue> flags, IReadOnlyList<AgentGroupOptions>? agents)
+    {
+        const string Name = "config";
+        if (path != TestConfiguration.Input)
+        {
+            return ConfigurationLoader.Load(path, flags, agents);
+        }
+
+        try
+        {
+            return ConfigurationLoader.Read(Name, _input.Value, flags, agents);
+        }
+        catch (IOException error)
+        {
+            // Unreadable input is an error of the user, not an internal one.
+            var problem = $"{Name}: cannot be read: {error.Message}";
+            return new LoadedConfiguration(Settings: null, Rows: [], [problem], Warnings: []);
+        }
     }
 
     /// <summary>An option that stands for a key of the configuration file.</summary>

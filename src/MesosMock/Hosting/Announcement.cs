@@ -156,8 +156,10 @@ internal sealed class Announcement(
 
     private JsonObject ToJson()
     {
-        var endPoint = server.SpareControlEndPoint ?? server.ControlEndPoint ?? server.EndPoint;
-        var control = ClientSetup.UrlOf(server, endPoint);
+        var endPoint = server.ControlEndPoint ?? server.EndPoint;
+        var control = server.SpareControlEndPoint is { } spare
+            ? $"http://{spare}"
+            : ClientSetup.UrlOf(server, endPoint);
         var json = new JsonObject
         {
             ["url"] = Url,
@@ -171,6 +173,11 @@ internal sealed class Announcement(
         if (setup.Masters.Count > 1)
         {
             json["masters"] = new JsonArray([.. setup.Masters.Select(url => (JsonNode)url)]);
+        }
+
+        if (settings.PrintsToken)
+        {
+            json["control_token"] = settings.Server.ControlToken;
         }
 
         (string Key, string? Path)[] files =

@@ -66,6 +66,36 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
         });
     }
 
+    /// <summary>Plays a run for a test, which waits for its verdict.</summary>
+    public async Task<PlayOutcome> RunAsync(
+        CheckRun planned,
+        Func<CancellationToken, Task<PlayOutcome>> play,
+        CancellationToken cancellationToken)
+    {
+        var played = new TaskCompletionSource<PlayOutcome>(
+            TaskCreationOptions.RunContinuationsAsynchronously);
+        var run = Begin(planned, async token =>
+        {
+            var playing = play(token);
+            try
+            {
+                var outcome = await playing;
+                End(StateOf(outcome.Verdict), outcome.Sentence);
+            }
+            finally
+            {
+                played.SetFromTask(playing);
+            }
+        });
+        if (run is null)
+        {
+            return PlayOutcome.Refuse("another check or scenario still plays; wait for it");
+        }
+
+        await using var cancellation = cancellationToken.Register(() => Cancel(run.Number));
+        return await played.Task;
+    }
+
     /// <summary>Plays a story again, on a cluster that has just started.</summary>
     /// <param name="title">Names the story.</param>
     /// <param name="play">Plays it, and returns its verdict.</param>
@@ -214,7 +244,7 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
         }
     }
 
-    private void ShowProgress(long? story) =>
+    public void ShowProgress(long? story) =>
         ChangeLast(run => run with { State = CheckState.Playing, Story = story ?? run.Story });
 
     private void End(CheckState state, string sentence) =>

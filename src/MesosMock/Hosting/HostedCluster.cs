@@ -17,9 +17,16 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     private readonly ReplayRequest? _replays;
     private readonly ILogger _logger;
     private readonly LiveChecks _live;
+    private readonly TestHost _tests;
+    private readonly TaskCompletionSource<ITestHost> _testsReady;
     private SeenReplicas? _earlierReplicas;
 
-    private HostedCluster(SupervisedMock mock, ReplayRequest? replays, ILogger logger)
+    private HostedCluster(
+        SupervisedMock mock,
+        FrameworkPlan plan,
+        ReplayRequest? replays,
+        TaskCompletionSource<ITestHost> testsReady,
+        ILogger logger)
     {
         _mock = mock;
         _replays = replays;
@@ -31,6 +38,8 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         };
         Checks = new ConsoleChecks(_live);
         Watched = new WatchedRun(_live, ShowFailure);
+        _tests = new TestHost(_live, Checks, plan);
+        _testsReady = testsReady;
     }
 
     public MasterServerOptions Options => _mock.Options;
@@ -74,7 +83,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     /// <param name="loggers">Creates the server's loggers.</param>
     /// <param name="cancellationToken">Ends the command of <c>--reset</c>.</param>
     /// <exception cref="IOException">That command has failed.</exception>
-    public static Task<HostedCluster> StartAsync(
+    public static async Task<HostedCluster> StartAsync(
         MasterServerOptions options,
         Settings settings,
         ILoggerFactory loggers,
@@ -83,10 +92,18 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         var replays = settings.Framework is null ? null : new ReplayRequest();
         var plan = PlanOf(settings.Framework, settings.FrameworkFlags) with
         {
+            Folder = settings.FrameworkFolder,
+            Variables = settings.FrameworkVariables,
             CommandTimeMax = FrameworkPlan.CommandTimeUsual,
             Replay = replays is null ? null : replays.Replay,
         };
-        return StartAsync(options, plan, replays, loggers, cancellationToken);
+        var cluster = await StartAsync(options, plan, replays, loggers, cancellationToken);
+        if (settings.ScenarioFile is { } path)
+        {
+            cluster._tests.Scenario = ScenarioReader.Load(path, ScenarioOverrides.None).Scenario;
+        }
+
+        return cluster;
     }
 
     /// <summary>The same for any plan. Without a request for replays, it plays no story again.
@@ -100,10 +117,17 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     {
         var checkHost = new TaskCompletionSource<ICheckHost>(
             TaskCreationOptions.RunContinuationsAsynchronously);
-        options = options with { Checks = checkHost.Task };
+        var testHost = new TaskCompletionSource<ITestHost>(
+            TaskCreationOptions.RunContinuationsAsynchronously);
+        options = options with
+        {
+            Checks = checkHost.Task,
+            Tests = options.IsDrivenByTest ? testHost.Task : null,
+        };
         var mock = await SupervisedMock.StartAsync(
             options, plan, loggers, TimeProvider.System, cancellationToken);
-        var cluster = new HostedCluster(mock, replays, loggers.CreateLogger("MesosMock"));
+        var cluster =
+            new HostedCluster(mock, plan, replays, testHost, loggers.CreateLogger("MesosMock"));
         checkHost.SetResult(cluster.Checks);
         return cluster;
     }
@@ -161,14 +185,18 @@ internal sealed partial class HostedCluster : IAsyncDisposable
                 replay.Title,
                 token => player.PlayAsync(process, ShowReplay, token),
                 run => log?.Write(run));
-            return;
+        }
+        else if (!_tests.StartsFramework)
+        {
+            supervisor.Process?.Change(SchedulerChange.Restart);
+            if (supervisor.Flags.Work is not null && _tests.Scenario is not { NeedsWork: true })
+            {
+                supervisor.RunInBackground(GiveWorkAsync);
+            }
         }
 
-        supervisor.Process?.Change(SchedulerChange.Restart);
-        if (supervisor.Flags.Work is not null)
-        {
-            supervisor.RunInBackground(GiveWorkAsync);
-        }
+        // A scenario that came earlier would start the framework, too.
+        _testsReady.TrySetResult(_tests);
     }
 
     public async ValueTask DisposeAsync()

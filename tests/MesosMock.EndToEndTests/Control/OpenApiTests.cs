@@ -14,6 +14,11 @@ public sealed class OpenApiTests : IDisposable
     private const string Play = "POST checks";
     private const string Cancel = "POST checks/cancel";
     private const string Recovery = "POST recovery";
+    private const string Calls = "GET calls";
+    private const string Exit = "POST wait/exit";
+    private const string RunCheck = "POST checks/run";
+    private const string RunScenario = "POST scenario";
+    private const string Evidence = "POST evidence";
     private const string Json = "application/json";
 
     private readonly HttpClient _http = new();
@@ -25,7 +30,8 @@ public sealed class OpenApiTests : IDisposable
         var api = await DescribeAsync(master.Port);
 
         var state = JsonNode.Parse(await AskAsync(api, "GET state", 200))!.AsObject();
-        string[] testedBelow = [Output, Play, Cancel, Recovery];
+        string[] testedBelow =
+            [Output, Play, Cancel, Recovery, Calls, Exit, RunCheck, RunScenario, Evidence];
         foreach (var (name, operation) in api.Operations.ExceptBy(testedBelow, one => one.Key))
         {
             var example = operation["requestBody"]?["content"]?[Json]?["example"];
@@ -78,7 +84,35 @@ public sealed class OpenApiTests : IDisposable
         await AskAsync(await DescribeAsync(scheduler.Master.Port), $"{Output}?task=t", 200);
     }
 
+    [LinuxFact(Linux.Processes)]
+    public async Task The_answers_for_a_test_fit_their_schemas()
+    {
+        using var file = new TemporaryFile(TestRouteTests.Stated + """
+            cluster.like_mesos = true
+            step = [{ do = "work" }, { wait = "steady", within = "2m" }]
+            """);
+        await using var mock =
+            await DrivenMock.StartAsync("", ["--scenario", file.Path, .. DrivenMock.Demo]);
+        await using var job = await DrivenMock.StartAsync("", "--", "true");
+        var api = await DescribeAsync(mock.ControlUrl.Port);
+
+        await AskAsync(api, RunScenario, 200, "{}");
+        await AskAsync(api, RunCheck, 404, """{"check":"task-faild"}""");
+        await AskAsync(api, RunCheck, 409, """{"check":"master-redirects"}""");
+        await AskAsync(api, RunCheck, 200, """{"check":"stream-closed","timeout":120}""");
+        await AskAsync(api, Calls, 200);
+        await AskAsync(api, Exit, 408, """{"timeout":0}""");
+        await AskAsync(api, Evidence, 200, "{}");
+        await AskAsync(await DescribeAsync(job.ControlUrl.Port), Exit, 200, "{}");
+    }
+
     [Theory]
+    [InlineData("GET tasks?match=offer(*)", 400, null)]
+    [InlineData($"{Calls}?type=ACEPT", 400, null)]
+    [InlineData(Calls, 409, null)]
+    [InlineData(Exit, 409, "{}")]
+    [InlineData(RunScenario, 409, "{}")]
+    [InlineData(Evidence, 409, "{}")]
     [InlineData(Output, 400, null)]
     [InlineData($"{Output}?task=none", 404, null)]
     [InlineData("GET state?only=agnts", 400, null)]
@@ -141,6 +175,8 @@ public sealed class OpenApiTests : IDisposable
         await AskAsync(api, "POST actions", 403, """{"action":"panic"}""");
         await AskAsync(api, Recovery, 403, """{"action":"master failover"}""");
         await AskAsync(api, Play, 403, """{"check":"peace","framework":"demo"}""");
+        await AskAsync(api, RunCheck, 403, """{"check":"peace"}""");
+        await AskAsync(api, RunScenario, 403, "{}");
         await AskAsync(api, Cancel, 403, """{"number":1}""");
     }
 

@@ -30,6 +30,12 @@ public sealed class ControlClientTests
         await control.WaitAsync("count(agent(*)) == 2");
         await control.JudgeRecoveryAsync(null, null, 0, CancellationToken.None);
         await control.GetOpenApiAsync();
+        await control.GetTasksAsync(null, CancellationToken.None);
+        await control.GetCallsAsync(null, CancellationToken.None);
+        await control.WaitForExitAsync(TimeSpan.Zero, CancellationToken.None);
+        await control.RunCheckAsync("peace", CancellationToken.None);
+        await control.RunScenarioAsync(CancellationToken.None);
+        await control.SaveEvidenceAsync(CancellationToken.None);
         await foreach (var entry in control.StreamJournalAsync())
         {
             Assert.Equal(1, entry.Sequence);

@@ -1,0 +1,115 @@
+using System.Buffers;
+using System.Text.Json;
+using MesosMock.Protocol.V1;
+using MesosMock.Simulation.Master;
+using Microsoft.AspNetCore.Http;
+using CallType = MesosMock.Protocol.V1.Scheduler.CallType;
+
+namespace MesosMock.Server.Control;
+
+/// <summary><c>tasks</c> and <c>calls</c>: what schedulers have sent, as data for a test.</summary>
+internal sealed class HistoryHandlers(EndpointServices services)
+{
+    public async Task<ControlAnswer?> TasksAsync(HttpContext context)
+    {
+        var text = RequestQuery.Of(context)["match"] ?? "task(*)";
+        if (!Selector.TryParse(text, out var selector, out var error))
+        {
+            return ControlAnswer.BadRequest(error);
+        }
+
+        if (selector is null or { Kind: TargetKind.Offer })
+        {
+            return ControlAnswer.BadRequest($"\"{text}\" selects no tasks; write task(…)");
+        }
+
+        // This may run on a socket's thread, which a long list would block.
+        await Task.Yield();
+        var tasks = await services.Loop.ReadAsync(cluster => Find(cluster.Simulator, selector));
+        return ControlAnswer.Create(
+            json => json.WriteObjects("tasks", tasks, task => Write(task, json)));
+    }
+
+    public async Task<ControlAnswer?> CallsAsync(HttpContext context)
+    {
+        var type = new Glob(RequestQuery.Of(context)["type"] ?? "*");
+        var known = EnumNames<CallType>.All;
+        if (!known.Any(IsWanted))
+        {
+            return ControlAnswer.BadRequest(
+                $"\"{type}\" is no type of call; allowed: {string.Join(", ", known)}"
+                    + NearestName.Suggest(type.Text, known));
+        }
+
+        await Task.Yield();
+        var calls = await services.Loop.ReadAsync(
+            static cluster => cluster.Simulator.Observers.History?.Calls.ToArray());
+        if (calls is null)
+        {
+            return TestHandlers.NotOfTest;
+        }
+
+        var wanted = calls.Where(call => IsWanted(EnumNames<CallType>.Name(call.Type)));
+        return ControlAnswer.Create(
+            json => json.WriteObjects("calls", wanted, call => Write(call, json)));
+
+        bool IsWanted(string name) => type.Matches(name, ignoreCase: true);
+    }
+
+    private static TaskView[] Find(Simulator simulator, Selector selector)
+    {
+        var frameworks = simulator.FrameworkTable.Completed.Concat(simulator.FrameworkTable.Known);
+        var listed = frameworks.SelectMany(
+            owner => owner.CompletedTasks.Concat(owner.UnreachableTasks).Concat(owner.Tasks));
+        var launched = simulator.Observers.History?.Tasks ?? [];
+        var ended = launched.Where(task => task.State.IsTerminal());
+        var tasks = ended.Union(listed).Where(selector.Matches);
+        return [.. tasks.OrderBy(task => task.LaunchedAt.Ticks).Select(task => task.View)];
+    }
+
+    private static void Write(TaskView task, Utf8JsonWriter json)
+    {
+        json.WriteString("id"u8, task.Id.Value);
+        json.WriteString("name"u8, task.Info.Name);
+        json.WriteString("state"u8, EnumNames<TaskState>.Name(task.State));
+        json.WriteString("agent_id"u8, task.AgentId.Value);
+        json.WriteString("framework_id"u8, task.FrameworkId.Value);
+        json.WriteString("command"u8, task.Info.Command?.Value);
+        json.WriteStartObject("resources"u8);
+        var scalars = task.Info.Resources.Where(resource => resource.Scalar is not null);
+        foreach (var name in scalars.Select(resource => resource.Name).Distinct())
+        {
+            json.WriteNumber(name, task.Resources.Scalar(name));
+        }
+
+        json.WriteEndObject();
+        json.WritePropertyName("info"u8);
+        WriteMessage(task.Info, json);
+        json.WriteStartArray("statuses"u8);
+        foreach (var state in task.History)
+        {
+            WriteMessage(state.Status, json);
+        }
+
+        json.WriteEndArray();
+    }
+
+    private static void Write(KeptCall call, Utf8JsonWriter json)
+    {
+        json.WriteNumber("seq"u8, call.Sequence);
+        json.WriteString("type"u8, EnumNames<CallType>.Name(call.Type));
+        json.WriteString("framework"u8, call.Framework);
+        json.WriteNumber("status"u8, call.Status);
+        json.WriteStrings("task_ids", new TrafficMessage.OfScheduler(call.Call).TaskIds);
+        json.WritePropertyName("body"u8);
+        WriteMessage(call.Call, json);
+    }
+
+    private static void WriteMessage<T>(T message, Utf8JsonWriter json)
+        where T : IWireMessage<T>
+    {
+        var buffer = new ArrayBufferWriter<byte>();
+        WireCodec.Write(message, WireFormat.Json, buffer);
+        json.WriteRawValue(buffer.WrittenSpan, skipInputValidation: true);
+    }
+}

@@ -1,0 +1,202 @@
+using Microsoft.AspNetCore.Http;
+
+namespace MesosMock.Server.Control;
+
+/// <summary><c>checks/run</c>, <c>scenario</c>, <c>wait/exit</c> and <c>evidence</c>: each is one
+/// call of a test.</summary>
+internal sealed class TestHandlers(EndpointServices services)
+{
+    private const int OutputLinesMax = 200;
+
+    private static readonly TimeSpan ExitTimeoutDefault = TimeSpan.FromMinutes(1);
+
+    private readonly WaitAnswers _answers = new(services);
+
+    public static ControlAnswer NotOfTest { get; } =
+        Conflict("only the mock of a test has this; start one with --json and --exit-with");
+
+    public async Task<ControlAnswer?> RunCheckAsync(HttpContext context)
+    {
+        var (request, unreadable) =
+            await ControlBody.ReadAsync(context, services.Bodies, "check", "timeout");
+        if (unreadable is not null)
+        {
+            return unreadable;
+        }
+
+        if (request.Find("check")?.Text() is not { } id)
+        {
+            return ControlAnswer.BadRequest("\"check\" must be an id such as \"task-failed\"");
+        }
+
+        var given = TimeSpan.Zero;
+        if (WaitHandler.ReadTimeout(request, ref given) is { } problem)
+        {
+            return ControlAnswer.BadRequest(problem);
+        }
+
+        TimeSpan? timeout = request.Find("timeout") is null ? null : given;
+        return await PlayAsync(
+            context, (host, token) => host.RunCheckAsync(CheckIds.Current(id), timeout, token));
+    }
+
+    public async Task<ControlAnswer?> RunScenarioAsync(HttpContext context)
+    {
+        var (_, unreadable) = await ControlBody.ReadAsync(context, services.Bodies);
+        return unreadable
+            ?? await PlayAsync(context, (host, token) => host.RunScenarioAsync(token));
+    }
+
+    public async Task<ControlAnswer?> WaitForExitAsync(HttpContext context)
+    {
+        var (request, unreadable) =
+            await ControlBody.ReadAsync(context, services.Bodies, "timeout");
+        if (unreadable is not null)
+        {
+            return unreadable;
+        }
+
+        var timeout = ExitTimeoutDefault;
+        if (WaitHandler.ReadTimeout(request, ref timeout) is { } problem)
+        {
+            return ControlAnswer.BadRequest(problem);
+        }
+
+        if (await ReadProcessAsync() is null)
+        {
+            return Conflict("the mock runs no framework; give it the framework's command");
+        }
+
+        using var stop = CreateStop(context);
+        var code = await _answers.WaitForExitAsync(
+            Task.Delay(timeout, services.Streams.Time, stop.Token));
+        if (stop.IsCancellationRequested)
+        {
+            context.Abort();
+            return null;
+        }
+
+        await stop.CancelAsync();
+        if (code is not { } exitCode)
+        {
+            const string Error = "the framework has not exited";
+            var failed = new FailedExpectation(
+                $"within {timeout.TotalSeconds:0.###} s", "an exit", [new(Error)], After: null);
+            var report = await _answers.ReportAsync(context, failed);
+            return Fail(context, Verdict.Fail, Error, report);
+        }
+
+        services.Loop.Scheduler?.IsExitExpected = true;
+        return ControlAnswer.Create(json => json.WriteNumber("exit_code"u8, exitCode));
+    }
+
+    public async Task<ControlAnswer?> SaveEvidenceAsync(HttpContext context)
+    {
+        var (_, unreadable) = await ControlBody.ReadAsync(context, services.Bodies);
+        if (unreadable is not null || !services.Options.IsDrivenByTest)
+        {
+            return unreadable ?? NotOfTest;
+        }
+
+        var process = await ReadProcessAsync();
+        var file = services.SavedJournal.Write(services.Journal);
+        List<string> lines = [];
+        if (process is not null)
+        {
+            var state = JournalJson.NameOf(process.State);
+            var part = process.Output.Count > OutputLinesMax ? "last output" : "output";
+            lines.Add($"{part} of {process.Command} ({state}):");
+            lines.AddRange(process.Output.TakeLast(OutputLinesMax).Select(Describe));
+        }
+
+        lines.Add($"journal (seed {services.Options.Cluster.Seed}): {file}");
+        var text = string.Join('\n', lines.Select(FailureText.Printable));
+        return ControlAnswer.Create(json => json.WriteString("text"u8, text));
+    }
+
+    private static string Describe(OutputLine line) =>
+        line.Source == OutputSource.Mock ? $"  ({line.Text})" : $"  | {line.Text}";
+
+    private async Task<ControlAnswer?> PlayAsync(
+        HttpContext context, Func<ITestHost, CancellationToken, Task<PlayOutcome>> play)
+    {
+        if (services.Options.IsControlReadOnly)
+        {
+            return ControlAnswer.Refuse(StatusCodes.Status403Forbidden, ReadOnlyGuard.Refusal);
+        }
+
+        if (services.Options.Tests is not { } hostReady)
+        {
+            return NotOfTest;
+        }
+
+        using var stop = CreateStop(context);
+        try
+        {
+            var outcome = await play(await hostReady.WaitAsync(stop.Token), stop.Token);
+            stop.Token.ThrowIfCancellationRequested();
+            return await AnswerAsync(context, outcome);
+        }
+        catch (OperationCanceledException)
+        {
+            // The client is gone, or the server stops.
+            context.Abort();
+            return null;
+        }
+    }
+
+    private async Task<ControlAnswer> AnswerAsync(HttpContext context, PlayOutcome outcome)
+    {
+        var (title, verdict, sentence) = outcome;
+        switch (verdict)
+        {
+            case Verdict.Skipped when outcome.IsUnknown:
+                return ControlAnswer.Refuse(StatusCodes.Status404NotFound, sentence);
+            case Verdict.Skipped:
+                return Conflict(sentence);
+            case Verdict.NotApplicable:
+                return Conflict(FailureText.Printable($"{title} does not apply: {sentence}"));
+            case Verdict.Pass or Verdict.Weak:
+                services.Loop.Scheduler?.IsExitExpected = outcome.CoversExit;
+                return ControlAnswer.Create(json =>
+                {
+                    json.WriteString("verdict"u8, JournalJson.NameOf(verdict));
+                    json.WriteString("explanation"u8, sentence);
+                    json.WriteStrings("unverified", outcome.Unverified);
+                });
+        }
+
+        var reason = verdict == Verdict.Fail ? $"{title} has failed" : $"{title} is unclear";
+        Unmet[] seen = [.. outcome.Details.Prepend(sentence).Select(line => new Unmet(line))];
+        var failed = new FailedExpectation($"because {reason}", "a pass", seen, After: null);
+        var report = outcome.OtherCluster is var (view, journal)
+            ? WaitAnswers.Report(context, failed, view, journal, new SavedJournal().Write(journal))
+            : await _answers.ReportAsync(context, failed);
+        return Fail(context, verdict, sentence, report);
+    }
+
+    private ValueTask<SchedulerView?> ReadProcessAsync() =>
+        services.Loop.ReadAsync(static cluster => cluster.Simulator.Observers.Scheduler.View);
+
+    private CancellationTokenSource CreateStop(HttpContext context) =>
+        CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, services.Stopping);
+
+    private static ControlAnswer Fail(
+        HttpContext context, Verdict verdict, string error, string report)
+    {
+        // Without this header OkHttp repeats a request after a 408.
+        context.Response.Headers.RetryAfter = "1";
+        return ControlAnswer.Create(
+            json =>
+            {
+                json.WriteString("error"u8, error);
+                json.WriteStrings("nearest", []);
+                json.WriteString("verdict"u8, verdict == Verdict.Fail ? "fail" : "unclear");
+                json.WriteString("report"u8, report);
+            },
+            StatusCodes.Status408RequestTimeout);
+    }
+
+    private static ControlAnswer Conflict(string error) =>
+        ControlAnswer.Refuse(StatusCodes.Status409Conflict, error);
+}

@@ -1,0 +1,70 @@
+using MesosMock.Protocol.V1.Scheduler;
+
+namespace MesosMock.Simulation.Journal;
+
+/// <summary>Keeps the calls of schedulers and the tasks that they launched, for a test to read. The
+/// journal has no messages, and a new master knows no ended tasks.</summary>
+internal sealed class CallHistory(Simulator simulator)
+{
+    /// <summary>The most tasks, and calls of each type; the oldest one is dropped.</summary>
+    public const int KeptMax = 10_000;
+
+    private readonly Dictionary<CallType, Queue<KeptCall>> _calls = [];
+    private readonly Queue<ClusterTask> _tasks = [];
+
+    // The caller's name is looked up before the call, since TEARDOWN removes the framework.
+    private string? _caller;
+
+    public IEnumerable<KeptCall> Calls =>
+        _calls.Values.SelectMany(calls => calls).OrderBy(call => call.Sequence);
+
+    public IEnumerable<ClusterTask> Tasks => _tasks;
+
+    public void OnCommand(Command command) =>
+        _caller = CallOf(command) is null ? null : CommandEntries.Of(command, simulator).Framework;
+
+    public void OnCommandApplied(Command command, long sequence, CallReply reply)
+    {
+        if (CallOf(command) is not { } call)
+        {
+            return;
+        }
+
+        var kept = new KeptCall(sequence, call, _caller ?? "", reply.Status);
+        if (!_calls.TryGetValue(kept.Type, out var calls))
+        {
+            calls = [];
+            _calls[kept.Type] = calls;
+        }
+
+        Keep(calls, kept);
+    }
+
+    public void OnLaunch(ClusterTask task) => Keep(_tasks, task);
+
+    private static Call? CallOf(Command command) => command switch
+    {
+        Command.Subscribe subscribe => subscribe.Call,
+        Command.Scheduler scheduler => scheduler.Call,
+        _ => null,
+    };
+
+    private static void Keep<T>(Queue<T> queue, T item)
+    {
+        if (queue.Count == KeptMax)
+        {
+            queue.Dequeue();
+        }
+
+        queue.Enqueue(item);
+    }
+}
+
+/// <param name="Sequence">Its entry in the journal.</param>
+/// <param name="Call">The message.</param>
+/// <param name="Framework">The caller's name, or its id if the master did not know it.</param>
+/// <param name="Status">The HTTP status of the answer.</param>
+internal sealed record KeptCall(long Sequence, Call Call, string Framework, int Status)
+{
+    public CallType Type => Call.Type ?? CallType.Unknown;
+}

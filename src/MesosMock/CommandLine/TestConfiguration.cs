@@ -1,0 +1,83 @@
+using System.Security.Cryptography;
+
+namespace MesosMock.CommandLine;
+
+/// <summary>The configuration of a mock that a test starts.</summary>
+internal static class TestConfiguration
+{
+    /// <summary>The name of standard input in <c>--config</c>.</summary>
+    public const string Input = "-";
+
+    private const string SeedKey = "seed";
+    private const int TokenLength = 32;
+
+    /// <summary>What a test gets unless its configuration says otherwise.</summary>
+    public static IEnumerable<FlagValue> Fallbacks(string path, bool hasAgents)
+    {
+        const string Source = "--exit-with";
+        yield return new(SeedKey, Source, "1", IsNumber: true) { IsFallback = true };
+        if (path == Input && !hasAgents)
+        {
+            var key = SettingsReader.AgentCountKey;
+            yield return new(key, Source, "3", IsNumber: true) { IsFallback = true };
+        }
+    }
+
+    /// <summary>Loads the cluster of a scenario. Only flags can give it addresses.</summary>
+    public static LoadedConfiguration LoadScenario(string path, IReadOnlyList<FlagValue> flags)
+    {
+        var plain = ConfigurationLoader.Load(path: null, flags);
+        if (plain.Settings is not { } settings)
+        {
+            return plain;
+        }
+
+        var hasSeed = flags.Any(flag => flag.Key == SeedKey);
+        var keys = flags.Where(
+            flag => flag.Key != SeedKey && !ScenarioReader.IgnoredKeys.Contains(flag.Key));
+        var loaded = ScenarioReader.Load(path, ScenarioOverrides.None with
+        {
+            Seed = hasSeed ? (long)settings.Cluster.Seed : null,
+            Flags = [.. keys],
+        });
+        if (loaded.Scenario is not { Server: var server })
+        {
+            return plain.WithProblems(loaded.Problems);
+        }
+
+        server = server with
+        {
+            Address = settings.Server.Address,
+            Port = settings.Server.Port,
+            ZooKeeper = settings.Server.ZooKeeper,
+            IsControlEnabled = true,
+            IsControlReadOnly = false,
+            ControlToken = null,
+            Cluster = server.Cluster with
+            {
+                Ip = settings.Cluster.Ip,
+                Hostname = settings.Cluster.Hostname,
+                AgentPort = settings.Cluster.AgentPort,
+            },
+        };
+        settings = settings with { Server = server, ScenarioFile = path };
+        return new LoadedConfiguration(settings, loaded.Rows, Problems: [], loaded.Warnings);
+    }
+
+    /// <summary>Gives the test a way into the control API that no fault closes. A test has no
+    /// credential and no certificate, so a mock that asks for one gets a token.</summary>
+    public static Settings Open(Settings settings)
+    {
+        var server = settings.Server with { IsDrivenByTest = true, SpareControlPort = 0 };
+        var isProtected = server.Tls.RequiresClientCertificate
+            || server.Authentication.Credentials.Count > 0
+            || !server.Authentication.JwtSecretKey.IsEmpty;
+        if (!isProtected || (server.ControlToken ?? MockAddress.Token) is not null)
+        {
+            return settings with { Server = server };
+        }
+
+        var token = RandomNumberGenerator.GetHexString(TokenLength, lowercase: true);
+        return settings with { Server = server with { ControlToken = token }, PrintsToken = true };
+    }
+}

@@ -1,0 +1,187 @@
+using MesosMock.Protocol.V1;
+using MesosMock.Scenarios.Processes;
+using MesosMock.Server.Control;
+using MesosMock.Simulation;
+
+namespace MesosMock.Hosting;
+
+/// <summary>Plays a check or a scenario for a test, on the cluster that the test has prepared.
+/// </summary>
+/// <param name="live">The mock.</param>
+/// <param name="checks">Lists the runs, and lets one play at a time.</param>
+/// <param name="plan">Runs the framework on a fresh cluster.</param>
+internal sealed class TestHost(LiveChecks live, ConsoleChecks checks, FrameworkPlan plan)
+    : ITestHost
+{
+    private static readonly TimeSpan SubscribeTimeout = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(50);
+
+    /// <summary>The file of <c>--scenario</c>; null without one.</summary>
+    public Scenario? Scenario { get; set; }
+
+    /// <summary>Whether the scenario must start the framework. If it first waits until that is
+    /// steady, the framework can start earlier, and the test can give it work.</summary>
+    public bool StartsFramework => Scenario is { } scenario
+        && scenario.Steps.SkipWhile(IsOpening).FirstOrDefault() is not { IsOnlySteady: true };
+
+    public async Task<PlayOutcome> RunCheckAsync(
+        string id, TimeSpan? timeout, CancellationToken cancellationToken)
+    {
+        string[] ids = [.. CheckCatalogue.All.Select(known => known.Id)];
+        if (!ids.Contains(id))
+        {
+            var problem = $"there is no check \"{id}\"{NearestName.Suggest(id, ids)}";
+            return PlayOutcome.Refuse(problem) with { IsUnknown = true };
+        }
+
+        var check = CheckCatalogue.Find(id);
+        if (await AwaitFrameworkAsync(cancellationToken) is not { } framework)
+        {
+            var reason = live.Supervisor?.Process?.ExitCode is { } code
+                ? $"the framework exited with code {code}"
+                : $"no framework subscribed in {DurationText.Format(SubscribeTimeout)}";
+            return new PlayOutcome($"check {id}", Verdict.Fail, reason);
+        }
+
+        var run = new CheckRun(new CheckEntry(id, check.Description), framework.Info.Name)
+        {
+            FrameworkId = framework.Id,
+        };
+        return await checks.RunAsync(
+            run, token => PlayAsync(check, framework.Id, timeout, token), cancellationToken);
+    }
+
+    public async Task<PlayOutcome> RunScenarioAsync(CancellationToken cancellationToken)
+    {
+        if (Scenario is not { } scenario)
+        {
+            return PlayOutcome.Refuse("the mock has no scenario; name the file when you start it");
+        }
+
+        if (plan.Flags.Work is null && !StartsFramework)
+        {
+            // The test has given the first work itself.
+            var nevers = scenario.Steps.TakeWhile(IsOpening).Where(step => step.Verb == Verb.Never);
+            var rest = scenario.Steps.SkipWhile(IsOpening);
+            scenario = scenario with { Steps = [.. nevers, .. rest] };
+        }
+
+        var entry = new CheckEntry(CheckEntry.ScenarioId, scenario.Name);
+        var run = new CheckRun(entry, "the framework") { FrameworkId = new FrameworkId("") };
+        return await checks.RunAsync(run, PlayScenarioAsync, cancellationToken);
+
+        async Task<PlayOutcome> PlayScenarioAsync(CancellationToken token)
+        {
+            var title = $"scenario {scenario.Name}";
+            if (live.Supervisor?.Process?.ExitCode is { } code)
+            {
+                // The runner would start it again, and so hide a crash.
+                return new(title, Verdict.Fail, $"the framework exited with code {code}");
+            }
+
+            await using var runner =
+                new ScenarioRunner(live.Server, live.Supervisor, new RunPlan(), live.Time);
+            return await PlayAsync(runner, scenario, title, token);
+        }
+    }
+
+    private static bool IsOpening(Step step) =>
+        step is { Verb: Verb.Never } or { Lines: [Step.Work], Id: null, Every: null };
+
+    /// <returns>Null if its process has exited, or it has not subscribed in time.</returns>
+    private async Task<FrameworkView?> AwaitFrameworkAsync(CancellationToken cancellationToken)
+    {
+        var start = live.Time.GetTimestamp();
+        while (live.Supervisor?.Process?.ExitCode is null || live.IsSupervised)
+        {
+            var framework = await live.Server.ReadAsync(FindFirst);
+            if (framework is not null || live.Time.GetElapsedTime(start) > SubscribeTimeout)
+            {
+                return framework;
+            }
+
+            await Task.Delay(LookInterval, live.Time, cancellationToken);
+        }
+
+        return null;
+
+        static FrameworkView? FindFirst(Cluster cluster) =>
+            cluster.Simulator.FrameworkTable.Known.FirstOrDefault(known => known.CanAnswer)?.View;
+    }
+
+    private async Task<PlayOutcome> PlayAsync(
+        Check check, FrameworkId framework, TimeSpan? timeout, CancellationToken cancellationToken)
+    {
+        var design = live.Options.Cluster.Design;
+        design = design with { Timeout = timeout ?? design.Timeout };
+
+        // A replay of the host would end this cluster, and the test's request with it.
+        var fresh = new ReplayRequest();
+        var own = live with
+        {
+            Options = ScenarioReader.WithDesign(live.Options, design),
+            Replays = fresh,
+        };
+        var title = $"check {check.Id}";
+        var play = new LivePlay(own, check, framework, checks.ShowProgress);
+        var result = await play.RunAsync(cancellationToken);
+        if (fresh.Asked.IsCompleted)
+        {
+            return await PlayFromStartAsync(await fresh.Asked, own.Options, cancellationToken);
+        }
+
+        return new PlayOutcome(title, result.Verdict, ShortId.Words(result.Sentence))
+        {
+            Details = [.. result.Notes, $"the check: {check.Description}"],
+            Unverified = result.Unverified,
+            CoversExit = check.MayExit && live.Supervisor?.Process?.ExitCode is not null,
+        };
+    }
+
+    /// <summary>Two processes of the framework may not share a port or a store, so the test's
+    /// process is killed first.</summary>
+    private async Task<PlayOutcome> PlayFromStartAsync(
+        PlayedScenario played, MasterServerOptions options, CancellationToken cancellationToken)
+    {
+        if (live.Supervisor?.Process is { } process)
+        {
+            process.Kill();
+            await process.SettleAsync();
+        }
+
+        options = ScenarioReader.Confine(options) with
+        {
+            RecordFile = null,
+            SpareControlPort = null,
+            Checks = null,
+            Tests = null,
+        };
+        var run = new RunPlan { Framework = plan with { Replay = null } };
+        await using var runner =
+            await ScenarioRunner.StartAsync(options, run, live.Time, cancellationToken);
+        var scenario = LiveReplay.Read(played).Scenario!; // ReplayRequest refuses an invalid one
+        var outcome = await PlayAsync(runner, scenario, played.Title, cancellationToken);
+        var server = runner.OwnMock!.Server; // it has started its own
+        return outcome with
+        {
+            Details = [],
+            OtherCluster = (await server.TakeViewAsync(), server.Journal),
+        };
+    }
+
+    private async Task<PlayOutcome> PlayAsync(
+        ScenarioRunner runner, Scenario scenario, string title, CancellationToken cancellationToken)
+    {
+        var assumptions = scenario.Assumptions with { IsSupervised = live.IsSupervised };
+        var result =
+            await runner.PlayAsync(scenario with { Assumptions = assumptions }, cancellationToken);
+        var (verdict, sentence) = LiveReplay.Conclude(result);
+        var failed = result.Steps.Where(step => step.Verdict > Verdict.Pass);
+        return new PlayOutcome(title, verdict, ShortId.Words(sentence))
+        {
+            Details = [.. failed.Select(step => $"{scenario.File}:{step.Step.Line}: {step.Text}")],
+            Unverified = result.Unverified,
+            CoversExit = result.Framework.ExitCode is not null,
+        };
+    }
+}

@@ -1,0 +1,59 @@
+using System.Diagnostics;
+using System.Text.Json.Nodes;
+using MesosMock.Testing;
+
+namespace MesosMock.EndToEndTests.Control;
+
+/// <summary>The executable as a binding starts it.</summary>
+internal sealed class DrivenMock(Process process, JsonNode started) : IAsyncDisposable
+{
+    private const int SignalTerminate = 15;
+
+    public static string[] Flags { get; } =
+        ["--json", "--port", "0", "--exit-with", $"{Environment.ProcessId}"];
+
+    public static string[] Demo { get; } = ["--", "mesosmock", "demo-framework", "{url}"];
+
+    public Uri ControlUrl { get; } = new($"{started["control_url"]}");
+
+    public ControlClient Control => field ??= Connect();
+
+    public required TemporaryFolder Folder { get; init; }
+
+    public static async Task<DrivenMock> StartAsync(string input, params string[] arguments)
+    {
+        var folder = new TemporaryFolder();
+        var process = Process.Start(new ProcessStartInfo(MockProgram.Path, [.. Flags, .. arguments])
+        {
+            WorkingDirectory = folder.Path,
+            Environment = { ["TMPDIR"] = folder.Path },
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        })!; // else it throws
+        var errors = process.StandardError.ReadToEndAsync();
+        await process.StandardInput.WriteAsync(input);
+        process.StandardInput.Close();
+        var line = await process.StandardOutput.ReadLineAsync().WaitAsync(Patience.Max)
+            ?? throw new IOException(await errors);
+        return new DrivenMock(process, JsonNode.Parse(line)!) { Folder = folder };
+    }
+
+    /// <summary>A client with connections of its own.</summary>
+    public ControlClient Connect() => new(ControlUrl, (string?)started["control_token"]);
+
+    public async Task WaitAsync(string expression)
+    {
+        var report = await Control.WaitAsync(expression, Patience.Max, after: 0);
+        Assert.True(report.Sequence is not null, expression);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        Control.Dispose();
+        _ = NativeTerminal.Kill(process.Id, SignalTerminate);
+        await process.WaitForExitAsync().WaitAsync(Patience.Max);
+        process.Dispose();
+        Folder.Dispose();
+    }
+}

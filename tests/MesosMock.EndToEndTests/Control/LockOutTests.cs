@@ -1,0 +1,66 @@
+using MesosMock.Testing;
+
+namespace MesosMock.EndToEndTests.Control;
+
+/// <summary>No failure keeps a test from its mock, even with TLS and credentials.</summary>
+public sealed class LockOutTests
+{
+    private static readonly string Protected =
+        Path.Combine(Checkout.Root, "bindings", "protected.toml");
+
+    // All faults but the one that needs ZooKeeper, and closes only the relay's port.
+    private static readonly string[] Faults =
+    [
+        .. FaultCatalogue.All.Where(fault => fault.Id != "zookeeper.away")
+            .Select(fault => $"fault add {fault.Id}"),
+    ];
+
+    // These touch the leader, or all messages. The others aim at one target.
+    private static readonly string[] Actions =
+        ["master failover --gap 24h --down 24h", "break call(KILL)", "time stop"];
+
+    [Fact]
+    public void The_list_has_each_action_on_the_master() => Assert.All(
+        ActionCatalogue.Infos.Where(info => info.Noun == "master"),
+        info => Assert.Contains(Actions, line => line.Contains(info.Name)));
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_binding_gets_in_during_each_failure_and_a_stranger_does_not()
+    {
+        await using var mock = await DrivenMock.StartAsync("", "--config", Protected);
+        using var stranger = ControlClient.Create(mock.ControlUrl, new());
+
+        await PlayAllAsync(async line =>
+        {
+            using var control = mock.Connect();
+            await control.ActAsync(line);
+        });
+
+        await mock.WaitAsync("fault(conn.refused) and fault(tls.expire) and fault(auth.expire)");
+        var refusal = await Assert.ThrowsAsync<ControlException>(() => stranger.GetStateAsync());
+        Assert.Equal(401, refusal.Status);
+    }
+
+    [Fact]
+    public async Task The_library_gets_in_during_each_failure()
+    {
+        await using var cluster = await MockCluster.StartAsync(new() { ConfigFile = Protected });
+
+        await PlayAllAsync(line => cluster.ActAsync(line));
+
+        await cluster.WaitForAsync("fault(conn.refused) and fault(tls.expire)", Patience.Max);
+    }
+
+    private static async Task PlayAllAsync(Func<string, Task> act)
+    {
+        foreach (var line in Faults.Concat(Actions))
+        {
+            // While time is paused, no failure ends by itself.
+            await act("time pause");
+            await act(line);
+            await act("time step 1ms");
+            await act("heal");
+            await act("time step 1m");
+        }
+    }
+}

@@ -1,0 +1,109 @@
+using System.Text.Json.Nodes;
+using MesosMock.Testing;
+
+namespace MesosMock.EndToEndTests.Control;
+
+/// <summary>What the program does for the bindings.</summary>
+public sealed class TestRouteTests
+{
+    internal const string Stated = "framework = { replicas = 8, calm_time = '1s' }\n";
+
+    private static readonly CancellationToken Never = CancellationToken.None;
+
+    [LinuxFact(Linux.Processes)]
+    public async Task Ended_tasks_outlive_their_master_and_their_framework()
+    {
+        await using var mock = await StartDemoAsync();
+        await mock.WaitAsync("steady");
+        await mock.Control.ActAsync("tasks force task(web-1) FAILED");
+        await mock.WaitAsync("steady");
+        await mock.Control.ActAsync("master failover --gap 0s --agents-back 0s");
+        await mock.WaitAsync("steady");
+        await mock.Control.ActAsync("scheduler kill");
+        await mock.Control.ActAsync("frameworks remove all");
+
+        var found = await mock.Control.GetTasksAsync("task(web-1)", Never);
+
+        Assert.Equal(["TASK_FAILED", "TASK_KILLED"], found.Tasks.Select(task => task.State));
+        await mock.WaitAsync("count(task(web-1, state=KILLED)) == 1 and count(task(*)) == 0");
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task Only_the_exit_that_a_test_has_asked_for_is_no_crash()
+    {
+        await using var mock = await DrivenMock.StartAsync("", "--", "sh", "-c", "exit 3");
+
+        var exit = await mock.Control.WaitForExitAsync(Patience.Max, Never);
+        var afterFirst = await WaitAsync("");
+        await mock.Control.ActAsync("scheduler restart");
+        await WaitAsync("call(KILL)");
+
+        Assert.Equal((3, 200, 408), (exit.ExitCode, afterFirst, await WaitAsync("")));
+
+        async Task<int> WaitAsync(string expression)
+        {
+            var body = new JsonObject { ["expr"] = expression, ["fail_on_exit"] = true };
+            return (await mock.Control.SendAsync("wait", body, Never)).Status;
+        }
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_scenario_that_prepares_its_cluster_starts_the_framework_itself()
+    {
+        using var file = new TemporaryFile("""
+            step = [{ do = "agents add" }, { expect = "event(SUBSCRIBED)", within = "2m" }]
+            """);
+        await using var mock =
+            await DrivenMock.StartAsync("", ["--scenario", file.Path, .. DrivenMock.Demo]);
+
+        var before = await mock.Control.SaveEvidenceAsync(Never);
+        var result = await mock.Control.RunScenarioAsync(Never);
+
+        Assert.Contains("(killed):\njournal", before.Text);
+        Assert.Equal("pass", result.Verdict);
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_check_of_the_start_leaves_the_mock_of_the_test_open()
+    {
+        await using var mock = await StartDemoAsync();
+
+        var result = await mock.Control.RunCheckAsync("crash-first-accept", Never);
+
+        Assert.Equal("pass", result.Verdict);
+        Assert.Single((await mock.Control.GetCallsAsync("SUBSCRIBE", Never)).Calls);
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_crash_fails_a_check_and_leaves_the_journal()
+    {
+        await using var mock = await DrivenMock.StartAsync("", "--", "sh", "-c", "exit 3");
+        await mock.Control.ActAsync("agents add");
+
+        var error = await Assert.ThrowsAsync<ControlException>(
+            () => mock.Control.RunCheckAsync("task-failed", Never));
+
+        var files = Directory.GetFiles(mock.Folder.Path, "*.jsonl", SearchOption.AllDirectories);
+        var lines = await File.ReadAllLinesAsync(Assert.Single(files));
+        Assert.Contains("exited with code 3", error.Message);
+        Assert.Contains("agents add", lines.Select(line => $"{JsonNode.Parse(line)!["text"]}"));
+    }
+
+    [LinuxTheory(Linux.Processes)]
+    [InlineData("--env A -- true", "\"A\" is not NAME=VALUE")]
+    [InlineData("--env A=b", "--env: needs the framework's command")]
+    [InlineData("--cwd missing -- true", "there is no folder \"missing\"")]
+    [InlineData("--scenario missing.toml", "there is no such file")]
+    [InlineData("--scenario a.toml --config b.toml", "has its own cluster")]
+    public async Task A_wrong_option_is_refused(string words, string reason)
+    {
+        var (code, _, errors) =
+            await MockProcess.RunAsync([.. DrivenMock.Flags, .. words.Split(' ')]);
+
+        Assert.Equal(2, code);
+        Assert.Contains(reason, errors);
+    }
+
+    private static Task<DrivenMock> StartDemoAsync() =>
+        DrivenMock.StartAsync(Stated, ["--like-mesos", "--config", "-", .. DrivenMock.Demo]);
+}
