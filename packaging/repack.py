@@ -88,7 +88,9 @@ def npm_files(version: str, cpu: str, program: bytes) -> Files:
     manifest = json.loads((folder / "package.json").read_bytes())
     manifest.update(version=version, os=["linux"], cpu=[cpu], libc=["glibc"])
     manifest["bin"] = {"mesosmock": "bin/mesosmock"}
-    files = {name: (folder / name).read_bytes() for name in ("index.js", "types.d.ts")}
+    files = {
+        name: (folder / name).read_bytes() for name in ("index.js", "runners.js", "types.d.ts")
+    }
     return files | {"package.json": lines(json.dumps(manifest, indent=2)), "bin/mesosmock": program}
 
 

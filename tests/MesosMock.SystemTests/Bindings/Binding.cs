@@ -44,7 +44,7 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
                 printf '[pytest]\naddopts = -p mesosmock.pytest_plugin\n' >pytest.ini
                 """,
             RunFirstTest = $"{RunPytest} ../test_recovery.py",
-            RunSteps = $"{RunPytest} -W error ../test_case.py",
+            RunSteps = $"{RunPytest} -s -W error ../test_case.py",
             RunSample = "python3 framework.py",
         },
         new("node", "javascript", "javascript/framework.mjs", "tests/recovery.test.mjs")
@@ -67,9 +67,16 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
         new("go", "go", "go/framework.go", "tests/recovery_test.go")
         {
             Install = $"""
+                go mod init example.com/scheduler
+                {CommandsWith("-go.tar.gz")}
+                ls internal/mesosmock/LICENSE
+                go test -c -vet=off -o example.test
+                """,
+            InstallAsReleased = """
                 go mod init example
-                {CommandsWith("go mod edit")}
-                ls third_party/mesosmock/LICENSE
+                mkdir unpacked
+                tar -xzf "$packages"/mesosmock-*-go.tar.gz --strip-components=1 -C unpacked
+                go mod edit -require mesosmock@v0.0.0 -replace mesosmock=./unpacked
                 go test -c -vet=off
                 """,
             InstallSources = """
@@ -101,6 +108,10 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
 
     public required string Install { get; init; }
 
+    /// <summary>Installs today's package as the last release said; null if that is unchanged.
+    /// </summary>
+    public string? InstallAsReleased { get; init; }
+
     public bool NeedsProgramOnPath { get; init; }
 
     public required string RunFirstTest { get; init; }
@@ -113,6 +124,10 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
     /// <summary>This binding as a release had it, with today's program.</summary>
     public Binding ReleasedIn(string folder) =>
         this with { Root = folder, Install = InstallSources, NeedsProgramOnPath = true };
+
+    /// <summary>Today's package with the tests of a release.</summary>
+    public Binding WithTestsOf(string folder) =>
+        this with { Root = folder, Install = InstallAsReleased ?? Install };
 
     private static string CommandsWith(string words) =>
         Blocks.Single(block => block.Text.Contains(words)).Text;

@@ -6,9 +6,13 @@ namespace MesosMock.SystemTests.Bindings;
 internal sealed class BindingProject(Binding binding) : IDisposable
 {
     private const string Tools =
-        "as cp curl gcc go gzip java javac ld ls mkdir node npm sh sleep tar uname";
+        "as cp curl gcc go gzip java javac ld ln ls mkdir node npm rm setsid sh sleep tar touch "
+        + "uname";
 
     private readonly TemporaryFolder _folder = new();
+
+    // Failed tests leave their journals here.
+    private readonly TemporaryFolder _temporary = new();
 
     public async Task InstallAsync()
     {
@@ -35,13 +39,7 @@ internal sealed class BindingProject(Binding binding) : IDisposable
 
     public Task<(int ExitCode, string Output)> PlayAsync(BindingCase played, string folder)
     {
-        var sample = File.ReadAllText(Path.Combine(binding.Root, "samples", binding.Sample));
-        if (played.Bug?[binding.Name] is [var old, var replacement])
-        {
-            sample = sample.ReplaceOnce(old, replacement);
-        }
-
-        File.WriteAllText(Path.Combine(folder, Path.GetFileName(binding.Sample)), sample);
+        WriteSample(played, folder);
         var path = $"PATH='{_folder.PathOf("bin")}'";
         if (played.Steps is not { } steps)
         {
@@ -50,13 +48,38 @@ internal sealed class BindingProject(Binding binding) : IDisposable
 
         var lines = string.Join('\n', steps.Select(words => string.Join('\t', words)));
         var command = binding.RunSample.Replace(' ', '\t');
-        var script = $"{path}\nexport MESOSMOCK_TOKEN=secret\n{binding.RunSteps}";
+        var token = played.HasToken ? "export MESOSMOCK_TOKEN=secret" : "";
+        var script = $"{path}\n{token}\n{binding.RunSteps}";
         return RunAsync(script, folder, lines.Replace("{sample}", command));
     }
 
-    public void Dispose() => _folder.Dispose();
+    /// <summary>Runs a script beside the sample and the files of <c>runners</c>.</summary>
+    public Task<(int ExitCode, string Output)> PlayInRunnerAsync(
+        BindingCase played, string folder, string script)
+    {
+        WriteSample(played, folder);
+        var tests = Path.Combine(binding.Root, "bindings", binding.Name, "runners");
+        return RunAsync($"PATH='{_folder.PathOf("bin")}'\ncp '{tests}'/*.* .\n{script}", folder);
+    }
 
-    private static async Task<(int ExitCode, string Output)> RunAsync(
+    public void Dispose()
+    {
+        _folder.Dispose();
+        _temporary.Dispose();
+    }
+
+    private void WriteSample(BindingCase played, string folder)
+    {
+        var sample = File.ReadAllText(Path.Combine(binding.Root, "samples", binding.Sample));
+        if (played.Bug?[binding.Name] is [var old, var replacement])
+        {
+            sample = sample.ReplaceOnce(old, replacement);
+        }
+
+        File.WriteAllText(Path.Combine(folder, Path.GetFileName(binding.Sample)), sample);
+    }
+
+    private async Task<(int ExitCode, string Output)> RunAsync(
         string script, string folder, string steps = "")
     {
         var start = new ProcessStartInfo("bash", ["-ec", script])
@@ -67,6 +90,7 @@ internal sealed class BindingProject(Binding binding) : IDisposable
                 ["packages"] = Packed.Folder,
                 ["STEPS"] = steps,
                 ["DOTNET_ROOT"] = null,
+                ["TMPDIR"] = _temporary.Path,
                 ["GOPROXY"] = "off",
                 ["PIP_NO_INDEX"] = "1",
                 ["npm_config_offline"] = "true",

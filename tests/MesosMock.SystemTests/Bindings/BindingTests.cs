@@ -9,7 +9,7 @@ namespace MesosMock.SystemTests.Bindings;
 /// </summary>
 public sealed class BindingTests
 {
-    private static readonly BindingCase[] Cases = CasesIn(Checkout.Root);
+    internal static readonly BindingCase[] Cases = CasesIn(Checkout.Root);
 
     [Fact]
     public void The_manual_shows_each_first_test() => Assert.All(Binding.All, binding =>
@@ -33,6 +33,19 @@ public sealed class BindingTests
             await AssertPassAsync(Binding.All
                 .Select(binding => binding.ReleasedIn(release))
                 .Select(binding => FindProblemsAsync(binding, ChooseCases(binding))));
+        }
+    }
+
+    /// <summary>Today's list has the long cases, too. Java has no package.</summary>
+    [FactAfterPacking]
+    public async Task Released_tests_pass_with_the_new_packages()
+    {
+        foreach (var release in ReleaseFolders.With("bindings"))
+        {
+            var cases = Array.FindAll(CasesIn(release), one => !one.RunsSample);
+            await AssertPassAsync(Binding.All
+                .Where(binding => binding.Name != "java")
+                .Select(binding => FindProblemsAsync(binding.WithTestsOf(release), cases)));
         }
     }
 
@@ -83,6 +96,7 @@ public sealed class BindingTests
     {
         using var project = new BindingProject(binding);
         await project.InstallAsync();
+        cases = Array.FindAll(cases, one => !one.Except.Contains(binding.Name));
 
         var longCases = Task.WhenAll(cases.Where(one => one.RunsSample).Select(PlayAsync));
         var problems = new List<string?>();
@@ -107,7 +121,7 @@ public sealed class BindingTests
         }
     }
 
-    private static string? FindSurvivor(string folder)
+    internal static string? FindSurvivor(string folder)
     {
         foreach (var process in Directory.EnumerateDirectories("/proc"))
         {
@@ -130,7 +144,8 @@ public sealed class BindingTests
 
 /// <param name="Name">What the case shows.</param>
 /// <param name="Steps">Verbs with their arguments; null for the manual's first test. The arguments
-/// of <c>start</c> are the number of agents, flags, and the framework's command.</param>
+/// of <c>start</c> are the number of agents, flags, and the framework's command. Steps before it
+/// set its other options.</param>
 /// <param name="Bug">For each binding, a text of its sample and its replacement.</param>
 /// <param name="Prints">Patterns for the runner's output.</param>
 /// <param name="ExitCode">The runner's exit code. The step <c>die</c> exits with 9.</param>
@@ -141,13 +156,27 @@ internal sealed record BindingCase(
     string[]? Prints,
     int ExitCode = 1)
 {
-    public bool RunsSample => Steps is null || Steps[0].Contains("{sample}");
+    /// <summary>Patterns that the output must not have.</summary>
+    public string[] Lacks { get; init; } = [];
+
+    /// <summary>The bindings that do not have its calls.</summary>
+    public string[] Except { get; init; } = [];
+
+    /// <summary>Whether <c>MESOSMOCK_TOKEN</c> is set.</summary>
+    public bool HasToken { get; init; } = true;
+
+    public bool RunsSample => Steps is null || Steps.Any(step => step.Contains("{sample}"));
 
     public string? FindProblem(int exitCode, string output)
     {
         if (exitCode != ExitCode)
         {
             return $"the runner exited with {exitCode}";
+        }
+
+        if (Lacks.FirstOrDefault(pattern => Regex.IsMatch(output, pattern)) is { } unwanted)
+        {
+            return $"the output has '{unwanted}'";
         }
 
         var missing = Prints?.FirstOrDefault(pattern => !Regex.IsMatch(output, pattern));
