@@ -36,6 +36,11 @@ internal sealed class TestHandlers(EndpointServices services)
         }
 
         TimeSpan? timeout = request.Find("timeout") is null ? null : given;
+        if (timeout < TimeSpan.FromSeconds(1))
+        {
+            return ControlAnswer.BadRequest("the timeout of a check must be at least 1s");
+        }
+
         return await PlayAsync(
             context, (host, token) => host.RunCheckAsync(CheckIds.Current(id), timeout, token));
     }

@@ -30,7 +30,10 @@ internal sealed class CallHistory(Simulator simulator)
             return;
         }
 
-        var kept = new KeptCall(sequence, call, _caller ?? "", reply.Status);
+        // The server answers an accepted SUBSCRIBE with its stream.
+        const int StreamStatus = 200;
+        var status = command is Command.Subscribe && reply.IsSuccess ? StreamStatus : reply.Status;
+        var kept = new KeptCall(sequence, call, _caller ?? "", status);
         if (!_calls.TryGetValue(kept.Type, out var calls))
         {
             calls = [];

@@ -17,7 +17,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     private readonly ReplayRequest? _replays;
     private readonly ILogger _logger;
     private readonly LiveChecks _live;
-    private readonly TestHost _tests;
+    private readonly BindingHost _tests;
     private readonly TaskCompletionSource<ITestHost> _testsReady;
     private SeenReplicas? _earlierReplicas;
 
@@ -38,7 +38,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         };
         Checks = new ConsoleChecks(_live);
         Watched = new WatchedRun(_live, ShowFailure);
-        _tests = new TestHost(_live, Checks, plan);
+        _tests = new BindingHost(_live, Checks, plan);
         _testsReady = testsReady;
     }
 

@@ -109,6 +109,7 @@ public sealed class OpenApiTests : IDisposable
     [Theory]
     [InlineData("GET tasks?match=offer(*)", 400, null)]
     [InlineData($"{Calls}?type=ACEPT", 400, null)]
+    [InlineData(RunCheck, 400, """{"check":"task-failed","timeout":0}""")]
     [InlineData(Calls, 409, null)]
     [InlineData(Exit, 409, "{}")]
     [InlineData(RunScenario, 409, "{}")]

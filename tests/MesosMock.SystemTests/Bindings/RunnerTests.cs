@@ -76,7 +76,7 @@ public sealed class RunnerTests
             echo 'package e2e' >../e2e/library.go
             echo 'package user; import _ "example.com/scheduler/e2e"' >user.go
             go mod init example.com/user
-            go mod edit -replace example.com/scheduler=..
+            go mod edit -replace example.com/scheduler=../
             go mod tidy
             go build
             """;

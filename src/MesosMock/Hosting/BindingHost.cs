@@ -10,7 +10,7 @@ namespace MesosMock.Hosting;
 /// <param name="live">The mock.</param>
 /// <param name="checks">Lists the runs, and lets one play at a time.</param>
 /// <param name="plan">Runs the framework on a fresh cluster.</param>
-internal sealed class TestHost(LiveChecks live, ConsoleChecks checks, FrameworkPlan plan)
+internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, FrameworkPlan plan)
     : ITestHost
 {
     private static readonly TimeSpan SubscribeTimeout = TimeSpan.FromMinutes(1);
