@@ -203,7 +203,8 @@ public sealed class ControlApiTests
     [Fact]
     public async Task The_catalogue_and_the_description_are_there()
     {
-        await using var master = await OwnMaster.StartAsync();
+        await using var master =
+            await OwnMaster.StartAsync(options => options with { IsDrivenByTest = true });
 
         var (_, actions) = await master.Control.GetAsync("actions");
         var (_, description) = await master.Control.GetAsync("openapi.json");
