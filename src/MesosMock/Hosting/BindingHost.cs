@@ -88,6 +88,22 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
     private static bool IsOpening(Step step) =>
         step is { Verb: Verb.Never } or { Lines: [Step.Work], Id: null, Every: null };
 
+    private static IEnumerable<string> Explain(CheckResult result)
+    {
+        if (result.Verdict != Verdict.Fail)
+        {
+            yield break;
+        }
+
+        var text = new CauseText(Cause.Of(result));
+        if (text.Title != result.Sentence)
+        {
+            yield return $"the cause: {ShortId.Words(text.Title)}";
+        }
+
+        yield return $"the fix: {text.Remedy}";
+    }
+
     /// <returns>Null if its process has exited, or it has not subscribed in time.</returns>
     private async Task<FrameworkView?> AwaitFrameworkAsync(CancellationToken cancellationToken)
     {
@@ -132,7 +148,7 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
 
         return new PlayOutcome(title, result.Verdict, ShortId.Words(result.Sentence))
         {
-            Details = [.. result.Notes, $"the check: {check.Description}"],
+            Details = [.. Explain(result), .. result.Notes, $"the check: {check.Description}"],
             Unverified = result.Unverified,
             CoversExit = check.MayExit && live.Supervisor?.Process?.ExitCode is not null,
         };

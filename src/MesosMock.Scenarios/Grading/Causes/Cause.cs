@@ -39,6 +39,13 @@ internal sealed record Cause(IReadOnlyList<Blame> Checks, IReadOnlyList<TaskEnd>
         bool IsKnown(CheckResult result) => grade.Baseline.Excuse(result) is not null;
     }
 
+    /// <summary>The cause of a check that was played alone, and has not passed.</summary>
+    public static Cause Of(CheckResult result)
+    {
+        TaskEnd[] handled = [.. new TaskEnds(result).Replaced];
+        return new Cause([new MistakeFinder(result, handled).Find()], handled);
+    }
+
     /// <returns>Null if the check has another cause, or none.</returns>
     public Blame? Find(CheckResult result) =>
         Checks.FirstOrDefault(found => found.Result.Check == result.Check);
