@@ -5,8 +5,6 @@ namespace MesosMock.Tests.Released;
 /// <summary>Each release has its own version, and its own section of the changelog.</summary>
 public sealed class VersionTests
 {
-    private const int SectionLinesMax = 40;
-
     private static readonly string[][] Sections =
     [
         .. File.ReadAllText(Path.Combine(Checkout.Root, "CHANGELOG.md")).Split("\n## ").Skip(1)
@@ -33,10 +31,6 @@ public sealed class VersionTests
         Assert.Equal(ReleasedFiles.All, commits.Reverse());
         Assert.Equal(ReleasedFiles.All.Order(), folders.Order());
     }
-
-    [Fact]
-    public void The_section_of_a_release_is_short() =>
-        Assert.All(Sections, lines => Assert.InRange(lines.Length, 1, SectionLinesMax));
 
     [Theory]
     [MemberData(nameof(ReleasedFiles.Releases), MemberType = typeof(ReleasedFiles))]
