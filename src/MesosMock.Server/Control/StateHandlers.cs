@@ -12,8 +12,8 @@ internal sealed class StateHandlers(EndpointServices services)
 
     private static readonly string[] Parts =
     [
-        "seed", "clock", "ratios", "agents", "frameworks", "tasks", "offers", "faults", "waits",
-        "messages", "masters", StateWriter.NoOffers,
+        "seed", "clock", "ratios", "agents", "frameworks", "tasks", "offers", "faults",
+        StateWriter.NoOffers, "waits", "messages", "masters",
     ];
 
     private readonly string _run = Guid.NewGuid().ToString("N");
