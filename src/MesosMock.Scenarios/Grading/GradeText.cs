@@ -6,7 +6,7 @@ namespace MesosMock.Scenarios.Grading;
 /// <summary>The report of a grade for a terminal.</summary>
 internal static partial class GradeText
 {
-    public const string Observing = "observing the framework; that takes 40 s or more";
+    public const string Observing = "observing the framework; that takes 30 s or more";
 
     private const int EvidenceShown = 12;
     private const int ErrorRowsMax = 3;

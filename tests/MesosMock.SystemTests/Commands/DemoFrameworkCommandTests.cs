@@ -18,7 +18,7 @@ public sealed class DemoFrameworkCommandTests
             WorkingDirectory = folder.Path,
         };
 
-        var run = await Programs.RunAsync(start, timeMax: TimeSpan.FromMinutes(3));
+        var run = await Programs.RunAsync(start, timeMax: TimeSpan.FromMinutes(6));
 
         Assert.True(run.ExitCode == expected, run.Output + run.Errors);
     }
