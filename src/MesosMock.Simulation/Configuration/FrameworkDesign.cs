@@ -45,6 +45,9 @@ internal sealed record FrameworkDesign
 
     /// <summary>How long a recovery may take, without the calm time.</summary>
     public TimeSpan? Timeout { get; init; }
+
+    /// <summary>Whether the judge must watch the framework to know when it is healthy.</summary>
+    public bool NeedsLearning() => Healthy is null && Replicas is null;
 }
 
 /// <summary>What a framework is for. That decides what <c>steady</c> means.</summary>

@@ -429,7 +429,7 @@ internal sealed class Judge
         }
 
         var isAsEarlier = _tasks.Running == Expected.EarlierReplicas;
-        if (isAsEarlier || Design is { Healthy: not null } or { Replicas: not null })
+        if (isAsEarlier || !Design.NeedsLearning())
         {
             // A condition on finished jobs first holds just as the other jobs end, too.
             return HasJobs ? Steadiness.StartTime : TimeSpan.Zero;

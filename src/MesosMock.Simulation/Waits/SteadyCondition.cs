@@ -79,8 +79,7 @@ internal sealed class SteadyCondition : StateCondition
 
         // The client may just have done something to the framework that has not shown yet.
         var calmTime = simulator.Options.Design.CalmTime;
-        var isKnownHealthy = Question.PrecedesAction
-            && simulator.Options.Design is { Healthy: not null } or { Replicas: not null };
+        var isKnownHealthy = Question.PrecedesAction && !simulator.Options.Design.NeedsLearning();
         if (now - _began < calmTime && !isKnownHealthy)
         {
             WhyNot = $"steady needs a wait of {SpanText.Rough(calmTime)}";
@@ -132,7 +131,8 @@ internal sealed record SteadyQuestion
         var limits = Limits.Of(design with { Timeout = Timeout ?? Unlimited });
         if (Action is null)
         {
-            var limit = limits.Timeout + Steadiness.LearningTime;
+            var learning = design.NeedsLearning() ? Steadiness.LearningTime : TimeSpan.Zero;
+            var limit = limits.Timeout + learning;
             limits = new(Prompt: limit, Timeout: limit);
         }
 
