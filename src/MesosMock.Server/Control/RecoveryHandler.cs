@@ -112,7 +112,11 @@ internal sealed class RecoveryHandler(EndpointServices services)
         }
 
         var after = AskAsync(context, question with { Action = action }, cancellationToken);
-        await SkipIdleTimeAsync(until: after);
+        if (IdleTime.MaySkip(line))
+        {
+            await SkipIdleTimeAsync(until: after);
+        }
+
         return (await after).Answer;
     }
 

@@ -10,17 +10,16 @@ internal static class OutageTimers
     public static Instant? FindNext(Simulator simulator) =>
         simulator.AgentTable.All.SelectMany(TimersOf).Min(timer => (Instant?)timer.Due);
 
-    /// <summary>Makes all of them fire earlier by the same time, and so in the same order.
+    /// <summary>Makes the first of them fire now, and the others earlier by the same time.
     /// </summary>
-    public static void Shorten(TimeSpan span, Simulator simulator)
+    public static void Shorten(TimeSpan spanMax, Simulator simulator)
     {
-        if (FindNext(simulator) is not { } next || span <= TimeSpan.Zero)
+        // If more time is left, the timer that the test saw has fired, and the framework reacts.
+        if (FindNext(simulator) - simulator.Now is not { } skipped || skipped > spanMax)
         {
             return;
         }
 
-        var left = next - simulator.Now;
-        var skipped = span < left ? span : left;
         var agents = simulator.AgentTable.All.Where(agent => TimersOf(agent).Any()).ToList();
         foreach (var timer in agents.SelectMany(TimersOf).Distinct())
         {

@@ -7,11 +7,28 @@ internal sealed class IdleTime(Simulator simulator)
     // A skip is a command, and so an entry in the journal. A shorter time is not worth one.
     private static readonly TimeSpan SpanMin = TimeSpan.FromSeconds(1);
 
+    // The parameters of actions and faults that say how long an outage lasts.
+    private static readonly string[] Lengths =
+        ["detect", AgentAction.ReturnAfter, "return_after", "for"];
+
     private readonly int _tasksBefore =
         simulator.Observers.Awaited.Judge?.Framework.TaskCounts.Living ?? 0;
 
     private Instant? _nextStep;
     private TimeSpan _lastStepAt;
+
+    /// <summary>A user who gives an outage its length means to test that length.</summary>
+    public static bool MaySkip(string line)
+    {
+        ActionLineParser.Parse(line, out var action);
+        if (action is null)
+        {
+            return false;
+        }
+
+        var given = action.Arguments.Given.Concat(action.Pairs.Select(pair => pair.Key));
+        return !given.Intersect(Lengths).Any();
+    }
 
     /// <summary>Call it several times a second.</summary>
     /// <returns>The simulated time until the outage's next step; null if it must pass.</returns>

@@ -48,7 +48,7 @@ public sealed class RecoveryTests
     {
         await using var cluster = await StartAsync();
 
-        await cluster.ExpectRecoveryAsync("agents partition agent(S0) --return-after 30m");
+        await cluster.ExpectRecoveryAsync("fault add agent.partition-return --target agent(S0)");
 
         var journal = await cluster.Control.GetJournalAsync(limit: 10_000);
         var later = journal.SkipWhile(entry => entry.Type != "skip of idle time");

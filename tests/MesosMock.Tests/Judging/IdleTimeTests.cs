@@ -43,6 +43,32 @@ public sealed class IdleTimeTests
         Assert.InRange(Play(Bug.None, Partition, design, skips: true).Seconds, 40, 45);
     }
 
+    [Fact]
+    public void A_skip_that_comes_after_the_detection_leaves_the_return_alone()
+    {
+        var run = new HandRun();
+        run.Act($"{Partition} --detect 2s", seconds: 3);
+        var due = OutageTimers.FindNext(run.Cluster.Simulator);
+
+        run.Cluster.Apply(new Command.ShortenOutages(TimeSpan.FromSeconds(2)));
+
+        Assert.NotNull(due);
+        Assert.Equal(due, OutageTimers.FindNext(run.Cluster.Simulator));
+    }
+
+    [Fact]
+    public void A_wait_for_stated_health_gets_no_time_for_learning()
+    {
+        var options = SimulatedGrade.Quick().Stating(new() { Replicas = 4 }).Server;
+        var run = new HandRun(new(Bug.None), options, seconds: 3);
+        var start = run.Runner.Now;
+
+        var judgement = run.Ask(new() { Timeout = TimeSpan.FromSeconds(4) });
+
+        Assert.Equal(Verdict.Fail, judgement.Verdict);
+        Assert.InRange((run.Runner.Now - start).TotalSeconds, 9, 12);
+    }
+
     [Theory]
     [Trait(Tier.Name, Tier.Verdicts)]
     [InlineData(Partition)]

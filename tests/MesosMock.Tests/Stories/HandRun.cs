@@ -54,10 +54,10 @@ internal sealed class HandRun
     }
 
     /// <summary>Waits for <c>steady</c> until there is a verdict.</summary>
-    public Judgement Ask(SteadyQuestion question)
+    public Judgement Ask(SteadyQuestion question, bool skips = false)
     {
         var steady = WaitExpression.Of(question);
-        var idle = SkipsIdleTime && question.Action > 0 ? new IdleTime(Cluster.Simulator) : null;
+        var idle = skips ? new IdleTime(Cluster.Simulator) : null;
         while (!steady.IsMet(Cluster) && !steady.HasFailed)
         {
             if (idle?.Track() is { } span)
@@ -82,7 +82,9 @@ internal sealed class HandRun
         AwaitRunningTask();
         var action = Journal.Last + 1;
         Array.ForEach(lines, line => Act(line, 0));
-        return Ask(question with { Action = action });
+        var skips = SkipsIdleTime
+            && lines.All(line => IdleTime.MaySkip(line.Replace("{agent}", "S0")));
+        return Ask(question with { Action = action }, skips);
     }
 
     /// <summary>A framework with jobs has no task between two of them.</summary>
