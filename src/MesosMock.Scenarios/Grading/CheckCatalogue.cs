@@ -58,6 +58,9 @@ internal static class CheckCatalogue
     /// <summary>It shows whether a framework survives a crash at all.</summary>
     public static Check Restart { get; } = Find("scheduler-restart");
 
+    /// <summary>It shows whether a framework gives unused offers back.</summary>
+    public static Check OfferShare { get; } = Find("offer-share");
+
     /// <summary>The checks that a profile runs.</summary>
     public static IEnumerable<Check> Of(Profile profile) =>
         All.Where(check => check.Profile <= profile && !MergedInto.ContainsKey(check.Id));

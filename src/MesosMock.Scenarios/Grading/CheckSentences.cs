@@ -75,6 +75,7 @@ internal sealed class CheckSentences(
         {
             (0, NoOfferCause.Suppressed) => " (it had suppressed them)",
             (0, NoOfferCause.Filtered) => " (its own filters withheld them)",
+            (0, NoOfferCause.Unanswered) => " (it had not answered the earlier ones)",
             _ => "",
         };
         return $"meanwhile {offers} OFFERS{why}, "

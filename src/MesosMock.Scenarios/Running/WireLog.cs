@@ -12,11 +12,21 @@ internal sealed record WireLog(IReadOnlyList<JournalEntry> Entries, Instant Star
 {
     private const int EntriesMax = 20_000;
 
+    // Where agents differ, the first of these is named.
+    private static readonly NoOfferCause?[] OwnObstacles =
+    [
+        NoOfferCause.Filtered, NoOfferCause.Suppressed, NoOfferCause.Unanswered,
+        NoOfferCause.Constraint, NoOfferCause.LacksGpuResources, NoOfferCause.LacksRegionAware,
+    ];
+
     public static WireLog Empty { get; } = new([], default);
 
-    /// <summary>The framework's own SUPPRESS or filters, if they kept offers away at the end; else
-    /// null.</summary>
+    /// <summary>How the framework itself kept offers away at the end; null if it did not.
+    /// </summary>
     public NoOfferCause? OwnObstacle { get; init; }
+
+    /// <summary>Whether a REVIVE would remove that obstacle.</summary>
+    public bool NeedsRevive => OwnObstacle is NoOfferCause.Filtered or NoOfferCause.Suppressed;
 
     /// <summary>The last fault that had a rule, even if it never fired; may be empty.</summary>
     public string LastFault { get; init; } = "";
@@ -68,11 +78,11 @@ internal sealed record WireLog(IReadOnlyList<JournalEntry> Entries, Instant Star
     private static NoOfferCause? FindOwnObstacle(Simulator simulator, string? name)
     {
         var reasons = new OfferReasons(simulator);
-        return reasons.Frameworks
+        var causes = reasons.Frameworks
             .Where(framework => framework.Info.Name == name)
             .SelectMany(framework => reasons.Of(framework, OfferReasons.WatchedPairsMax))
-            .Select(reason => reason.Cause)
-            .FirstOrDefault(cause => cause is NoOfferCause.Suppressed or NoOfferCause.Filtered);
+            .Select(reason => reason.Cause);
+        return OwnObstacles.Intersect(causes).FirstOrDefault();
     }
 }
 

@@ -36,6 +36,7 @@ internal sealed partial class FlawedFramework(
     private int _launches = store.Saved.Launches;
     private int _finishes = store.Saved.Jobs - store.Saved.Slots.Count;
     private int _ends;
+    private int _unneededOffers;
     private double _reviveAt;
     private double _pollAt;
     private double _askAllAt = Never;
@@ -449,7 +450,11 @@ internal sealed partial class FlawedFramework(
             else if (!Has(Bug.HoldsOffers))
             {
                 _offers.Remove(offer);
-                Decline(offer);
+                _unneededOffers++;
+                if (_unneededOffers > Traits.ForgottenOffers)
+                {
+                    Decline(offer);
+                }
             }
         }
 

@@ -30,6 +30,12 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// <summary>Whether it suppresses offers while it needs none.</summary>
     public bool Suppresses { get; init; }
 
+    /// <summary>How many unneeded offers it neither keeps nor declines.</summary>
+    public int ForgottenOffers { get; init; }
+
+    /// <summary>Whether its calls have the id of its first stream.</summary>
+    public bool KeepsFirstStreamId { get; init; }
+
     /// <summary>Seconds after which it kills a task, and runs the work again.</summary>
     public double TimeLimit { get; init; } = double.MaxValue;
 

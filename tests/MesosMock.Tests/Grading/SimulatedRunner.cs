@@ -76,6 +76,8 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
 
     public TimeSpan? SubscribeTimeout => TimeSpan.FromSeconds(60);
 
+    private string? SentStreamId => _traits.KeepsFirstStreamId ? "stream-0" : _streamId;
+
     public Task<ScenarioResult> PlayAsync(Scenario scenario, CancellationToken cancellationToken)
     {
         var interpreter = new ScenarioInterpreter(scenario, this, _journal, _subject);
@@ -168,7 +170,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     }
 
     /// <returns>The status; 0 if no answer came.</returns>
-    public int Call(Call call) => Apply(new Command.Scheduler(_streamId, call)) switch
+    public int Call(Call call) => Apply(new Command.Scheduler(SentStreamId, call)) switch
     {
         { Content: ReplyContent.Spoilt { Spoil: not ReplySpoil.None } } => 0,
         { Content: ReplyContent.Spoilt, Status: 202 } => 0,

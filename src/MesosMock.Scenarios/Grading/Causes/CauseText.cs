@@ -31,6 +31,11 @@ internal sealed class CauseText(Cause cause)
             $"it replaced a task after {States}, but not once its process was restarted",
         MistakeKind.NoRevive =>
             $"it sent no REVIVE after {States}, so its own {Obstacle} kept the offers away",
+        MistakeKind.NoSecondRevive =>
+            $"it sent REVIVE and launched nothing, but then its own {Obstacle} kept offers away",
+        MistakeKind.HeldOffers =>
+            "it neither accepted nor declined offers, so their resources were not offered again",
+        MistakeKind.ExcludedAgents => $"it asked for offers, but its {Obstacle} kept them away",
         MistakeKind.DeclinedOffers => $"it asked for offers after {States}, but used none of them",
         MistakeKind.NoRetry => $"it did not repeat a {Subject} that was refused",
         MistakeKind.NoLaunchTimeout => "it kept waiting for a launch that got no update",
@@ -73,6 +78,12 @@ internal sealed class CauseText(Cause cause)
             + "After a restart, reconcile the stored tasks, and launch all that do not run.",
         MistakeKind.NoRevive => "Send REVIVE whenever there is work to launch. If the code does "
             + $"that already, make it count {States} as the end of a task.",
+        MistakeKind.NoSecondRevive => "Repeat REVIVE with backoff while work waits, and launch on "
+            + "any offer that fits. Do not send SUPPRESS until all work is launched.",
+        MistakeKind.HeldOffers => "DECLINE each offer that you do not use, also one that is too "
+            + "small or comes when no work waits. REVIVE brings no unanswered offer back.",
+        MistakeKind.ExcludedAgents => "Subscribe with offer constraints and capabilities that "
+            + "allow other agents, or give the cluster a spare agent that fits.",
         MistakeKind.DeclinedOffers =>
             "Launch the replacement on any offer that fits, also of another agent or agent id.",
         MistakeKind.NoRetry => $"Check the status of each {Subject}, and retry it with backoff.",
@@ -117,8 +128,14 @@ internal sealed class CauseText(Cause cause)
 
     private string Reasons => ListWithOr(Messages.Select(update => update.Reason ?? "no reason"));
 
-    private string Obstacle =>
-        cause.Simplest.Wire.OwnObstacle == NoOfferCause.Suppressed ? "SUPPRESS" : "refuse_seconds";
+    private string Obstacle => cause.Simplest.Wire.OwnObstacle switch
+    {
+        NoOfferCause.Suppressed => "SUPPRESS",
+        NoOfferCause.Constraint => "offer constraints",
+        NoOfferCause.LacksGpuResources => "lack of the capability GPU_RESOURCES",
+        NoOfferCause.LacksRegionAware => "lack of the capability REGION_AWARE",
+        _ => "refuse_seconds",
+    };
 
     /// <summary>A rule's own remedy is not enough if the framework usually follows it.</summary>
     private string RemedyOfMoment => (Subject, cause.Simplest) switch
@@ -134,7 +151,7 @@ internal sealed class CauseText(Cause cause)
         get
         {
             var remedy = $"Launch the work again after {States}, with a new task id.";
-            if (cause.Handled is [] && cause.Simplest.Wire.OwnObstacle is not null)
+            if (cause.Handled is [] && cause.Simplest.Wire.NeedsRevive)
             {
                 remedy += $" Send REVIVE then, since your {Obstacle} keeps offers away.";
             }

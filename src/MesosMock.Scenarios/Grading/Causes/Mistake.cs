@@ -41,7 +41,12 @@ internal enum MistakeKind
     DroppedWorkAtSubscribe,
     DroppedWorkAtRestart,
     NoRevive,
+    NoSecondRevive,
     DeclinedOffers,
+    HeldOffers,
+
+    /// <summary>Its constraints or capabilities rule out the agents that have room.</summary>
+    ExcludedAgents,
 
     /// <summary>The subject is the type of the refused call.</summary>
     NoRetry,

@@ -1,4 +1,5 @@
 using MesosMock.Simulation.Journal;
+using MesosMock.Simulation.Master;
 
 namespace MesosMock.Scenarios.Grading;
 
@@ -30,6 +31,10 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
     private bool HasSubscribedAgain => LastSubscribed is { } subscribed
         && (subscribed.Time - Wire.Start).TotalSeconds >= result.Timeline.FirstFailure?.At;
 
+    private Blame HeldOffers => Found(
+        MistakeKind.HeldOffers,
+        Entries.Latest(entry => entry.IsEvent(Timeline.Offers)) ?? Entries.Earliest(IsAction));
+
     public Blame Find()
     {
         var found = result.Verdict == Verdict.Unclear
@@ -37,6 +42,8 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
             : FindExit() ?? FindRule(IsRootError) ?? FindByDamage() ?? FindRule(HasDecided);
         return found ?? DescribeSymptom();
     }
+
+    private static bool IsAction(JournalEntry entry) => entry.Kind == JournalKind.Action;
 
     private static bool IsFault(JournalEntry entry) => entry.Kind == JournalKind.Fault;
 
@@ -146,11 +153,12 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         { Problem.Kind: ProblemKind.UpdateUnacknowledged } =>
             FindRule(proven => proven.Finding.Rule == "ACK-MISSING"),
         { Problem.Kind: ProblemKind.Left or ProblemKind.NoExit or ProblemKind.NewId } => null,
-        { Problem.Kind: ProblemKind.StreamSilent } or { Rule: "HB-IGNORED" } => Found(
-            MistakeKind.KeptSilentStream,
-            Entries.Latest(entry => entry.Kind == JournalKind.Action)),
+        { Problem.Kind: ProblemKind.StreamSilent } or { Rule: "HB-IGNORED" } =>
+            Found(MistakeKind.KeptSilentStream, Entries.Latest(IsAction)),
         { Damage: Damage.Dead } => FindMissingSubscribe(),
         { Damage: Damage.Twice } or { Rule: "KILL-FORGOTTEN" } => FindCopy(),
+        { DecidingClaim: not null } when result.Check == CheckCatalogue.OfferShare => HeldOffers,
+        { Rule: "OFFER-HELD" } => HeldOffers,
         { Rule: "LAUNCH-UNCONFIRMED" } => FindUnconfirmedLaunch(),
         { Rule: "RECON-MISSING" } => Found(MistakeKind.NoExplicitReconcile, LastSubscribed),
         { Damage: Damage.Lost } or { Verdict: Verdict.Weak, Problem.Damage: Damage.Lost } =>
@@ -258,7 +266,9 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         var hasTried = _ends.UnconfirmedAccept is { } accept
             && accept.Sequence > end.First.Sequence
             && (accept.Time - Wire.Start + BackoffTime).TotalSeconds < result.Timeline.Seconds;
-        return hasTried ? FindUnconfirmedLaunch() : FindRefusal(end.First) ?? FindIgnoredEnd(end);
+        return hasTried
+            ? FindUnconfirmedLaunch()
+            : FindRefusal(end.First) ?? FindStarvation(end) ?? FindIgnoredEnd(end);
     }
 
     private Blame? FindUnconfirmedLaunch() =>
@@ -292,6 +302,33 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
             : Found(MistakeKind.NoExplicitReconcile, calls.Latest(_ => true) ?? LastSubscribed);
     }
 
+    /// <summary>Finds why no more offers came, although the framework had asked for them.</summary>
+    private Blame? FindStarvation(TaskEnd end)
+    {
+        var later = Wire.After(end.First).ToList();
+        var halfTime = ((end.First.Time - Wire.Start).TotalSeconds + result.Timeline.Seconds) / 2;
+        var offers = later.Latest(entry => entry.IsEvent(Timeline.Offers));
+        var hasLateOffers = (offers?.Time - Wire.Start)?.TotalSeconds > halfTime;
+
+        // A REVIVE before a launch, or the first after SUBSCRIBED, may have had another reason.
+        var other = later.Latest(entry => entry.IsCall("ACCEPT") || entry.IsEvent("SUBSCRIBED"));
+        var revives = Wire.After(other ?? end.First).Count(entry => entry.IsCall("REVIVE"));
+        var wantsOffers = revives > (other is null ? 0 : 1);
+        if (hasLateOffers || !wantsOffers)
+        {
+            return null;
+        }
+
+        var refusal = later.Latest(entry => entry.IsCall("DECLINE") || entry.IsCall("SUPPRESS"));
+        return Wire.OwnObstacle switch
+        {
+            null => null,
+            NoOfferCause.Unanswered => HeldOffers,
+            _ when Wire.NeedsRevive => Found(MistakeKind.NoSecondRevive, refusal ?? end.Update),
+            _ => Found(MistakeKind.ExcludedAgents, end.Update),
+        };
+    }
+
     private Blame FindIgnoredEnd(TaskEnd end)
     {
         var update = end.Update;
@@ -300,7 +337,7 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         var hasOffers = later.Exists(
             entry => entry.IsEvent(Timeline.Offers) && entry.Time - end.First.Time > BackoffTime);
         var everRevives = revive is not null || handled.Any(other => other.HasRevived);
-        if (Wire.OwnObstacle is not null && !hasOffers && !everRevives)
+        if (Wire.NeedsRevive && !hasOffers && !everRevives)
         {
             return Found(MistakeKind.NoRevive, update);
         }
