@@ -11,6 +11,8 @@ internal sealed class CauseText(Cause cause)
     public string Title => cause.Mistake.Kind switch
     {
         MistakeKind.BrokeRule => $"{First.Finding?.Finding.Message} ({Subject})",
+        MistakeKind.WrongStreamId =>
+            $"its calls lacked the Mesos-Stream-Id of its newest subscription ({Subject})",
         MistakeKind.Exited => $"its process exited {DescribeFatalMessage()}",
         MistakeKind.NoSubscribe when Fault is "" =>
             "no SUBSCRIBE reached the leading master after its stream had ended",
@@ -58,7 +60,8 @@ internal sealed class CauseText(Cause cause)
 
     public string Remedy => cause.Mistake.Kind switch
     {
-        MistakeKind.BrokeRule => $"{First.Finding?.Finding.Remedy} {RemedyOfMoment}".TrimEnd(),
+        MistakeKind.BrokeRule or MistakeKind.WrongStreamId =>
+            $"{First.Finding?.Finding.Remedy} {RemedyOfMoment}".TrimEnd(),
         MistakeKind.Exited => RemedyOfExit,
         MistakeKind.NoSubscribe => MustOf(Fault)
             ?? "Whenever the stream ends or a call gets 403, subscribe again with backoff until "

@@ -24,6 +24,9 @@ internal enum MistakeKind
     /// <summary>The subject is the linter's rule.</summary>
     BrokeRule,
 
+    /// <inheritdoc cref="BrokeRule"/>
+    WrongStreamId,
+
     /// <summary>The subject is the type of the last event, or the kind of another entry.</summary>
     Exited,
     NoSubscribe,

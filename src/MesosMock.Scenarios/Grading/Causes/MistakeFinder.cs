@@ -39,7 +39,8 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
     {
         var found = result.Verdict == Verdict.Unclear
             ? null
-            : FindExit() ?? FindRule(IsRootError) ?? FindByDamage() ?? FindRule(HasDecided);
+            : FindExit() ?? FindWrongStreamId() ?? FindRule(IsRootError) ?? FindByDamage()
+                ?? FindRule(HasDecided);
         return found ?? DescribeSymptom();
     }
 
@@ -128,6 +129,23 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
             ?? burst.Latest(entry => entry.IsEvent("UPDATE") && TaskEnds.IsEnd(entry))
             ?? burst.Latest(entry => entry.IsEvent("UPDATE"))
             ?? burst.First(entry => last.Time - entry.Time <= BurstTime);
+    }
+
+    /// <summary>The linter spares calls that may have been in flight, so its proof comes later
+    /// than the first call that got the same answer.</summary>
+    private Blame? FindWrongStreamId()
+    {
+        if (FindRule(IsRootError) is not
+            { Finding: { Finding.Rule: "CALL-STREAM-ID" } proven, Last: { } call })
+        {
+            return null;
+        }
+
+        var answer = Wire.After(call).Earliest(entry => entry.Kind == JournalKind.Refusal);
+        var first = Entries.Earliest(
+            entry => entry.Kind == JournalKind.Refusal && entry.Detail == answer?.Detail);
+        var mistake = new Mistake(MistakeKind.WrongStreamId, proven.Finding.Rule);
+        return new(result, mistake, first ?? call) { Finding = proven with { Evidence = [] } };
     }
 
     private Blame? FindRule(Func<ProvenFinding, bool> matches)

@@ -7,7 +7,7 @@ internal sealed class CallStreamId : FrameworkRule
         Id = "CALL-STREAM-ID",
         Severity = Severity.Error,
         Fires = "A call has no Mesos-Stream-Id, or still has an old one 2 s after a new "
-            + "SUBSCRIBED.",
+            + "SUBSCRIBED, or answers an offer of the new stream with an old one.",
         Spares = "A call in flight; a call of a scheduler that another one has replaced.",
         Remedy = "Take Mesos-Stream-Id from the response to the newest SUBSCRIBE, and send it with "
             + "all other calls.",
@@ -31,7 +31,7 @@ internal sealed class CallStreamId : FrameworkRule
                 $"{seen.TypeName} of {Name} was refused, since it has no Mesos-Stream-Id",
                 seen.Entry);
         }
-        else if (Framework.HasReceived(stream.SubscribedAt) && IsOwnFormerStream(sentId))
+        else if (KnowsOf(stream, seen) && IsOwnFormerStream(sentId))
         {
             Report(
                 seen.TypeName,
@@ -40,6 +40,14 @@ internal sealed class CallStreamId : FrameworkRule
                 stream.SubscribedEntry,
                 seen.Entry);
         }
+    }
+
+    /// <summary>Whoever answers an offer has read the stream that brought it.</summary>
+    private bool KnowsOf(SeenStream stream, in SeenCall seen)
+    {
+        var offers = seen.Call.Accept?.OfferIds ?? seen.Call.Decline?.OfferIds ?? [];
+        return Framework.HasReceived(stream.SubscribedAt)
+            || offers.Any(id => Framework.Offers.Find(id)?.Entry > stream.SubscribedEntry);
     }
 
     /// <summary>A stream that ended with ERROR may belong to a replaced scheduler.</summary>
