@@ -31,6 +31,9 @@ internal sealed class FreshPlayer(
     /// that is known, all checks are cancelled.</summary>
     public string? Conflict { get; private set; }
 
+    /// <summary>Whether checks were started beside the baseline.</summary>
+    public bool HasStartedEarly { get; private set; }
+
     private bool IsParallel => plan.Jobs > 1;
 
     /// <summary>Starts checks while the baseline is still observed. They get their verdicts when
@@ -51,6 +54,7 @@ internal sealed class FreshPlayer(
         var chosen = independent.Take(plan.Jobs - 1);
         foreach (var check in chosen.OrderByDescending(check => check.Estimate))
         {
+            HasStartedEarly = true;
             _early[check] = PlayAnewAsync(check, facts);
         }
     }

@@ -52,9 +52,9 @@ internal sealed class Grader(
             else
             {
                 // The restart that looked for state is no check, so its findings are not told.
-                findings = baselineFindings;
+                findings = plan.Jobs == 1 ? baselineFindings : bed.Findings;
                 await bed.DisposeAsync();
-                await JudgeFreshAsync(fresh, isParallel: plan.Jobs > 1);
+                await JudgeFreshAsync(bed, fresh);
             }
         }
         catch (OperationCanceledException)
@@ -84,34 +84,50 @@ internal sealed class Grader(
         };
         _facts = await run.RunAsync();
         _baseline = CheckVerdict.JudgeBaseline(_facts, run.Result);
-        if (early is null || _baseline.Verdict is Verdict.Pass or Verdict.Weak)
+        if (early is not null && _baseline.Verdict is not (Verdict.Pass or Verdict.Weak))
+        {
+            // No check may be asked for after this verdict, and then none would tell of a conflict.
+            await early.AwaitEarlyAsync();
+        }
+    }
+
+    /// <summary>Falls back to one job if copies of the framework disturb each other.</summary>
+    private async Task JudgeFreshAsync(TestBed bed, FreshPlayer player)
+    {
+        try
+        {
+            if (player.Conflict is null)
+            {
+                await JudgeAllAsync(player, isParallel: plan.Jobs > 1);
+                await RepeatFailuresAsync(player);
+            }
+        }
+        catch (OperationCanceledException) when (player.Conflict is not null)
+        {
+            // The conflict has cancelled the checks, which start again below.
+        }
+
+        if (player.Conflict is not { } why)
         {
             return;
         }
 
-        // Copies that share a port or their state may have disturbed the observed one.
-        await early.AwaitEarlyAsync();
-        if (early.Conflict is not null)
+        await player.StopAsync();
+        listener.OnConflict(why);
+        _results.Clear();
+        if (player.HasStartedEarly)
         {
+            // Copies that share a port or their state may have disturbed the observed one.
+            bed.ForgetFindings();
             await ObserveAsync(bed, early: null);
+            listener.OnLearned(_facts);
+            await bed.DisposeAsync();
         }
-    }
 
-    private async Task JudgeFreshAsync(FreshPlayer player, bool isParallel)
-    {
-        try
-        {
-            await JudgeAllAsync(player, isParallel);
-            await RepeatFailuresAsync(player);
-        }
-        catch (OperationCanceledException) when (player.Conflict is { } why)
-        {
-            await player.StopAsync();
-            listener.OnConflict(why);
-            using var serial =
-                new FreshPlayer(plan with { Jobs = 1 }, start, listener, cancellationToken);
-            await JudgeFreshAsync(serial, isParallel: false);
-        }
+        using var serial =
+            new FreshPlayer(plan with { Jobs = 1 }, start, listener, cancellationToken);
+        await JudgeAllAsync(serial, isParallel: false);
+        await RepeatFailuresAsync(serial);
     }
 
     private async Task JudgeAllAsync(ICheckPlayer player, bool isParallel)

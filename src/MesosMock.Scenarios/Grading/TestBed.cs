@@ -38,6 +38,9 @@ internal sealed class TestBed(
         _runner = await start(GradeCluster.For(kind, plan.Server), name, cancellationToken);
     }
 
+    /// <summary>Drops the findings of an observation that does not count.</summary>
+    public void ForgetFindings() => _findings.Clear();
+
     /// <summary>Plays steps whose only variable is <c>{timeout}</c>, the time to get steady.
     /// </summary>
     public Task<ScenarioResult> PlayAsync(

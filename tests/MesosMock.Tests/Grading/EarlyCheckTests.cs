@@ -42,4 +42,43 @@ public sealed class EarlyCheckTests
 
         Assert.Equal("", SimulatedGrade.NotPassed(grade));
     }
+
+    [Theory]
+    [InlineData("stream-closed", "alone")]
+    [InlineData("split-records", "alone")]
+    [InlineData(null, "beside others")]
+    public async Task It_is_observed_again_after_an_early_or_a_late_conflict(
+        string? conflictAt, string expected)
+    {
+        var plan = Stated with { Jobs = 3 };
+        var beside = new SimulatedGrade(new() { Name = "beside others" }, plan);
+        var alone = new SimulatedGrade(new() { Name = "alone" }, plan);
+        var blocked = new SimulatedGrade(new() { HasFixedPort = true }, plan);
+
+        var grade = await new Grader(plan, StartAsync, blocked, default).RunAsync();
+
+        Assert.Equal((expected, ""), (grade.Name, SimulatedGrade.NotPassed(grade)));
+
+        Task<IScenarioRunner> StartAsync(
+            MasterServerOptions options, string name, CancellationToken token)
+        {
+            var usual = beside.Events is [] ? beside : alone;
+            return (name == conflictAt ? blocked : usual).StartAsync(options, name, token);
+        }
+    }
+
+    [Fact]
+    public async Task Stated_health_cuts_no_failure_short()
+    {
+        var plan = SimulatedGrade.Plain() with { Profile = Profile.Standard, Jobs = 50 };
+
+        var learned = await SimulatedGrade.RunAsync(new(), plan);
+        var stated = await SimulatedGrade.RunAsync(new(), plan.Stating(Stated.Design));
+
+        // Heartbeats and offers come at other moments of a check.
+        Assert.All(learned.Checks.Zip(stated.Checks).Skip(1), pair => Assert.True(
+            pair.First.Duration - pair.Second.Duration < TimeSpan.FromSeconds(3),
+            $"{pair.First.Check.Id}: {pair.First.Duration}, {pair.Second.Duration}"));
+        Assert.Equal(SimulatedGrade.NotPassed(learned), SimulatedGrade.NotPassed(stated));
+    }
 }
