@@ -1,10 +1,12 @@
+using System.Text.RegularExpressions;
+
 namespace MesosMock.Scenarios.Grading;
 
 /// <summary>A check as a scenario file for one framework.</summary>
 /// <param name="check">The check.</param>
 /// <param name="facts">The framework.</param>
 /// <param name="plan">Has the timeout and the cluster.</param>
-internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan plan)
+internal sealed partial class CheckFile(Check check, FrameworkFacts facts, GradePlan plan)
 {
     /// <summary>The expression for a framework that has a running task.</summary>
     public const string Runs = "count(task(state=RUNNING, framework={framework})) > 0";
@@ -240,7 +242,6 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     /// <summary>Lets the steps wait for a task of the chosen sort, and hit that.</summary>
     private IEnumerable<CheckStep> Aim(IEnumerable<CheckStep> steps)
     {
-        const string AnyTask = "task(state=RUNNING,framework={framework})";
         if (facts.Victim is null)
         {
             return steps;
@@ -250,7 +251,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         var aimed = new List<CheckStep>();
         foreach (var step in steps)
         {
-            var text = step.Text.Replace(AnyTask, LiveRunner.ById, StringComparison.Ordinal);
+            var text = TargetTasks().Replace(step.Text, LiveRunner.ById);
             var next = step with { Text = text };
             if (aimed is [] || next.Uses(Template.Task))
             {
@@ -262,6 +263,10 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
 
         return aimed;
     }
+
+    // Matches the tasks of an action. An expression has its selectors inside a function.
+    [GeneratedRegex(@"(?<= )task\([^()]*\)")]
+    private static partial Regex TargetTasks();
 
     private CheckStep AllowWaiting(CheckStep step) => step.AwaitsRecovery && MayWait
         ? step with { Text = $"{step.Text}, otherwise = 'weak'" }

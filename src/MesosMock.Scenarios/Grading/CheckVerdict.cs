@@ -149,6 +149,7 @@ internal sealed class CheckVerdict(
         return judged with
         {
             Unverified = unverified,
+            Outcome = judged.Sentence,
             Sentence = judged.Sentence + JudgementText.NotVerified(unverified),
         };
     }

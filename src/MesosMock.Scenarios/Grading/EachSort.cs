@@ -14,15 +14,26 @@ internal static class EachSort
         ICheckPlayer player, Check check, FrameworkFacts facts)
     {
         var first = await player.PlayAsync(check, facts);
-        if (!AppliesTo(check, facts) || first.Verdict is not (Verdict.Pass or Verdict.Weak))
+        if (!AppliesTo(check, facts))
         {
             return first;
+        }
+
+        if (first.Verdict is not (Verdict.Pass or Verdict.Weak))
+        {
+            return first.Verdict == Verdict.Fail ? NameHitSorts(first) : first;
         }
 
         // A job may have a limit on its retries, which a check for services would exceed.
         var sparesJobs = check.Needs.HasFlag(Needs.Service);
         var sorts = facts.Seen.Sorts.Where(sort => !(sort.IsJob && sparesJobs)).ToList();
         List<CheckResult> results = [first];
+        if (player is not FreshPlayer)
+        {
+            // On one mock, the failures of several runs would add up, too.
+            return Combine(results, sorts);
+        }
+
         var learned = facts.LearnDesign(first);
         var runsInVain = 0;
 
@@ -36,9 +47,11 @@ internal static class EachSort
             }
 
             var result = await player.PlayAsync(check, learned with { Victim = sort });
+            result = result with { FirstSort = first };
             switch (result.Verdict)
             {
                 case Verdict.Fail:
+                    result = NameHitSorts(result);
                     return result with { Duration = DurationOf([.. results, result]) };
                 case Verdict.Pass or Verdict.Weak:
                     results.Add(result);
@@ -61,6 +74,14 @@ internal static class EachSort
         return check.HitsEachSort && facts.Seen.Sorts.Count > 1 && !mayRedoWork;
     }
 
+    private static CheckResult NameHitSorts(CheckResult failed)
+    {
+        TaskSort[] hit = [.. failed.Played?.Framework.HitSorts ?? []];
+        return hit is []
+            ? failed
+            : failed with { Sentence = $"{failed.Sentence}; the failure hit {List(hit)}" };
+    }
+
     private static TaskSort[] FindMissed(List<TaskSort> sorts, List<CheckResult> results)
     {
         var hit = results.SelectMany(result => result.Played?.Framework.HitSorts ?? []);
@@ -80,7 +101,7 @@ internal static class EachSort
             unverified.Add($"the same failure of {List(missed)}");
         }
 
-        var sentence = worst.Sentence[..^JudgementText.NotVerified(worst.Unverified).Length];
+        var sentence = worst.Outcome;
         if (missed.Length < sorts.Count)
         {
             sentence += $"; tried with {List(sorts.Except(missed))}";
@@ -89,6 +110,7 @@ internal static class EachSort
         return worst with
         {
             Duration = DurationOf(results),
+            Outcome = sentence,
             Sentence = sentence + JudgementText.NotVerified(unverified),
             Unverified = unverified,
         };

@@ -156,7 +156,7 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     /// <summary>Adds what a plain check has shown of the framework's design.</summary>
     public FrameworkFacts LearnDesign(CheckResult result)
     {
-        if (result is not { HasRecovered: true, Played: { } played })
+        if ((result.FirstSort ?? result) is not { HasRecovered: true, Played: { } played })
         {
             return this;
         }

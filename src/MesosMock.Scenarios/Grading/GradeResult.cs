@@ -126,6 +126,13 @@ internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence
     /// <inheritdoc cref="Judgement.Unverified"/>
     public IReadOnlyList<string> Unverified { get; init; } = [];
 
+    /// <summary>The sentence without what was not verified.</summary>
+    public string Outcome
+    {
+        get => field ?? Sentence;
+        init;
+    }
+
     /// <summary>The probe's output, and the guess on which a bad verdict rests.</summary>
     public IEnumerable<string> Notes => Verdict switch
     {
@@ -166,6 +173,10 @@ internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence
 
     /// <summary>What it has assumed about the framework; null if it was not played.</summary>
     public FrameworkFacts? Facts { get; init; }
+
+    /// <summary>The check's first run, if this one aimed at another sort of task; else null.
+    /// </summary>
+    public CheckResult? FirstSort { get; init; }
 
     /// <summary>What came of running a failed check again; null if that was not done.</summary>
     public CheckResult? SecondRun { get; init; }

@@ -272,6 +272,7 @@ internal sealed class Grader(
 
         return facts with
         {
+            // The liveness test fails a task of any sort.
             ReplacesTasks = afterFailure.HasRecovered,
             SurvivesRestart = afterRestart is { Verdict: Verdict.Pass },
         };
@@ -325,7 +326,9 @@ internal sealed class Grader(
     /// should fail one check, and not all that build on it.</summary>
     private string? FindUnmetRequirement(Check check, CheckResult[] earlier)
     {
-        var unrecovered = Array.Find(earlier, BlocksLaterChecks);
+        // Later checks hit the same sort of task as the first run.
+        var firstRuns = earlier.Select(result => result.FirstSort ?? result);
+        var unrecovered = firstRuns.FirstOrDefault(BlocksLaterChecks);
         if (unrecovered is not null)
         {
             return unrecovered.Verdict == Verdict.NotApplicable

@@ -109,6 +109,55 @@ public sealed class TaskSortTests
         Assert.Equal(result.Played?.Duration, result.Duration);
     }
 
+    [Theory]
+    [InlineData("db", "task-failed lost")]
+    [InlineData("web", "task-failed lost, offer-drought n/a")]
+    public async Task The_first_run_decides_whether_later_checks_apply(string odd, string expected)
+    {
+        var traits = Apps with { OddWork = odd, Gap = new(TaskState.Failed) };
+        var plan = Only("task-failed", "offer-drought").As(FrameworkKind.Service);
+
+        var grade = await RunAsync(traits, plan);
+
+        Assert.Equal(expected, NotPassed(grade));
+        Assert.EndsWith($"; the failure hit {odd}", grade.Checks[0].Sentence);
+    }
+
+    [Fact]
+    public async Task A_sort_that_is_not_replaced_is_one_cause()
+    {
+        var traits = Apps with { OddWork = "db", Gap = new(TaskState.Failed) };
+        var plan = Only("task-failed", "launch-lost", "pending-all").As(FrameworkKind.Service);
+
+        var grade = await RunAsync(traits, plan);
+
+        Assert.Equal(
+            "it replaced other tasks after TASK_FAILED, but not db",
+            new CauseText(Assert.Single(grade.Causes)).Title);
+    }
+
+    [Fact]
+    public async Task A_shared_mock_gets_one_run_and_names_the_other_sorts()
+    {
+        var plan = Only("task-failed").As(FrameworkKind.Service);
+
+        var result = await PlayAsync(Apps with { IsByHand = true }, plan);
+
+        Assert.EndsWith("with web; not verified: the same failure of api, db", result.Sentence);
+    }
+
+    [Fact]
+    public void An_action_is_aimed_however_it_spells_its_selector()
+    {
+        const string Tasks = "task(state=RUNNING, framework={framework})";
+        var step = new CheckStep($"when = 'count({Tasks}) > 1', do = 'tasks crash {Tasks}'");
+        var facts = FrameworkFacts.Typical with { Victim = new("db", false, false, false, false) };
+
+        var file = new CheckFile(CheckCatalogue.TaskFailed with { Steps = [step] }, facts, Quick());
+
+        Assert.Contains($"count({Tasks}) > 1', do = 'tasks crash task({{task}})'", file.Show());
+    }
+
     private static async Task<CheckResult> PlayAsync(FrameworkTraits traits, GradePlan plan) =>
         (await RunAsync(traits, plan)).Checks.Single();
 }

@@ -60,8 +60,13 @@ internal sealed record Cause(IReadOnlyList<Blame> Checks, IReadOnlyList<TaskEnd>
         var revivesAnyway = all.Find(other => other.Mistake.Kind == MistakeKind.IgnoredState
             && other.Last is { } update
             && other.Result.Wire.After(update).Any(entry => entry.IsCall("REVIVE")));
+        var sameSort = all.Find(other => other.Mistake.Kind == MistakeKind.IgnoredSort
+            && EndOf(other) == EndOf(found));
         Mistake?[] wider = mistake.Kind switch
         {
+            MistakeKind.IgnoredState or MistakeKind.IgnoredReason or MistakeKind.DroppedWork
+                or MistakeKind.DroppedWorkAtSubscribe or MistakeKind.DroppedWorkAtRestart
+                when sameSort is not null => [sameSort.Mistake],
             MistakeKind.IgnoredState => [sameReason?.Mistake],
             MistakeKind.NoLaunchTimeout or MistakeKind.NoImplicitReconcile
                 or MistakeKind.NoSecondKill when found.LacksReconcile
@@ -84,6 +89,9 @@ internal sealed record Cause(IReadOnlyList<Blame> Checks, IReadOnlyList<TaskEnd>
         };
         return Array.Find(wider, one => all.Exists(other => other.Mistake == one)) ?? mistake;
     }
+
+    private static (string? State, string Tasks) EndOf(Blame found) =>
+        (found.Last?.State, TaskSort.PatternOf(found.Last?.Task ?? ""));
 
     private static (bool, bool, Profile, int, TimeSpan) ComplexityOf(CheckResult result) => (
         result.Check.IsDeep,

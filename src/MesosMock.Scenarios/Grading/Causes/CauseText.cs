@@ -25,6 +25,7 @@ internal sealed class CauseText(Cause cause)
             $"it replaced a task after {HandledStates}, but not after {States}",
         MistakeKind.IgnoredReason =>
             $"it replaced a task after {States}, but not when the update had {Reasons}",
+        MistakeKind.IgnoredSort => $"it replaced other tasks after {States}, but not {Subject}",
         MistakeKind.DroppedWork =>
             $"it replaced a task after {States} at other times, but not here",
         MistakeKind.DroppedWorkAtSubscribe =>
@@ -73,6 +74,8 @@ internal sealed class CauseText(Cause cause)
         MistakeKind.IgnoredState => RemedyOfIgnoredState,
         MistakeKind.IgnoredReason =>
             "Act on the state of every update, whatever its reason, and also if it has no uuid.",
+        MistakeKind.IgnoredSort => $"Launch {Subject} again after {States}, as you do other tasks. "
+            + $"If it need not run again, state what healthy means in [{FrameworkDesign.Table}].",
         MistakeKind.DroppedWork => "Keep each piece of work until it runs again, however late the "
             + "update or the offer comes and however many tasks end. Limit your backoff.",
         MistakeKind.DroppedWorkAtSubscribe => "Keep waiting work and its timers when the stream "

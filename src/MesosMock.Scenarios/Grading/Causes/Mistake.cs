@@ -39,6 +39,9 @@ internal enum MistakeKind
     /// <summary>It handles the state, but not with some reasons.</summary>
     IgnoredReason,
 
+    /// <summary>It handles the state, but not for the sort of task that is the subject.</summary>
+    IgnoredSort,
+
     /// <summary>It handles the same update elsewhere.</summary>
     DroppedWork,
     DroppedWorkAtSubscribe,

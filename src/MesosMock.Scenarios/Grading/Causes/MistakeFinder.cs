@@ -351,6 +351,12 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
     {
         var update = end.Update;
         var later = Wire.After(end.First).ToList();
+        if (result is { FirstSort: { } first, Facts.Victim: { } sort }
+            && new TaskEnds(first).Replaced.Exists(other => other.Update.State == update.State))
+        {
+            return new(result, new Mistake(MistakeKind.IgnoredSort, sort.Text), update);
+        }
+
         var revive = later.Latest(entry => entry.IsCall("REVIVE"));
         var hasOffers = later.Exists(
             entry => entry.IsEvent(Timeline.Offers) && entry.Time - end.First.Time > BackoffTime);
