@@ -121,7 +121,7 @@ internal static partial class GradeText
             lines.AddRange(Wrap("", paragraph));
         }
 
-        return [.. lines, .. LearnedTable(grade)];
+        return [.. lines, .. MentionFull(grade), .. LearnedTable(grade)];
     }
 
     /// <summary>The table <c>[framework]</c> to paste; nothing if all of it was stated.</summary>
@@ -265,6 +265,16 @@ internal static partial class GradeText
             .ToList();
         var lines = titles.SelectMany((title, index) => Wrap($"  cause {index + 1,-4}", title));
         return titles.Count > 1 ? [.. lines] : [];
+    }
+
+    /// <summary>A smaller profile without a failure must not read as the last word.</summary>
+    private static string[] MentionFull(GradeResult grade)
+    {
+        var isClean = grade.Count(Verdict.Fail) == 0 && grade.Count(Verdict.Pass) > 0;
+        var more = CheckCatalogue.Of(Profile.Full).Count(one => one.Profile > grade.Plan.Profile);
+        return isClean && more > 0 && !grade.Plan.IsSelection
+            ? ["", $"--profile full has {more} more checks, such as crashes and a removed id."]
+            : [];
     }
 
     private static IEnumerable<string> ListOthers(Cause cause)

@@ -173,6 +173,83 @@ public sealed class CauseTests
         Assert.Equal(!isStated, text.Contains("State what healthy means"));
     }
 
+    [Fact]
+    public async Task An_old_stream_id_fails_each_reconnection_and_shows_the_first_refusal()
+    {
+        var plan = Only("stream-closed", "stream-silent", "master-refuses", "master-down")
+            with { Profile = Profile.Standard };
+
+        var grade = await RunAsync(new() { KeepsFirstStreamId = true }, plan);
+
+        Assert.Equal(4, grade.Count(Verdict.Fail));
+        Assert.All(
+            Assert.Single(grade.Causes).Checks,
+            check => Assert.Contains("refused RECONCILE", check.Evidence[^1].Text));
+    }
+
+    [Theory]
+    [InlineData(Bug.SavesOnlyLaunchedWork, "pending-offer-restart", true)]
+    [InlineData(Bug.CancelsWaitingWorkAtDisconnect, "pending-offer-reconnect", true)]
+    [InlineData(Bug.IgnoresLost, "task-lost", false)]
+    public async Task A_lone_check_names_both_causes_that_it_cannot_tell_apart(
+        Bug bug, string id, bool namesBoth)
+    {
+        var grade = await RunAsync(new(bug), Only(id));
+
+        var text = new CauseText(Cause.Of(grade.Checks[0]));
+
+        Assert.Equal(namesBoth, text.Title.Contains("or it forgot the work"));
+        Assert.Equal(namesBoth, text.Remedy.Contains("waiting work"));
+        Assert.DoesNotContain("or it forgot the work", FirstScreenOf(grade));
+    }
+
+    [Theory]
+    [InlineData(null, 2)]
+    [InlineData("REASON_RECONCILIATION", 1)]
+    public async Task Two_states_share_a_cause_only_by_a_reason(string? reason, int causes)
+    {
+        var lost = (await Grades[Bug.IgnoresLost].Value).Checks[^1];
+        var grade = await Grades[Bug.DropsWorkWithoutOffers].Value;
+
+        grade = grade with
+        {
+            Checks = [WithReason(lost, reason), WithReason(grade.Checks[0], reason)],
+            Prerequisites = [.. grade.Prerequisites.Select(one => WithReason(one, "REASON_OTHER"))],
+        };
+
+        Assert.Equal(causes, grade.Causes.Count);
+    }
+
+    [Theory]
+    [InlineData(Bug.StaysWithRedirectTarget, true)]
+    [InlineData(Bug.NeverResubscribes, false)]
+    public async Task The_remedy_is_about_redirects_if_only_they_fail(Bug bug, bool expected)
+    {
+        var grade = await RunAsync(new(bug), Only("stream-closed", "master-redirects"));
+
+        Assert.Equal(expected, FirstScreenOf(grade).Contains("fix Follow the Location"));
+    }
+
+    [Theory]
+    [InlineData(false, Verdict.Pass, true)]
+    [InlineData(false, Verdict.Fail, false)]
+    [InlineData(true, Verdict.Pass, false)]
+    internal void A_clean_summary_tells_of_more_checks(bool isFull, Verdict verdict, bool expected)
+    {
+        var check = new CheckResult(CheckCatalogue.TaskFailed, verdict, "");
+
+        var grade = new GradeResult(isFull ? Full() : Quick(), FrameworkFacts.Typical, [check]);
+
+        Assert.Equal(expected, FirstScreenOf(grade).Contains("--profile full has"));
+    }
+
+    private static CheckResult WithReason(CheckResult check, string? reason)
+    {
+        var entries = check.Wire.Entries.Select(entry => entry with { Reason = reason });
+        var wire = check.Wire with { Entries = [.. entries] };
+        return check with { Played = check.Played! with { Wire = wire } };
+    }
+
     private static string FirstScreenOf(GradeResult grade) =>
         Regex.Replace(string.Join(' ', GradeText.Summary(grade).Take(24)), " +", " ");
 

@@ -9,6 +9,9 @@ internal sealed record Cause(IReadOnlyList<Blame> Checks, IReadOnlyList<TaskEnd>
 
     public Mistake Mistake => Checks[0].Mistake;
 
+    /// <summary>A cause that only other checks could rule out; null for none.</summary>
+    public Cause? Alternative { get; init; }
+
     /// <summary>Whether the framework is to blame.</summary>
     public bool IsBlamed => Simplest.Verdict is Verdict.Fail or Verdict.Weak;
 
@@ -43,7 +46,11 @@ internal sealed record Cause(IReadOnlyList<Blame> Checks, IReadOnlyList<TaskEnd>
     public static Cause Of(CheckResult result)
     {
         TaskEnd[] handled = [.. new TaskEnds(result).Replaced];
-        return new Cause([new MistakeFinder(result, handled).Find()], handled);
+        var blame = new MistakeFinder(result, handled).Find();
+        var alternative = blame.Alternative is { } mistake
+            ? new Cause([blame with { Mistake = mistake }], handled)
+            : null;
+        return new Cause([blame], handled) { Alternative = alternative };
     }
 
     /// <returns>Null if the check has another cause, or none.</returns>
@@ -56,7 +63,8 @@ internal sealed record Cause(IReadOnlyList<Blame> Checks, IReadOnlyList<TaskEnd>
     {
         var mistake = found.Mistake;
         var sameReason = all.Find(other => other.Mistake.Kind == MistakeKind.IgnoredReason
-            && other.Last?.Reason == found.Last?.Reason);
+            && other.Last?.Reason == found.Last?.Reason
+            && (found.Last?.Reason is not null || other.Last?.State == found.Last?.State));
         var revivesAnyway = all.Find(other => other.Mistake.Kind == MistakeKind.IgnoredState
             && other.Last is { } update
             && other.Result.Wire.After(update).Any(entry => entry.IsCall("REVIVE")));

@@ -8,7 +8,18 @@ internal sealed class CauseText(Cause cause)
 {
     private const string Unreachable = "TASK_UNREACHABLE";
 
-    public string Title => cause.Mistake.Kind switch
+    public string Title => cause.Alternative?.Mistake.Kind switch
+    {
+        null => MainTitle,
+        MistakeKind.DroppedWorkAtRestart => $"{MainTitle}; or it forgot the work at its restart",
+        _ => $"{MainTitle}; or it forgot the work when it subscribed again",
+    };
+
+    public string Remedy => cause.Alternative is { } other
+        ? $"{MainRemedy} If that works at other times: {new CauseText(other).Remedy}"
+        : MainRemedy;
+
+    private string MainTitle => cause.Mistake.Kind switch
     {
         MistakeKind.BrokeRule => $"{First.Finding?.Finding.Message} ({Subject})",
         MistakeKind.WrongStreamId =>
@@ -59,11 +70,14 @@ internal sealed class CauseText(Cause cause)
         _ => cause.Simplest.Sentence,
     };
 
-    public string Remedy => cause.Mistake.Kind switch
+    private string MainRemedy => cause.Mistake.Kind switch
     {
         MistakeKind.BrokeRule or MistakeKind.WrongStreamId =>
             $"{First.Finding?.Finding.Remedy} {RemedyOfMoment}".TrimEnd(),
         MistakeKind.Exited => RemedyOfExit,
+        MistakeKind.NoSubscribe when cause.Checks.All(one => one.Result.Check.NeedsFollowers) =>
+            "Follow the Location of each 307, which has no scheme: //host:port/path. Go back to "
+            + "the other masters if that one is down.",
         MistakeKind.NoSubscribe => MustOf(Fault)
             ?? "Whenever the stream ends or a call gets 403, subscribe again with backoff until "
             + "that succeeds. Follow a 307, and go back to the other masters if one is down.",
@@ -115,7 +129,7 @@ internal sealed class CauseText(Cause cause)
             + "so that reconciliation does not make them look unknown.",
         MistakeKind.NeedlessKill => "Match each update by its task id, and kill only tasks that "
             + $"you no longer want. {MustOf(Fault)}".TrimEnd(),
-        MistakeKind.Slow => "Shorten the pause before a launch, or give a longer --timeout.",
+        MistakeKind.Slow => "Shorten the pause before a launch, or give a longer timeout.",
         _ => RemedyOfSymptom,
     };
 
@@ -176,8 +190,8 @@ internal sealed class CauseText(Cause cause)
             var remedy = First.Last?.Kind switch
             {
                 JournalKind.End => "Subscribe again with backoff, however the stream ends.",
-                JournalKind.Event => "Mend the code that handles this event.",
-                null => "Mend the error in its output.",
+                JournalKind.Event => "Fix the code that handles this event.",
+                null => "Fix the error in its output.",
                 _ => "Do not exit when a call fails.",
             };
             return $"{remedy} {MustOf(cause.Simplest.Fault)}".TrimEnd();
@@ -193,7 +207,7 @@ internal sealed class CauseText(Cause cause)
         ProblemKind.UpdateUnacknowledged => "Acknowledge each update that has a uuid.",
         _ when MustOf(Fault) is { } must => must,
         _ when cause.Simplest.WeakReason == WeakReason.Slow =>
-            "Shorten the pauses before it tries again, or give a longer --timeout.",
+            "Shorten the pauses before it tries again, or give a longer timeout.",
         _ => "Store the framework's id and each launch before you act on them. Reconcile after "
             + "a failure, and launch exactly the work that is missing.",
     };

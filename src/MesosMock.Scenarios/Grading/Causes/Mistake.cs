@@ -83,6 +83,10 @@ internal sealed record Blame(CheckResult Result, Mistake Mistake, JournalEntry? 
     /// <summary>The finding of a broken rule; else null.</summary>
     public ProvenFinding? Finding { get; init; }
 
+    /// <summary>The mistake that it is instead, if the framework handles the same update at other
+    /// times; null for none.</summary>
+    public Mistake? Alternative { get; init; }
+
     /// <summary>Whether it has subscribed in this check, and sent no RECONCILE since.</summary>
     public bool LacksReconcile =>
         Result.Wire.Entries.Latest(one => one.IsEvent("SUBSCRIBED") || one.IsCall("RECONCILE"))

@@ -357,13 +357,14 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
             return new(result, new Mistake(MistakeKind.IgnoredSort, sort.Text), update);
         }
 
+        var dropped = HasSubscribedAgain ? FindDroppedWork(update).Mistake : null;
         var revive = later.Latest(entry => entry.IsCall("REVIVE"));
         var hasOffers = later.Exists(
             entry => entry.IsEvent(Timeline.Offers) && entry.Time - end.First.Time > BackoffTime);
         var everRevives = revive is not null || handled.Any(other => other.HasRevived);
         if (Wire.NeedsRevive && !hasOffers && !everRevives)
         {
-            return Found(MistakeKind.NoRevive, update);
+            return Found(MistakeKind.NoRevive, update) with { Alternative = dropped };
         }
 
         // A REVIVE shows that it wants to launch, unless that was for another task or stream.
@@ -380,7 +381,7 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         var sameState = handled.Where(other => other.Update.State == update.State).ToList();
         if (sameState is [])
         {
-            return Found(MistakeKind.IgnoredState, update);
+            return Found(MistakeKind.IgnoredState, update) with { Alternative = dropped };
         }
 
         var isReasonHandled = sameState.Exists(other => other.Update.Reason == update.Reason);
