@@ -248,7 +248,10 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     {
         var total = _plan.Checks.Count;
         var done = total - _plan.Checks.Count(_pending.Contains);
-        var progress = Status?.Invoke() ?? $"{done} of {total} done, {DescribeTimeLeft()}";
+
+        // What runs after the last verdict repeats a failure, for which there is no estimate.
+        var left = done < total ? $", {DescribeTimeLeft()}" : "";
+        var progress = Status?.Invoke() ?? $"{done} of {total} done{left}";
         var ids = string.Join(", ", _running.Select(other => other.Check.Id));
         var line = $"{progress}; running: {ids}";
         var rest = $"… ({_running.Count})";

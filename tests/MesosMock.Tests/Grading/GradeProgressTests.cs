@@ -70,4 +70,16 @@ public sealed class GradeProgressTests : IDisposable
         Assert.Matches("0 of 2 done, about .* left; running: agent-returns", $"{_output}");
         Assert.Equal(isTerminal, $"{_output}".Contains('\r'));
     }
+
+    [Fact]
+    public void No_time_is_promised_while_a_failure_is_repeated()
+    {
+        var plan = SimulatedGrade.Only("task-failed");
+        using var progress = new GradeProgress(plan, _output, isTerminal: true, _time);
+        progress.OnResult(new(plan.Checks[0], Verdict.Fail, ""));
+
+        progress.OnBegin(plan.Checks[0]);
+
+        Assert.EndsWith("1 of 1 done; running: task-failed", $"{_output}");
+    }
 }
