@@ -11,9 +11,6 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
     // Roughly how long a correct framework takes to start, and to be found steady at the end.
     private static readonly TimeSpan Overhead = TimeSpan.FromSeconds(12);
 
-    /// <summary>The name of its file, which its variants share.</summary>
-    public string Family { get; init; } = "";
-
     public Needs Needs { get; init; } = Needs.Tasks;
 
     /// <summary>Whether its cluster must have several masters.</summary>

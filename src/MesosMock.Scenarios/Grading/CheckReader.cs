@@ -153,7 +153,6 @@ internal static class CheckReader
             TimeoutOfFull = table.Read("timeout_of_full", TimeSpan.Zero, OptionTypes.Duration),
             Ending = table.Read("ending", Ending.Steady, Endings),
             MayGiveUp = table.Read("may_give_up", false, OptionTypes.Boolean),
-            Family = id,
             KeepsTasks = table.Read("keeps_tasks", false, OptionTypes.Boolean),
             HitsEachSort = table.Read("each_sort", false, OptionTypes.Boolean),
             LosesVolumes = table.Read("loses_volumes", false, OptionTypes.Boolean),

@@ -149,9 +149,6 @@ internal static partial class GradeText
     }
 
     /// <summary>Why a check did not pass, with its evidence.</summary>
-    public static IEnumerable<string> Explain(GradeResult grade, CheckResult result) =>
-        Explain(grade, result, grade.Causes.FirstOrDefault(one => one.Find(result) is not null));
-
     /// <param name="grade">The grade.</param>
     /// <param name="result">The check.</param>
     /// <param name="cause">Its cause; null for none.</param>

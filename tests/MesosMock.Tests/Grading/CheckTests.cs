@@ -236,8 +236,10 @@ public sealed class CheckTests
     [Fact]
     public void Each_file_of_a_check_is_in_the_catalogue() => Assert.Equal(
         typeof(Check).Assembly.GetManifestResourceNames()
-            .Where(name => name.StartsWith("Checks/", StringComparison.Ordinal)).Order(),
-        CheckCatalogue.All.Select(check => $"Checks/{check.Family}.toml").Distinct().Order());
+            .Where(name => name.StartsWith("Checks/", StringComparison.Ordinal))
+            .SelectMany(name => CheckReader.Read(Path.GetFileNameWithoutExtension(name)))
+            .Select(check => check.Id).Order(),
+        CheckCatalogue.All.Select(check => check.Id).Order());
 
     [Fact]
     public void Each_check_is_shown_as_a_scenario_file_without_a_mistake()

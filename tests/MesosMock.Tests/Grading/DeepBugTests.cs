@@ -85,7 +85,7 @@ public sealed class DeepBugTests
 
         Assert.Matches(
             "(?s)LAUNCH-SAME-ID.*killed after an ACCEPT.*-> ACCEPT.*stream: closed.*-> ACCEPT",
-            string.Join('\n', GradeText.Explain(grade, grade.Checks[0])));
+            string.Join('\n', GradeText.Explain(grade, grade.Checks[0], grade.Causes[0])));
     }
 
     [Fact]
