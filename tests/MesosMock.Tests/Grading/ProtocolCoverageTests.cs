@@ -171,7 +171,7 @@ public sealed class ProtocolCoverageTests
             it starts. After ERROR and 401, a framework may exit with an error.
 
             A test plays each row with a framework that exits at the message, and with one that
-            ignores it. It holds the rows against the schema, and generates this page.
+            ignores it. It compares the rows with the schema, and generates this page.
 
             | message | check | verdict if it exits | verdict if it ignores the message |
             |---|---|---|---|
