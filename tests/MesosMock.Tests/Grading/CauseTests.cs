@@ -243,6 +243,23 @@ public sealed class CauseTests
         Assert.Equal(expected, FirstScreenOf(grade).Contains("--profile full has"));
     }
 
+    [Theory]
+    [InlineData(true, 1)]
+    [InlineData(false, 2)]
+    public async Task A_weak_step_shares_the_cause_of_its_warning(bool hasWarning, int causes)
+    {
+        var grade = await RunAsync(new(Bug.RelaunchesWithoutPause), Only("crash-loop"));
+        var noisy = grade.Checks[0];
+        var weak = new CheckResult(CheckCatalogue.TaskFailed, Verdict.Weak, "it does not pause")
+        {
+            Findings = hasWarning ? noisy.Findings : [],
+        };
+
+        grade = grade with { Checks = [noisy, weak] };
+
+        Assert.Equal(causes, grade.Causes.Count);
+    }
+
     private static CheckResult WithReason(CheckResult check, string? reason)
     {
         var entries = check.Wire.Entries.Select(entry => entry with { Reason = reason });

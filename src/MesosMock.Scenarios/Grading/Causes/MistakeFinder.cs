@@ -40,7 +40,7 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         var found = result.Verdict == Verdict.Unclear
             ? null
             : FindExit() ?? FindWrongStreamId() ?? FindRule(IsRootError) ?? FindByDamage()
-                ?? FindRule(HasDecided);
+                ?? FindRule(HasDecided) ?? FindRule(ExplainsWeakness);
         return found ?? DescribeSymptom();
     }
 
@@ -60,6 +60,9 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
     };
 
     private bool HasDecided(ProvenFinding proven) => proven.Finding.Rule == result.Rule;
+
+    private bool ExplainsWeakness(ProvenFinding proven) =>
+        result.Verdict == Verdict.Weak && proven.Finding.Severity == Severity.Warning;
 
     private Blame Found(MistakeKind kind, JournalEntry? last, string fault = "") =>
         new(result, new Mistake(kind) { Fault = fault }, last);
