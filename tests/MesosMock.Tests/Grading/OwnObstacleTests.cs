@@ -1,5 +1,4 @@
 using MesosMock.Protocol.V1;
-using MesosMock.Simulation.Master;
 using static MesosMock.Tests.Grading.SimulatedGrade;
 
 namespace MesosMock.Tests.Grading;
