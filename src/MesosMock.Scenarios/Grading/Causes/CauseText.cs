@@ -8,9 +8,22 @@ internal sealed class CauseText(Cause cause)
 {
     private const string Unreachable = "TASK_UNREACHABLE";
 
-    public string Title => cause.Mistake.Kind switch
+    public string Title => cause.Alternative?.Mistake.Kind switch
+    {
+        null => MainTitle,
+        MistakeKind.DroppedWorkAtRestart => $"{MainTitle}; or it forgot the work at its restart",
+        _ => $"{MainTitle}; or it forgot the work when it subscribed again",
+    };
+
+    public string Remedy => cause.Alternative is { } other
+        ? $"{MainRemedy} If that works at other times: {new CauseText(other).Remedy}"
+        : MainRemedy;
+
+    private string MainTitle => cause.Mistake.Kind switch
     {
         MistakeKind.BrokeRule => $"{First.Finding?.Finding.Message} ({Subject})",
+        MistakeKind.WrongStreamId =>
+            $"its calls lacked the Mesos-Stream-Id of its newest subscription ({Subject})",
         MistakeKind.Exited => $"its process exited {DescribeFatalMessage()}",
         MistakeKind.NoSubscribe when Fault is "" =>
             "no SUBSCRIBE reached the leading master after its stream had ended",
@@ -23,6 +36,7 @@ internal sealed class CauseText(Cause cause)
             $"it replaced a task after {HandledStates}, but not after {States}",
         MistakeKind.IgnoredReason =>
             $"it replaced a task after {States}, but not when the update had {Reasons}",
+        MistakeKind.IgnoredSort => $"it replaced other tasks after {States}, but not {Subject}",
         MistakeKind.DroppedWork =>
             $"it replaced a task after {States} at other times, but not here",
         MistakeKind.DroppedWorkAtSubscribe =>
@@ -31,6 +45,11 @@ internal sealed class CauseText(Cause cause)
             $"it replaced a task after {States}, but not once its process was restarted",
         MistakeKind.NoRevive =>
             $"it sent no REVIVE after {States}, so its own {Obstacle} kept the offers away",
+        MistakeKind.NoSecondRevive =>
+            $"it sent REVIVE and launched nothing, but then its own {Obstacle} kept offers away",
+        MistakeKind.HeldOffers =>
+            "it neither accepted nor declined offers, so their resources were not offered again",
+        MistakeKind.ExcludedAgents => $"it asked for offers, but its {Obstacle} kept them away",
         MistakeKind.DeclinedOffers => $"it asked for offers after {States}, but used none of them",
         MistakeKind.NoRetry => $"it did not repeat a {Subject} that was refused",
         MistakeKind.NoLaunchTimeout => "it kept waiting for a launch that got no update",
@@ -51,10 +70,14 @@ internal sealed class CauseText(Cause cause)
         _ => cause.Simplest.Sentence,
     };
 
-    public string Remedy => cause.Mistake.Kind switch
+    private string MainRemedy => cause.Mistake.Kind switch
     {
-        MistakeKind.BrokeRule => $"{First.Finding?.Finding.Remedy} {RemedyOfMoment}".TrimEnd(),
+        MistakeKind.BrokeRule or MistakeKind.WrongStreamId =>
+            $"{First.Finding?.Finding.Remedy} {RemedyOfMoment}".TrimEnd(),
         MistakeKind.Exited => RemedyOfExit,
+        MistakeKind.NoSubscribe when cause.Checks.All(one => one.Result.Check.NeedsFollowers) =>
+            "Follow the Location of each 307, which has no scheme: //host:port/path. Go back to "
+            + "the other masters if that one is down.",
         MistakeKind.NoSubscribe => MustOf(Fault)
             ?? "Whenever the stream ends or a call gets 403, subscribe again with backoff until "
             + "that succeeds. Follow a 307, and go back to the other masters if one is down.",
@@ -65,6 +88,8 @@ internal sealed class CauseText(Cause cause)
         MistakeKind.IgnoredState => RemedyOfIgnoredState,
         MistakeKind.IgnoredReason =>
             "Act on the state of every update, whatever its reason, and also if it has no uuid.",
+        MistakeKind.IgnoredSort => $"Launch {Subject} again after {States}, as you do other tasks. "
+            + $"If it need not run again, state what healthy means in [{FrameworkDesign.Table}].",
         MistakeKind.DroppedWork => "Keep each piece of work until it runs again, however late the "
             + "update or the offer comes and however many tasks end. Limit your backoff.",
         MistakeKind.DroppedWorkAtSubscribe => "Keep waiting work and its timers when the stream "
@@ -73,6 +98,12 @@ internal sealed class CauseText(Cause cause)
             + "After a restart, reconcile the stored tasks, and launch all that do not run.",
         MistakeKind.NoRevive => "Send REVIVE whenever there is work to launch. If the code does "
             + $"that already, make it count {States} as the end of a task.",
+        MistakeKind.NoSecondRevive => "Repeat REVIVE with backoff while work waits, and launch on "
+            + "any offer that fits. Do not send SUPPRESS until all work is launched.",
+        MistakeKind.HeldOffers => "DECLINE each offer that you do not use, also one that is too "
+            + "small or comes when no work waits. REVIVE brings no unanswered offer back.",
+        MistakeKind.ExcludedAgents => "Subscribe with offer constraints and capabilities that "
+            + "allow other agents, or give the cluster a spare agent that fits.",
         MistakeKind.DeclinedOffers =>
             "Launch the replacement on any offer that fits, also of another agent or agent id.",
         MistakeKind.NoRetry => $"Check the status of each {Subject}, and retry it with backoff.",
@@ -98,7 +129,7 @@ internal sealed class CauseText(Cause cause)
             + "so that reconciliation does not make them look unknown.",
         MistakeKind.NeedlessKill => "Match each update by its task id, and kill only tasks that "
             + $"you no longer want. {MustOf(Fault)}".TrimEnd(),
-        MistakeKind.Slow => "Shorten the pause before a launch, or give a longer --timeout.",
+        MistakeKind.Slow => "Shorten the pause before a launch, or give a longer timeout.",
         _ => RemedyOfSymptom,
     };
 
@@ -117,8 +148,14 @@ internal sealed class CauseText(Cause cause)
 
     private string Reasons => ListWithOr(Messages.Select(update => update.Reason ?? "no reason"));
 
-    private string Obstacle =>
-        cause.Simplest.Wire.OwnObstacle == NoOfferCause.Suppressed ? "SUPPRESS" : "refuse_seconds";
+    private string Obstacle => cause.Simplest.Wire.OwnObstacle switch
+    {
+        NoOfferCause.Suppressed => "SUPPRESS",
+        NoOfferCause.Constraint => "offer constraints",
+        NoOfferCause.LacksGpuResources => "lack of the capability GPU_RESOURCES",
+        NoOfferCause.LacksRegionAware => "lack of the capability REGION_AWARE",
+        _ => "refuse_seconds",
+    };
 
     /// <summary>A rule's own remedy is not enough if the framework usually follows it.</summary>
     private string RemedyOfMoment => (Subject, cause.Simplest) switch
@@ -134,7 +171,7 @@ internal sealed class CauseText(Cause cause)
         get
         {
             var remedy = $"Launch the work again after {States}, with a new task id.";
-            if (cause.Handled is [] && cause.Simplest.Wire.OwnObstacle is not null)
+            if (cause.Handled is [] && cause.Simplest.Wire.NeedsRevive)
             {
                 remedy += $" Send REVIVE then, since your {Obstacle} keeps offers away.";
             }
@@ -153,8 +190,8 @@ internal sealed class CauseText(Cause cause)
             var remedy = First.Last?.Kind switch
             {
                 JournalKind.End => "Subscribe again with backoff, however the stream ends.",
-                JournalKind.Event => "Mend the code that handles this event.",
-                null => "Mend the error in its output.",
+                JournalKind.Event => "Fix the code that handles this event.",
+                null => "Fix the error in its output.",
                 _ => "Do not exit when a call fails.",
             };
             return $"{remedy} {MustOf(cause.Simplest.Fault)}".TrimEnd();
@@ -170,7 +207,7 @@ internal sealed class CauseText(Cause cause)
         ProblemKind.UpdateUnacknowledged => "Acknowledge each update that has a uuid.",
         _ when MustOf(Fault) is { } must => must,
         _ when cause.Simplest.WeakReason == WeakReason.Slow =>
-            "Shorten the pauses before it tries again, or give a longer --timeout.",
+            "Shorten the pauses before it tries again, or give a longer timeout.",
         _ => "Store the framework's id and each launch before you act on them. Reconcile after "
             + "a failure, and launch exactly the work that is missing.",
     };

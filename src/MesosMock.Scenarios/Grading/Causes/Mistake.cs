@@ -24,6 +24,9 @@ internal enum MistakeKind
     /// <summary>The subject is the linter's rule.</summary>
     BrokeRule,
 
+    /// <inheritdoc cref="BrokeRule"/>
+    WrongStreamId,
+
     /// <summary>The subject is the type of the last event, or the kind of another entry.</summary>
     Exited,
     NoSubscribe,
@@ -36,12 +39,20 @@ internal enum MistakeKind
     /// <summary>It handles the state, but not with some reasons.</summary>
     IgnoredReason,
 
+    /// <summary>It handles the state, but not for the sort of task that is the subject.</summary>
+    IgnoredSort,
+
     /// <summary>It handles the same update elsewhere.</summary>
     DroppedWork,
     DroppedWorkAtSubscribe,
     DroppedWorkAtRestart,
     NoRevive,
+    NoSecondRevive,
     DeclinedOffers,
+    HeldOffers,
+
+    /// <summary>Its constraints or capabilities rule out the agents that have room.</summary>
+    ExcludedAgents,
 
     /// <summary>The subject is the type of the refused call.</summary>
     NoRetry,
@@ -71,6 +82,10 @@ internal sealed record Blame(CheckResult Result, Mistake Mistake, JournalEntry? 
 
     /// <summary>The finding of a broken rule; else null.</summary>
     public ProvenFinding? Finding { get; init; }
+
+    /// <summary>The mistake that it is instead, if the framework handles the same update at other
+    /// times; null for none.</summary>
+    public Mistake? Alternative { get; init; }
 
     /// <summary>Whether it has subscribed in this check, and sent no RECONCILE since.</summary>
     public bool LacksReconcile =>

@@ -1,4 +1,5 @@
 using MesosMock.Simulation.Journal;
+using MesosMock.Simulation.Master;
 
 namespace MesosMock.Scenarios.Grading;
 
@@ -30,13 +31,20 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
     private bool HasSubscribedAgain => LastSubscribed is { } subscribed
         && (subscribed.Time - Wire.Start).TotalSeconds >= result.Timeline.FirstFailure?.At;
 
+    private Blame HeldOffers => Found(
+        MistakeKind.HeldOffers,
+        Entries.Latest(entry => entry.IsEvent(Timeline.Offers)) ?? Entries.Earliest(IsAction));
+
     public Blame Find()
     {
         var found = result.Verdict == Verdict.Unclear
             ? null
-            : FindExit() ?? FindRule(IsRootError) ?? FindByDamage() ?? FindRule(HasDecided);
+            : FindExit() ?? FindWrongStreamId() ?? FindRule(IsRootError) ?? FindByDamage()
+                ?? FindRule(HasDecided) ?? FindRule(ExplainsWeakness);
         return found ?? DescribeSymptom();
     }
+
+    private static bool IsAction(JournalEntry entry) => entry.Kind == JournalKind.Action;
 
     private static bool IsFault(JournalEntry entry) => entry.Kind == JournalKind.Fault;
 
@@ -52,6 +60,9 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
     };
 
     private bool HasDecided(ProvenFinding proven) => proven.Finding.Rule == result.Rule;
+
+    private bool ExplainsWeakness(ProvenFinding proven) =>
+        result.Verdict == Verdict.Weak && proven.Finding.Severity == Severity.Warning;
 
     private Blame Found(MistakeKind kind, JournalEntry? last, string fault = "") =>
         new(result, new Mistake(kind) { Fault = fault }, last);
@@ -123,6 +134,23 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
             ?? burst.First(entry => last.Time - entry.Time <= BurstTime);
     }
 
+    /// <summary>The linter spares calls that may have been in flight, so its proof comes later
+    /// than the first call that got the same answer.</summary>
+    private Blame? FindWrongStreamId()
+    {
+        if (FindRule(IsRootError) is not
+            { Finding: { Finding.Rule: "CALL-STREAM-ID" } proven, Last: { } call })
+        {
+            return null;
+        }
+
+        var answer = Wire.After(call).Earliest(entry => entry.Kind == JournalKind.Refusal);
+        var first = Entries.Earliest(
+            entry => entry.Kind == JournalKind.Refusal && entry.Detail == answer?.Detail);
+        var mistake = new Mistake(MistakeKind.WrongStreamId, proven.Finding.Rule);
+        return new(result, mistake, first ?? call) { Finding = proven with { Evidence = [] } };
+    }
+
     private Blame? FindRule(Func<ProvenFinding, bool> matches)
     {
         if (Findings.Where(matches).MinBy(proven => proven.Finding.Number) is not { } first)
@@ -146,11 +174,12 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         { Problem.Kind: ProblemKind.UpdateUnacknowledged } =>
             FindRule(proven => proven.Finding.Rule == "ACK-MISSING"),
         { Problem.Kind: ProblemKind.Left or ProblemKind.NoExit or ProblemKind.NewId } => null,
-        { Problem.Kind: ProblemKind.StreamSilent } or { Rule: "HB-IGNORED" } => Found(
-            MistakeKind.KeptSilentStream,
-            Entries.Latest(entry => entry.Kind == JournalKind.Action)),
+        { Problem.Kind: ProblemKind.StreamSilent } or { Rule: "HB-IGNORED" } =>
+            Found(MistakeKind.KeptSilentStream, Entries.Latest(IsAction)),
         { Damage: Damage.Dead } => FindMissingSubscribe(),
         { Damage: Damage.Twice } or { Rule: "KILL-FORGOTTEN" } => FindCopy(),
+        { DecidingClaim: not null } when result.Check == CheckCatalogue.OfferShare => HeldOffers,
+        { Rule: "OFFER-HELD" } => HeldOffers,
         { Rule: "LAUNCH-UNCONFIRMED" } => FindUnconfirmedLaunch(),
         { Rule: "RECON-MISSING" } => Found(MistakeKind.NoExplicitReconcile, LastSubscribed),
         { Damage: Damage.Lost } or { Verdict: Verdict.Weak, Problem.Damage: Damage.Lost } =>
@@ -258,7 +287,9 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         var hasTried = _ends.UnconfirmedAccept is { } accept
             && accept.Sequence > end.First.Sequence
             && (accept.Time - Wire.Start + BackoffTime).TotalSeconds < result.Timeline.Seconds;
-        return hasTried ? FindUnconfirmedLaunch() : FindRefusal(end.First) ?? FindIgnoredEnd(end);
+        return hasTried
+            ? FindUnconfirmedLaunch()
+            : FindRefusal(end.First) ?? FindStarvation(end) ?? FindIgnoredEnd(end);
     }
 
     private Blame? FindUnconfirmedLaunch() =>
@@ -292,17 +323,51 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
             : Found(MistakeKind.NoExplicitReconcile, calls.Latest(_ => true) ?? LastSubscribed);
     }
 
+    /// <summary>Finds why no more offers came, although the framework had asked for them.</summary>
+    private Blame? FindStarvation(TaskEnd end)
+    {
+        var later = Wire.After(end.First).ToList();
+        var halfTime = ((end.First.Time - Wire.Start).TotalSeconds + result.Timeline.Seconds) / 2;
+        var offers = later.Latest(entry => entry.IsEvent(Timeline.Offers));
+        var hasLateOffers = (offers?.Time - Wire.Start)?.TotalSeconds > halfTime;
+
+        // A REVIVE before a launch, or the first after SUBSCRIBED, may have had another reason.
+        var other = later.Latest(entry => entry.IsCall("ACCEPT") || entry.IsEvent("SUBSCRIBED"));
+        var revives = Wire.After(other ?? end.First).Count(entry => entry.IsCall("REVIVE"));
+        var wantsOffers = revives > (other is null ? 0 : 1);
+        if (hasLateOffers || !wantsOffers)
+        {
+            return null;
+        }
+
+        var refusal = later.Latest(entry => entry.IsCall("DECLINE") || entry.IsCall("SUPPRESS"));
+        return Wire.OwnObstacle switch
+        {
+            null => null,
+            NoOfferCause.Unanswered => HeldOffers,
+            _ when Wire.NeedsRevive => Found(MistakeKind.NoSecondRevive, refusal ?? end.Update),
+            _ => Found(MistakeKind.ExcludedAgents, end.Update),
+        };
+    }
+
     private Blame FindIgnoredEnd(TaskEnd end)
     {
         var update = end.Update;
         var later = Wire.After(end.First).ToList();
+        if (result is { FirstSort: { } first, Facts.Victim: { } sort }
+            && new TaskEnds(first).Replaced.Exists(other => other.Update.State == update.State))
+        {
+            return new(result, new Mistake(MistakeKind.IgnoredSort, sort.Text), update);
+        }
+
+        var dropped = HasSubscribedAgain ? FindDroppedWork(update).Mistake : null;
         var revive = later.Latest(entry => entry.IsCall("REVIVE"));
         var hasOffers = later.Exists(
             entry => entry.IsEvent(Timeline.Offers) && entry.Time - end.First.Time > BackoffTime);
         var everRevives = revive is not null || handled.Any(other => other.HasRevived);
-        if (Wire.OwnObstacle is not null && !hasOffers && !everRevives)
+        if (Wire.NeedsRevive && !hasOffers && !everRevives)
         {
-            return Found(MistakeKind.NoRevive, update);
+            return Found(MistakeKind.NoRevive, update) with { Alternative = dropped };
         }
 
         // A REVIVE shows that it wants to launch, unless that was for another task or stream.
@@ -319,7 +384,7 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         var sameState = handled.Where(other => other.Update.State == update.State).ToList();
         if (sameState is [])
         {
-            return Found(MistakeKind.IgnoredState, update);
+            return Found(MistakeKind.IgnoredState, update) with { Alternative = dropped };
         }
 
         var isReasonHandled = sameState.Exists(other => other.Update.Reason == update.Reason);
