@@ -6,8 +6,8 @@ namespace MesosMock.SystemTests.Bindings;
 internal sealed class BindingProject(Binding binding) : IDisposable
 {
     private const string Tools =
-        "as cp curl gcc go gzip java javac ld ln ls mkdir node npm rm setsid sh sleep tar touch "
-        + "uname";
+        "as cp curl cut gcc go grep gzip java javac ld ln ls mkdir node npm rm setsid sh sleep tar "
+        + "touch tr uname";
 
     private readonly TemporaryFolder _folder = new();
 
