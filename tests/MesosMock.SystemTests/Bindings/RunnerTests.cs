@@ -48,11 +48,14 @@ public sealed class RunnerTests
         using var project = await InstallAsync("node");
         var bin = $"'{NodeRunners}'/.bin";
         var vitest = $"ln -sf '{NodeRunners}/vitest' ../node_modules; {bin}/vitest run vitest.test";
+        var lateCrash = new BindingCase(
+            "late crash", Steps: null, Bug: null, ["code 7", "✔ shares one hook", "1 failing"]);
 
         await Task.WhenAll(
             AssertJudgesAsync(project, "jest", $"{bin}/jest jest/jest.test.js"),
             AssertJudgesAsync(project, "vitest", vitest),
             AssertJudgesAsync(project, "mocha", $"{bin}/mocha mocha.test.mjs"),
+            AssertAsync(project, "hooks", $"{bin}/mocha -t 0 hooks.test.mjs", lateCrash),
             AssertAsync(project, "unclosed", "node --test unclosed.test.mjs", Correct));
     }
 
