@@ -89,6 +89,25 @@ public sealed class RunnerTests
         await AssertAsync(project, "user", Import, Correct);
     }
 
+    [FactAfterPacking]
+    public async Task Go_test_notices_a_change_of_a_file_that_an_option_names_below_Dir()
+    {
+        using var project = await InstallAsync("go");
+        const string Test = """
+            mkdir ../e2e
+            cp inputs_test.go ../e2e
+            echo 'exit 0' >job
+            touch -h -d 2020-01-01 job . .. ../* ../*/*
+            go test -vet=off ../e2e
+            go test -vet=off ../e2e
+            echo 'exit 17' >job
+            go test -vet=off ../e2e
+            """;
+
+        var expected = Broken with { Prints = [@"\(cached\)", "exit code 17"] };
+        await AssertAsync(project, ".work", Test, expected);
+    }
+
     private static async Task<BindingProject> InstallAsync(string name)
     {
         var project = new BindingProject(Binding.All.Single(binding => binding.Name == name));
