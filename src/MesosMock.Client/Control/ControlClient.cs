@@ -142,28 +142,6 @@ public sealed class ControlClient : IDisposable
     internal Task<ListedRun> CancelCheckAsync(long number, CancellationToken cancellationToken) =>
         CallAsync<ListedRun>("checks/cancel", new() { ["number"] = number }, cancellationToken);
 
-    /// <summary>Plays a check to its verdict. One that does not pass is a refusal.</summary>
-    internal Task<TestPass> RunCheckAsync(string check, CancellationToken cancellationToken) =>
-        CallAsync<TestPass>("checks/run", new() { ["check"] = check }, cancellationToken);
-
-    /// <summary>The same for the file of <c>--scenario</c>.</summary>
-    internal Task<TestPass> RunScenarioAsync(CancellationToken cancellationToken) =>
-        CallAsync<TestPass>("scenario", [], cancellationToken);
-
-    internal Task<LaunchedTasks> GetTasksAsync(
-        string? match, CancellationToken cancellationToken) =>
-        GetAsync<LaunchedTasks>("tasks" + QueryOf(("match", match)), cancellationToken);
-
-    internal Task<ReceivedCalls> GetCallsAsync(string? type, CancellationToken cancellationToken) =>
-        GetAsync<ReceivedCalls>("calls" + QueryOf(("type", type)), cancellationToken);
-
-    internal Task<FrameworkExit> WaitForExitAsync(
-        TimeSpan timeout, CancellationToken cancellationToken) => CallAsync<FrameworkExit>(
-            "wait/exit", new() { ["timeout"] = timeout.TotalSeconds }, cancellationToken);
-
-    internal Task<TestEvidence> SaveEvidenceAsync(CancellationToken cancellationToken) =>
-        CallAsync<TestEvidence>("evidence", [], cancellationToken);
-
     /// <summary>All actions of the catalogue.</summary>
     /// <param name="cancellationToken">Cancels the request.</param>
     public async Task<IReadOnlyList<ActionDescription>> GetActionsAsync(

@@ -42,6 +42,13 @@ internal sealed class DrivenMock(Process process, JsonNode started) : IAsyncDisp
     /// <summary>A client with connections of its own.</summary>
     public ControlClient Connect() => new(ControlUrl, (string?)started["control_token"]);
 
+    /// <summary>The answer to a GET, or to the POST of a body, whatever its status.</summary>
+    public async Task<JsonNode> AskAsync(string route, JsonObject? body = null)
+    {
+        var response = await Control.SendAsync(route, body, CancellationToken.None);
+        return JsonNode.Parse(response.Text)!; // it is an object
+    }
+
     public async Task WaitAsync(string expression)
     {
         var report = await Control.WaitAsync(expression, Patience.Max, after: 0);

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Control;
 
@@ -22,9 +21,10 @@ public sealed class TestRouteTests
         await mock.Control.ActAsync("scheduler kill");
         await mock.Control.ActAsync("frameworks remove all");
 
-        var found = await mock.Control.GetTasksAsync("task(web-1)", Never);
+        var found = await mock.AskAsync("tasks?match=task(web-1)");
 
-        Assert.Equal(["TASK_FAILED", "TASK_KILLED"], found.Tasks.Select(task => task.State));
+        var states = found["tasks"]!.AsArray().Select(task => $"{task!["state"]}");
+        Assert.Equal(["TASK_FAILED", "TASK_KILLED"], states);
         await mock.WaitAsync("count(task(web-1, state=KILLED)) == 1 and count(task(*)) == 0");
     }
 
@@ -33,12 +33,12 @@ public sealed class TestRouteTests
     {
         await using var mock = await DrivenMock.StartAsync("", "--", "sh", "-c", "exit 3");
 
-        var exit = await mock.Control.WaitForExitAsync(Patience.Max, Never);
+        var exit = await mock.AskAsync("wait/exit", []);
         var afterFirst = await WaitAsync("");
         await mock.Control.ActAsync("scheduler restart");
         await WaitAsync("call(KILL)");
 
-        Assert.Equal((3, 200, 408), (exit.ExitCode, afterFirst, await WaitAsync("")));
+        Assert.Equal((3, 200, 408), ((int)exit["exit_code"]!, afterFirst, await WaitAsync("")));
 
         async Task<int> WaitAsync(string expression)
         {
@@ -56,11 +56,11 @@ public sealed class TestRouteTests
         await using var mock =
             await DrivenMock.StartAsync("", ["--scenario", file.Path, .. DrivenMock.Demo]);
 
-        var before = await mock.Control.SaveEvidenceAsync(Never);
-        var result = await mock.Control.RunScenarioAsync(Never);
+        var before = await mock.AskAsync("evidence", []);
+        var result = await mock.AskAsync("scenario", []);
 
-        Assert.Contains("(killed):\njournal", before.Text);
-        Assert.Equal("pass", result.Verdict);
+        Assert.Contains("(killed):\njournal", $"{before["text"]}");
+        Assert.Equal("pass", $"{result["verdict"]}");
     }
 
     [LinuxFact(Linux.Processes)]
@@ -68,10 +68,10 @@ public sealed class TestRouteTests
     {
         await using var mock = await StartDemoAsync();
 
-        var result = await mock.Control.RunCheckAsync("crash-first-accept", Never);
+        var result = await mock.AskAsync("checks/run", new() { ["check"] = "crash-first-accept" });
 
-        Assert.Equal("pass", result.Verdict);
-        Assert.Single((await mock.Control.GetCallsAsync("SUBSCRIBE", Never)).Calls);
+        Assert.Equal("pass", $"{result["verdict"]}");
+        Assert.Single((await mock.AskAsync("calls?type=SUBSCRIBE"))["calls"]!.AsArray());
     }
 
     [LinuxFact(Linux.Processes)]
@@ -80,12 +80,11 @@ public sealed class TestRouteTests
         await using var mock = await DrivenMock.StartAsync("", "--", "sh", "-c", "exit 3");
         await mock.Control.ActAsync("agents add");
 
-        var error = await Assert.ThrowsAsync<ControlException>(
-            () => mock.Control.RunCheckAsync("task-failed", Never));
+        var result = await mock.AskAsync("checks/run", new() { ["check"] = "task-failed" });
 
         var files = Directory.GetFiles(mock.Folder.Path, "*.jsonl", SearchOption.AllDirectories);
         var lines = await File.ReadAllLinesAsync(Assert.Single(files));
-        Assert.Contains("exited with code 3", error.Message);
+        Assert.Contains("exited with code 3", $"{result["error"]}");
         Assert.Contains("agents add", lines.Select(line => $"{JsonNode.Parse(line)!["text"]}"));
     }
 

@@ -8,6 +8,12 @@ namespace MesosMock.Tests.Testing;
 /// <summary>The typed client says all that the control API has.</summary>
 public sealed class ControlClientTests
 {
+    private static readonly string[] OnlyForBindings =
+    [
+        "GET /tasks", "GET /calls", "POST /wait/exit", "POST /checks/run", "POST /scenario",
+        "POST /evidence",
+    ];
+
     [Fact]
     public async Task Every_operation_of_the_control_API_has_a_method()
     {
@@ -30,19 +36,13 @@ public sealed class ControlClientTests
         await control.WaitAsync("count(agent(*)) == 2");
         await control.JudgeRecoveryAsync(null, null, 0, CancellationToken.None);
         await control.GetOpenApiAsync();
-        await control.GetTasksAsync(null, CancellationToken.None);
-        await control.GetCallsAsync(null, CancellationToken.None);
-        await control.WaitForExitAsync(TimeSpan.Zero, CancellationToken.None);
-        await control.RunCheckAsync("peace", CancellationToken.None);
-        await control.RunScenarioAsync(CancellationToken.None);
-        await control.SaveEvidenceAsync(CancellationToken.None);
         await foreach (var entry in control.StreamJournalAsync())
         {
             Assert.Equal(1, entry.Sequence);
         }
 
         Assert.Equal(
-            Operations().Order(StringComparer.Ordinal),
+            Operations().Except(OnlyForBindings).Order(StringComparer.Ordinal),
             spy.Requests.Select(request => $"{request.Method} {request.Path}")
                 .Order(StringComparer.Ordinal));
     }
