@@ -15,6 +15,7 @@ internal sealed class LivePlay(
     LiveChecks live, Check check, FrameworkId id, Action<long?> onProgress)
 {
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan StartTimeMin = TimeSpan.FromSeconds(60);
 
     // A mock that is shutting down never replies to an action.
     private static readonly TimeSpan ReplyTimeout = TimeSpan.FromSeconds(5);
@@ -114,21 +115,39 @@ internal sealed class LivePlay(
         await using var bed = new TestBed(plan, useRunner, check.Id, cancellationToken);
         await bed.StartAsync(_framework.Facts.Kind);
 
-        // The framework may have no service, which only shows when it is steady.
-        var learned = await bed.PlayAsync(
-            new Assumptions { Kind = FrameworkKind.Idle },
-            new CheckStep("wait = 'steady', within = '60s'"));
-        if (learned.Verdict != Verdict.Pass)
+        var learned = await AwaitSteadyAsync(bed, plan);
+        await _framework.RefreshAsync(Server);
+
+        // Jobs do not count as replicas here, which the obstacle explains.
+        var lacksServices = _framework is { HasJobs: true, Facts.Kind: FrameworkKind.Idle }
+            && check.Needs != Needs.Nothing
+            && learned.Framework.Problem is { Damage: Damage.Lost };
+        if (learned.Verdict != Verdict.Pass && !lacksServices)
         {
             return CheckVerdict.JudgeFailedStart(check, learned);
         }
 
-        await _framework.RefreshAsync(Server);
         if (live.FindObstacle(check, _framework) is { } obstacle)
         {
             return new(check, Verdict.NotApplicable, obstacle);
         }
 
+        return await InjectAsync(bed, runner, plan, start);
+    }
+
+    private static Task<ScenarioResult> AwaitSteadyAsync(TestBed bed, GradePlan plan)
+    {
+        // Unless the user has stated it, only the steady state shows whether it has a service.
+        var kind = plan.Kind == FrameworkKind.Service ? FrameworkKind.Service : FrameworkKind.Idle;
+        var limit = Durations.Max(plan.Design.Timeout ?? TimeSpan.Zero, StartTimeMin);
+        return bed.PlayAsync(
+            new Assumptions { Kind = kind },
+            new CheckStep($"wait = 'steady', within = '{DurationText.Format(limit)}'"));
+    }
+
+    private async Task<CheckResult> InjectAsync(
+        TestBed bed, LiveRunner runner, GradePlan plan, Instant start)
+    {
         var before = await Server.TakeViewAsync();
         var usualRules = FindUsualRules(before, start);
         var facts = _framework.Facts.With(plan.Design) with { BaselineRules = usualRules };

@@ -1,0 +1,34 @@
+using System.Text.Json.Nodes;
+
+namespace MesosMock.EndToEndTests.Control;
+
+/// <summary>The verdicts of <c>run_check</c>. They wait for limits in real time, so both sides of
+/// each play at once.</summary>
+[Trait("Tier", "native")]
+public sealed class RunCheckTests
+{
+    private static readonly string[] NoRelaunch = ["--bug", "no-relaunch"];
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_check_waits_for_the_stated_replicas()
+    {
+        var answers = await Task.WhenAll(
+            RunAsync("task-failed", "replicas = 8"),
+            RunAsync("task-failed", "replicas = 9, timeout = '2s'"));
+
+        AssertVerdicts(answers, "pass", "unclear");
+        Assert.DoesNotContain("tasks force", $"{answers[1]["report"]}");
+    }
+
+    private static async Task<JsonNode> RunAsync(string check, string stated, params string[] bug)
+    {
+        await using var mock = await DrivenMock.StartAsync(
+            $"framework = {{ calm_time = '1s', {stated} }}",
+            ["--like-mesos", "--config", "-", .. DrivenMock.Demo, .. bug]);
+        return await mock.AskAsync("checks/run", new() { ["check"] = check });
+    }
+
+    private static void AssertVerdicts(JsonNode[] answers, params string[] expected) => Assert.True(
+        answers.Select(answer => $"{answer["verdict"]}").SequenceEqual(expected),
+        string.Join('\n', answers.Select(answer => answer["error"] ?? answer)));
+}
