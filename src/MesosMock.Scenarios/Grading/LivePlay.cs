@@ -33,6 +33,9 @@ internal sealed class LivePlay(
     private double? _changedSpeed;
     private bool _wasPaused;
 
+    /// <summary>Chooses the check's timeout.</summary>
+    public Profile Profile { get; init; } = Profile.Standard;
+
     private MasterServer Server => live.Server;
 
     /// <summary>Plays the check, and heals what it has left active.</summary>
@@ -107,7 +110,11 @@ internal sealed class LivePlay(
             return new(check, Verdict.NotApplicable, "the framework has been removed");
         }
 
-        var plan = new GradePlan(live.Options, [check]) { IsSupervised = live.IsSupervised };
+        var plan = new GradePlan(live.Options, [check])
+        {
+            Profile = Profile,
+            IsSupervised = live.IsSupervised,
+        };
 
         // The bed owns the runner, and ends it.
         var runner = live.CreateRunner(_framework, OnAction);

@@ -131,6 +131,12 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
         var design = live.Options.Cluster.Design;
         design = design with { Timeout = timeout ?? design.Timeout };
 
+        // A weak result passes a test, so a check must not end before its verdict is final.
+        if (design.Timeout < check.TimeoutOfFull)
+        {
+            check = check with { TimeoutOfFull = TimeSpan.Zero };
+        }
+
         // A replay of the host would end this cluster, and the test's request with it.
         var fresh = new ReplayRequest();
         var own = live with
@@ -139,7 +145,10 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
             Replays = fresh,
         };
         var title = $"check {check.Id}";
-        var play = new LivePlay(own, check, framework, checks.ShowProgress);
+        var play = new LivePlay(own, check, framework, checks.ShowProgress)
+        {
+            Profile = Profile.Full,
+        };
         var result = await play.RunAsync(cancellationToken);
         if (fresh.Asked.IsCompleted)
         {

@@ -20,6 +20,28 @@ public sealed class RunCheckTests
         Assert.DoesNotContain("tasks force", $"{answers[1]["report"]}");
     }
 
+    [LinuxFact(Linux.Processes)]
+    public async Task A_stated_timeout_is_final_for_lost_work()
+    {
+        var answers = await Task.WhenAll(
+            RunAsync("away-reconcile", "replicas = 8, timeout = '2m'"),
+            RunAsync("away-reconcile", "replicas = 8, timeout = '2s'", NoRelaunch));
+
+        AssertVerdicts(answers, "pass", "fail");
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_stated_wait_for_unreachable_tasks_is_final()
+    {
+        const string Stated = "replicas = 8, timeout = '2s'";
+
+        var answers = await Task.WhenAll(
+            RunAsync("agent-dies", Stated, NoRelaunch),
+            RunAsync("agent-dies", $"{Stated}, unreachable_wait = '1s'", NoRelaunch));
+
+        AssertVerdicts(answers, "weak", "fail");
+    }
+
     private static async Task<JsonNode> RunAsync(string check, string stated, params string[] bug)
     {
         await using var mock = await DrivenMock.StartAsync(
