@@ -2,6 +2,7 @@ using MesosMock.Protocol.V1;
 using MesosMock.Simulation;
 using MesosMock.Simulation.Master;
 using MesosMock.Simulation.Selectors;
+using EventType = MesosMock.Protocol.V1.Scheduler.EventType;
 
 namespace MesosMock.Scenarios.Grading;
 
@@ -58,6 +59,8 @@ internal sealed class LiveFramework(FrameworkId id)
                 HasPods = services.Any(TaskTraits.IsInPod),
                 HasVolumes = services.Any(TaskTraits.HasVolume),
                 HasCustomExecutors = services.Any(TaskTraits.HasCustomExecutor),
+                HasOperations = framework.Metrics.Events(EventType.UpdateOperationStatus) > 0,
+                HasStatedHealth = new StatedHealth(simulator).IsGiven,
                 Sorts = [.. services.Select(task => TaskSorts.Of(task, simulator)).Distinct()],
             },
             NeedsWork = simulator.Observers.Scheduler.Flags?.Work is not null,

@@ -42,6 +42,18 @@ public sealed class RunCheckTests
         AssertVerdicts(answers, "weak", "fail");
     }
 
+    [LinuxFact(Linux.Processes)]
+    public async Task With_stated_health_a_finished_service_must_be_replaced()
+    {
+        const string Stated = "healthy = 'count(task(state=RUNNING)) >= 8'";
+
+        var answers = await Task.WhenAll(
+            RunAsync("task-finished", Stated),
+            RunAsync("task-finished", $"{Stated}, timeout = '2s'", NoRelaunch));
+
+        AssertVerdicts(answers, "pass", "fail");
+    }
+
     private static async Task<JsonNode> RunAsync(string check, string stated, params string[] bug)
     {
         await using var mock = await DrivenMock.StartAsync(
