@@ -78,6 +78,9 @@ internal sealed record Step(string Number, int Line, Verb Verb)
     /// <summary>The same for a call, such as <c>RECONCILE</c>.</summary>
     public string? AwaitedCall { get; init; }
 
+    /// <summary>Whether the expression asks for an exit of the framework's process.</summary>
+    public bool AwaitsExit { get; init; }
+
     /// <summary>Names, and the selectors whose targets they count.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Counts { get; init; } = [];
 

@@ -48,6 +48,7 @@ internal sealed partial class StepReader(
     private static readonly OptionType<Verdict> Otherwise =
         OptionTypes.Choice(("fail", Verdict.Fail), ("weak", Verdict.Weak));
 
+    private readonly HashSet<ScenarioTable> _awaitingExit = [];
     private readonly HashSet<string> _ids = [];
     private readonly List<(ScenarioTable Table, string Id)> _openUntils = [];
     private bool _isDisturbed;
@@ -144,6 +145,7 @@ internal sealed partial class StepReader(
         {
             Id = id,
             AwaitedEvent = ReadLeadingType("event", step.Expression ?? ""),
+            AwaitsExit = _awaitingExit.Contains(table),
             AwaitedCall = ReadLeadingType("call", step.Expression ?? ""),
         };
     }
@@ -361,10 +363,10 @@ internal sealed partial class StepReader(
     }
 
     private string? ReadExpression(ScenarioTable table, string key) =>
-        ReadText(table, key, table.Find(key), text => CheckExpression(key, text));
+        ReadText(table, key, table.Find(key), text => CheckExpression(table, key, text));
 
     /// <returns>The mistake in the expression; null for none.</returns>
-    private string? CheckExpression(string key, string text)
+    private string? CheckExpression(ScenarioTable table, string key, string text)
     {
         if (!WaitExpression.TryParse(text, isOfScenario: true, out var parsed, out var error))
         {
@@ -373,6 +375,11 @@ internal sealed partial class StepReader(
 
         var words = parsed!.Words; // valid, so parsed
         NeedsProcess |= words.Contains(ProcessCondition.Word);
+        if (parsed.AwaitsExit)
+        {
+            _awaitingExit.Add(table);
+        }
+
         if (parsed.NeedsLinter && !hasLinter)
         {
             return "lint(…) needs the linter, and [lint] enabled is false";

@@ -33,6 +33,9 @@ public sealed class WaitExpression
     /// <summary>The words that it uses, such as <c>count</c> and <c>steady</c>.</summary>
     internal IReadOnlySet<string> Words { get; }
 
+    /// <inheritdoc cref="WaitNode.AwaitsExit"/>
+    internal bool AwaitsExit => _root.AwaitsExit;
+
     /// <summary>Its conditions that count entries.</summary>
     internal IReadOnlyList<EntryCondition> Counters { get; }
 

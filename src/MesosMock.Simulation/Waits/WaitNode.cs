@@ -6,6 +6,9 @@ internal abstract class WaitNode(params WaitNode[] parts)
     public virtual Doubt? Doubt =>
         parts.Select(part => part.Doubt).FirstOrDefault(doubt => doubt is not null);
 
+    /// <summary>Whether it asks for an exit of the framework's process.</summary>
+    public virtual bool AwaitsExit => parts.Any(part => part.AwaitsExit);
+
     protected WaitNode[] Parts => parts;
 
     public virtual void Observe(in JournalEntry entry)
@@ -98,6 +101,8 @@ internal sealed class AnyOf(WaitNode[] parts) : WaitNode(parts)
 internal sealed class NotOf(WaitNode part, string text) : WaitNode(part)
 {
     private Truth _truthOfPart = Truth.False;
+
+    public override bool AwaitsExit => false;
 
     public override Truth Evaluate(in WaitFacts facts)
     {

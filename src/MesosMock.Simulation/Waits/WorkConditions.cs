@@ -82,6 +82,8 @@ internal sealed class ProcessCondition(bool isExit, int? code, Comparison compar
 {
     public const string Word = "process";
 
+    public override bool AwaitsExit => isExit && !comparison.Holds(0);
+
     public override Truth Evaluate(in WaitFacts facts)
     {
         // Only the expression of a scenario has this word.

@@ -88,6 +88,17 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
     private static bool IsOpening(Step step) =>
         step is { Verb: Verb.Never } or { Lines: [Step.Work], Id: null, Every: null };
 
+    private static bool ExpectsExit(Scenario scenario, int code)
+    {
+        var ofLastProcess = scenario.AllSteps.Reverse().TakeWhile(step => !ReplacesProcess(step));
+        return code == 0
+            || code == scenario.Assumptions.Job?.ExitCode
+            || ofLastProcess.Any(step => step is { AwaitsExit: true, Verb: not Verb.Never });
+    }
+
+    private static bool ReplacesProcess(Step step) => step.Lines.Any(line =>
+        line == Step.Restart || ActionLines.Parse(line)?.Action.Info.Noun == SchedulerActions.Noun);
+
     private static IEnumerable<string> Explain(CheckResult result)
     {
         if (result.Verdict != Verdict.Fail)
@@ -206,7 +217,7 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
         {
             Details = [.. failed.Select(step => $"{scenario.File}:{step.Step.Line}: {step.Text}")],
             Unverified = result.Unverified,
-            CoversExit = result.Framework.ExitCode is not null,
+            CoversExit = result.Framework.ExitCode is { } code && ExpectsExit(scenario, code),
         };
     }
 }

@@ -103,6 +103,35 @@ public sealed class TestRouteTests
         Assert.Contains(reason, errors);
     }
 
+    [LinuxTheory(Linux.Processes)]
+    [InlineData("process(EXITED, code=3)", 3, true)]
+    [InlineData("process(STARTED)", 0, true)]
+    [InlineData("process(STARTED)", 3, false)]
+    public async Task A_scenario_covers_only_an_exit_that_is_no_crash(
+        string expected, int code, bool isCovered)
+    {
+        using var file = new TemporaryFile($$"""
+            step = [
+              { do = "agents add" },
+              { wait = "event(SUBSCRIBED)", within = "2m" },
+              { do = "frameworks remove all" },
+              { after = "2s", expect = "{{expected}}", within = "2m" },
+            ]
+            """);
+        const string Subscribe =
+            """{"type":"SUBSCRIBE","subscribe":{"framework_info":{"user":"a","name":"a"}}}""";
+        var script = $"curl -sN --noproxy '*' -H Content-Type:application/json -d '{Subscribe}' "
+            + $"$0/api/v1/scheduler; exit {code}";
+        await using var mock = await DrivenMock.StartAsync(
+            "", "--scenario", file.Path, "--", "sh", "-c", script, "{url}");
+
+        var result = await mock.AskAsync("scenario", []);
+        await mock.AskAsync("wait", new() { ["expr"] = "call(KILL)", ["fail_on_exit"] = true });
+        var closing = await mock.AskAsync("wait", new() { ["expr"] = "", ["fail_on_exit"] = true });
+
+        Assert.Equal(("pass", isCovered), ($"{result["verdict"]}", closing["report"] is null));
+    }
+
     private static Task<DrivenMock> StartDemoAsync() =>
         DrivenMock.StartAsync(Stated, ["--like-mesos", "--config", "-", .. DrivenMock.Demo]);
 }
