@@ -377,16 +377,20 @@ public sealed class MasterServer : IAsyncDisposable
         {
             var own = new IPEndPoint(
                 options.ControlAddress ?? options.Address, options.ControlPort ?? options.Port);
-            ControlEndPoint = await StartControlAsync(own, _web.Tls).ConfigureAwait(false);
+            ControlEndPoint =
+                await StartControlAsync(own, _web.Tls, options.ControlToken).ConfigureAwait(false);
         }
 
         // No fault closes the API's own listener, but one can break its certificate.
-        var needsSpare = !options.HasControlListener || options.Tls.IsEnabled;
+        var needsSpare = !options.HasControlListener
+            || options.Tls.IsEnabled
+            || options.SpareControlToken is not null;
         if (needsSpare && options is { IsControlEnabled: true, SpareControlPort: { } sparePort })
         {
             var spare = new IPEndPoint(IPAddress.Loopback, sparePort);
             var tls = options.IsDrivenByTest ? null : _web.Tls;
-            SpareControlEndPoint = await StartControlAsync(spare, tls).ConfigureAwait(false);
+            var token = options.SpareControlToken ?? options.ControlToken;
+            SpareControlEndPoint = await StartControlAsync(spare, tls, token).ConfigureAwait(false);
         }
 
         if (options.Cluster.ZooKeeperRelayPort is { } port
@@ -397,12 +401,14 @@ public sealed class MasterServer : IAsyncDisposable
         }
     }
 
-    private async Task<IPEndPoint> StartControlAsync(IPEndPoint endPoint, TlsServer? tls)
+    private async Task<IPEndPoint> StartControlAsync(
+        IPEndPoint endPoint, TlsServer? tls, string? token)
     {
         var socket = BindOrExplain("the control API", endPoint, "[control]");
         var bound = (IPEndPoint)socket.LocalEndPoint!; // A bound socket has one.
-        var application = new MasterApplication(
-            EndpointTable.CreateControl(_services), _services.Pages);
+        var services = _services.WithControlToken(token);
+        var application =
+            new MasterApplication(EndpointTable.CreateControl(services), services.Pages);
         await _web.StartAsync(socket, application, tls).ConfigureAwait(false);
         return bound;
     }

@@ -47,10 +47,6 @@ internal sealed record Settings
     /// <summary>The scenario that has the cluster; null for none. Flag <c>--scenario</c>.</summary>
     public string? ScenarioFile { get; init; }
 
-    /// <summary>Whether the mock has made its control token, which <c>--json</c> then prints.
-    /// </summary>
-    public bool PrintsToken { get; init; }
-
     /// <summary>Whether the agents are those of a saved state.</summary>
     public bool IsCopy { get; init; }
 

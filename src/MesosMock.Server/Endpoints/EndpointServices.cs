@@ -14,11 +14,19 @@ internal sealed record EndpointServices
     /// <summary>The names that this listener has.</summary>
     public required HostCheck Hosts { get; init; }
 
-    public PageGuard Pages => field ??= new(Hosts, ControlAccess, Options.IsJsonpEnabled);
+    public PageGuard Pages
+    {
+        get => field ??= new(Hosts, ControlAccess, Options.IsJsonpEnabled);
+        private init;
+    }
 
     public Authenticator Authenticator => field ??= new(Options.Authentication, Streams.Time);
 
-    public ControlAccess ControlAccess => field ??= new(Options.ControlToken, Authenticator);
+    public ControlAccess ControlAccess
+    {
+        get => field ??= new(Options.ControlToken, Authenticator);
+        private init;
+    }
 
     public required RequestBodyReader Bodies { get; init; }
 
@@ -53,6 +61,14 @@ internal sealed record EndpointServices
     /// <summary>Whether a request has reached a master that only thinks it leads.</summary>
     public bool IsAtDeposed(HttpContext context) => Options.Cluster.FollowerPorts.Count > 0
         && context.Features.Get<MasterStatus>()?.State == MasterState.Deposed;
+
+    /// <summary>A copy for a listener that has its own token.</summary>
+    public EndpointServices WithControlToken(string? token)
+    {
+        var access = new ControlAccess(token, Authenticator);
+        var pages = new PageGuard(Hosts, access, Options.IsJsonpEnabled);
+        return this with { ControlAccess = access, Pages = pages };
+    }
 
     /// <summary>A copy for another master, which has its own port.</summary>
     public EndpointServices OfMaster(int number, int port) => this with

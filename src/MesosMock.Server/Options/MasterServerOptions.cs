@@ -125,6 +125,9 @@ public sealed record MasterServerOptions
     /// that no fault closes. 0 picks a free one; null for none.</summary>
     internal int? SpareControlPort { get; init; }
 
+    /// <summary>The token of that port alone; null for <see cref="ControlToken"/>.</summary>
+    internal string? SpareControlToken { get; init; }
+
     /// <summary>Whether the control API is at the master's own listener.</summary>
     internal bool IsControlHere => IsControlEnabled && !HasControlListener;
 

@@ -65,7 +65,7 @@ internal static class TestConfiguration
     }
 
     /// <summary>Gives the test a way into the control API that no fault closes. A test has no
-    /// credential and no certificate, so a mock that asks for one gets a token.</summary>
+    /// credential and no certificate, so that way gets a token if the mock asks for one.</summary>
     public static Settings Open(Settings settings)
     {
         var server = settings.Server with { IsDrivenByTest = true, SpareControlPort = 0 };
@@ -78,6 +78,6 @@ internal static class TestConfiguration
         }
 
         var token = RandomNumberGenerator.GetHexString(TokenLength, lowercase: true);
-        return settings with { Server = server with { ControlToken = token }, PrintsToken = true };
+        return settings with { Server = server with { SpareControlToken = token } };
     }
 }

@@ -175,9 +175,9 @@ internal sealed class Announcement(
             json["masters"] = new JsonArray([.. setup.Masters.Select(url => (JsonNode)url)]);
         }
 
-        if (settings.PrintsToken)
+        if (settings.Server.SpareControlToken is { } token)
         {
-            json["control_token"] = settings.Server.ControlToken;
+            json["control_token"] = token;
         }
 
         (string Key, string? Path)[] files =

@@ -14,6 +14,9 @@ internal sealed class DrivenMock(Process process, JsonNode started) : IAsyncDisp
 
     public static string[] Demo { get; } = ["--", "mesosmock", "demo-framework", "{url}"];
 
+    /// <summary>What <c>--json</c> has printed.</summary>
+    public JsonNode Started => started;
+
     public Uri ControlUrl { get; } = new($"{started["control_url"]}");
 
     public ControlClient Control => field ??= Connect();

@@ -41,6 +41,26 @@ public sealed class LockOutTests
         Assert.Equal(401, refusal.Status);
     }
 
+    [LinuxFact(Linux.Processes)]
+    public async Task A_client_certificate_needs_no_token_but_the_port_without_TLS_does()
+    {
+        const string Tls = "tls = { enabled = true, authority_file = '', "
+            + "require_client_cert = true, client_file = 'client.pem' }";
+        await using var mock = await DrivenMock.StartAsync(Tls, "--config", "-");
+        using var stranger = ControlClient.Create(mock.ControlUrl, new());
+        using var certified = ControlClient.Create(new Uri($"{mock.Started["url"]}"), new()
+        {
+            CaFile = $"{mock.Started["ca_file"]}",
+            CertFile = mock.Folder.PathOf("client.pem"),
+        });
+
+        var state = await certified.GetStateAsync();
+        var refusal = await Assert.ThrowsAsync<ControlException>(() => stranger.GetStateAsync());
+
+        Assert.NotEmpty(state.Agents);
+        Assert.Equal(401, refusal.Status);
+    }
+
     [Fact]
     public async Task The_library_gets_in_during_each_failure()
     {
