@@ -44,8 +44,9 @@ internal sealed record Settings
     /// <summary>The framework's further variables. Flag <c>--env</c>.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> FrameworkVariables { get; init; } = [];
 
-    /// <summary>The scenario that has the cluster; null for none. Flag <c>--scenario</c>.</summary>
-    public string? ScenarioFile { get; init; }
+    /// <summary>The scenario that has the cluster; null for none. Flag <c>--scenario</c>. Its type
+    /// is in a project that depends on this one.</summary>
+    public object? Scenario { get; init; }
 
     /// <summary>Whether the agents are those of a saved state.</summary>
     public bool IsCopy { get; init; }

@@ -60,7 +60,7 @@ internal static class TestConfiguration
                 AgentPort = settings.Cluster.AgentPort,
             },
         };
-        settings = settings with { Server = server, ScenarioFile = path };
+        settings = settings with { Server = server, Scenario = loaded.Scenario };
         return new LoadedConfiguration(settings, loaded.Rows, Problems: [], loaded.Warnings);
     }
 

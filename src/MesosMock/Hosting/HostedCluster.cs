@@ -98,11 +98,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
             Replay = replays is null ? null : replays.Replay,
         };
         var cluster = await StartAsync(options, plan, replays, loggers, cancellationToken);
-        if (settings.ScenarioFile is { } path)
-        {
-            cluster._tests.Scenario = ScenarioReader.Load(path, ScenarioOverrides.None).Scenario;
-        }
-
+        cluster._tests.Scenario = (Scenario?)settings.Scenario;
         return cluster;
     }
 

@@ -132,6 +132,18 @@ public sealed class TestRouteTests
         Assert.Equal(("pass", isCovered), ($"{result["verdict"]}", closing["report"] is null));
     }
 
+    [LinuxFact(Linux.Processes)]
+    public async Task A_scenario_is_read_only_once()
+    {
+        await using var mock = await DrivenMock.StartAsync(
+            "step = [{ expect = 'event(SUBSCRIBED)', within = '2m' }]",
+            ["--scenario", "/dev/stdin", .. DrivenMock.Demo]);
+
+        var result = await mock.AskAsync("scenario", []);
+
+        Assert.Equal("pass", $"{result["verdict"]}");
+    }
+
     private static Task<DrivenMock> StartDemoAsync() =>
         DrivenMock.StartAsync(Stated, ["--like-mesos", "--config", "-", .. DrivenMock.Demo]);
 }
