@@ -36,6 +36,9 @@ internal sealed class LivePlay(
     /// <summary>Chooses the check's timeout.</summary>
     public Profile Profile { get; init; } = Profile.Standard;
 
+    /// <summary>Plays a check that needs a fresh cluster; null to ask for a replay.</summary>
+    public Func<GradePlan, FrameworkFacts, Task<CheckResult>>? PlayFromStart { get; init; }
+
     private MasterServer Server => live.Server;
 
     /// <summary>Plays the check, and heals what it has left active.</summary>
@@ -158,6 +161,11 @@ internal sealed class LivePlay(
         var before = await Server.TakeViewAsync();
         var usualRules = FindUsualRules(before, start);
         var facts = _framework.Facts.With(plan.Design) with { BaselineRules = usualRules };
+        if (check.IsFromStart && PlayFromStart is { } playFromStart)
+        {
+            return await playFromStart(plan, facts);
+        }
+
         var file = new CheckFile(check, facts, plan);
         if (check.IsFromStart && live.Replays is { } replays)
         {

@@ -14,6 +14,9 @@ namespace MesosMock.Server.Control;
 internal sealed record FailedExpectation(
     string Time, string Expression, IReadOnlyList<Unmet> Unmet, long? After)
 {
+    /// <summary>Further lines on what happened, such as its cause.</summary>
+    public IReadOnlyList<string> Details { get; init; } = [];
+
     /// <summary>The frameworks that the test started.</summary>
     public IReadOnlyList<(string Status, IReadOnlyList<string> Output)> Started { get; init; } = [];
 
@@ -126,6 +129,7 @@ internal static partial class FailureText
             }
         }
 
+        AddLines(text, title: "", failed.Details);
         AddLines(text, "repeat", failed.Repeat);
 
         // The journal is read after the state, and simulated time runs on in between.

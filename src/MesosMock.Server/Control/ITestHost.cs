@@ -30,7 +30,7 @@ internal sealed record PlayOutcome(string Title, Verdict Verdict, string Sentenc
     public bool CoversExit { get; init; }
 
     /// <summary>The cluster on which it played; null for that of the request.</summary>
-    public (ClusterView View, IClusterJournal Journal)? OtherCluster { get; init; }
+    public OtherCluster? OtherCluster { get; init; }
 
     public static PlayOutcome Refuse(string reason) => new(Title: "", Verdict.Skipped, reason);
 }

@@ -103,8 +103,9 @@ internal sealed class TestHandlers(EndpointServices services)
             return unreadable ?? NotOfTest;
         }
 
-        var process = await ReadProcessAsync();
-        var file = services.SavedJournal.Write(services.Journal);
+        var other = services.Evidence.OtherCluster;
+        var process = other?.View.Scheduler ?? await ReadProcessAsync();
+        var file = services.Evidence.Save(other?.Journal ?? services.Journal).Text;
         List<string> lines = [];
         if (process is not null)
         {
@@ -172,11 +173,12 @@ internal sealed class TestHandlers(EndpointServices services)
         }
 
         var reason = verdict == Verdict.Fail ? $"{title} has failed" : $"{title} is unclear";
-        Unmet[] seen = [.. outcome.Details.Prepend(sentence).Select(line => new Unmet(line))];
-        var failed = new FailedExpectation($"because {reason}", "a pass", seen, After: null);
-        var report = outcome.OtherCluster is var (view, journal)
-            ? WaitAnswers.Report(context, failed, view, journal, new SavedJournal().Write(journal))
-            : await _answers.ReportAsync(context, failed);
+        Unmet[] seen = [new(sentence)];
+        var failed = new FailedExpectation($"because {reason}", "a pass", seen, After: null)
+        {
+            Details = outcome.Details,
+        };
+        var report = await _answers.ReportAsync(context, failed, outcome.OtherCluster);
         return Fail(context, verdict, sentence, report);
     }
 

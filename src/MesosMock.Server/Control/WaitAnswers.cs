@@ -107,22 +107,15 @@ internal sealed class WaitAnswers(EndpointServices services)
         return [.. notes.Select(note => note.FullText)];
     }
 
-    public async Task<string> ReportAsync(HttpContext context, FailedExpectation failed)
+    public async Task<string> ReportAsync(
+        HttpContext context, FailedExpectation failed, OtherCluster? other = null)
     {
-        var view = await services.Loop.TakeViewAsync();
-        var file = services.Options.IsDrivenByTest
-            ? services.SavedJournal.Write(services.Journal)
+        var view = other?.View ?? await services.Loop.TakeViewAsync();
+        var journal = other?.Journal ?? services.Journal;
+        services.Evidence.OtherCluster = other;
+        var journalFile = services.Options.IsDrivenByTest
+            ? services.Evidence.Save(journal).Text
             : "GET journal of the control API";
-        return Report(context, failed, view, services.Journal, file);
-    }
-
-    public static string Report(
-        HttpContext context,
-        FailedExpectation failed,
-        ClusterView view,
-        IClusterJournal journal,
-        string journalFile)
-    {
         var last = journal.Last;
         var count = (int)Math.Min(last, ReportedEntriesMax);
         var entries = journal.Read(last - count, count);

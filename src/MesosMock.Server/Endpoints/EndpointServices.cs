@@ -32,7 +32,7 @@ internal sealed record EndpointServices
 
     public required JournalStore Journal { get; init; }
 
-    public SavedJournal SavedJournal { get; } = new();
+    public TestEvidence Evidence { get; } = new();
 
     public TrafficLog Traffic => Streams.Traffic;
 

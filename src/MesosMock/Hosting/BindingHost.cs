@@ -106,8 +106,9 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
             yield break;
         }
 
-        var text = new CauseText(Cause.Of(result));
-        if (text.Title != result.Sentence)
+        var cause = Cause.Of(result);
+        var text = new CauseText(cause);
+        if (cause.Mistake.Kind != MistakeKind.Other)
         {
             yield return $"the cause: {ShortId.Words(text.Title)}";
         }
@@ -148,36 +149,42 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
             check = check with { TimeoutOfFull = TimeSpan.Zero };
         }
 
-        // A replay of the host would end this cluster, and the test's request with it.
-        var fresh = new ReplayRequest();
-        var own = live with
-        {
-            Options = ScenarioReader.WithDesign(live.Options, design),
-            Replays = fresh,
-        };
+        OtherCluster? otherCluster = null;
+        var own = live with { Options = ScenarioReader.WithDesign(live.Options, design) };
         var title = $"check {check.Id}";
         var play = new LivePlay(own, check, framework, checks.ShowProgress)
         {
             Profile = Profile.Full,
+            PlayFromStart = PlayFromStartAsync,
         };
         var result = await play.RunAsync(cancellationToken);
-        if (fresh.Asked.IsCompleted)
-        {
-            return await PlayFromStartAsync(await fresh.Asked, own.Options, cancellationToken);
-        }
-
         return new PlayOutcome(title, result.Verdict, ShortId.Words(result.Sentence))
         {
             Details = [.. Explain(result), .. result.Notes, $"the check: {check.Description}"],
             Unverified = result.Unverified,
             CoversExit = check.MayExit && live.Supervisor?.Process?.ExitCode is not null,
+            OtherCluster = otherCluster,
         };
+
+        // A replay of the host would end this cluster, and the test's request with it.
+        async Task<CheckResult> PlayFromStartAsync(GradePlan grade, FrameworkFacts facts)
+        {
+            ScenarioRunner? runner = null;
+            MockStarter start =
+                async (_, _, token) => runner = await StartOtherClusterAsync(own.Options, token);
+            await using var bed = new TestBed(grade, start, check.Id, cancellationToken);
+            await bed.StartAsync(facts.Kind);
+            var played = await bed.PlayAsync(check, facts, isSteady: false);
+            var server = runner!.OwnMock!.Server; // the bed has started both
+            otherCluster = new(await server.TakeViewAsync(), server.Journal);
+            return played;
+        }
     }
 
     /// <summary>Two processes of the framework may not share a port or a store, so the test's
     /// process is killed first.</summary>
-    private async Task<PlayOutcome> PlayFromStartAsync(
-        PlayedScenario played, MasterServerOptions options, CancellationToken cancellationToken)
+    private async Task<ScenarioRunner> StartOtherClusterAsync(
+        MasterServerOptions options, CancellationToken cancellationToken)
     {
         if (live.Supervisor?.Process is { } process)
         {
@@ -193,16 +200,7 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
             Tests = null,
         };
         var run = new RunPlan { Framework = plan with { Replay = null } };
-        await using var runner =
-            await ScenarioRunner.StartAsync(options, run, live.Time, cancellationToken);
-        var scenario = LiveReplay.Read(played).Scenario!; // ReplayRequest refuses an invalid one
-        var outcome = await PlayAsync(runner, scenario, played.Title, cancellationToken);
-        var server = runner.OwnMock!.Server; // it has started its own
-        return outcome with
-        {
-            Details = [],
-            OtherCluster = (await server.TakeViewAsync(), server.Journal),
-        };
+        return await ScenarioRunner.StartAsync(options, run, live.Time, cancellationToken);
     }
 
     private async Task<PlayOutcome> PlayAsync(

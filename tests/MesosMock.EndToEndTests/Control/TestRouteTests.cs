@@ -144,6 +144,21 @@ public sealed class TestRouteTests
         Assert.Equal("pass", $"{result["verdict"]}");
     }
 
+    [LinuxFact(Linux.Processes)]
+    public async Task A_failed_check_of_the_start_has_a_fix_and_the_evidence_of_its_cluster()
+    {
+        var script = "mkdir first || mkdir second || { seq 4200 4220; exit 3; }; "
+            + $"exec '{MockProgram.Path}' demo-framework $0";
+        await using var mock = await DrivenMock.StartAsync(
+            Stated, "--like-mesos", "--config", "-", "--", "sh", "-c", script, "{url}");
+
+        var result = await mock.AskAsync("checks/run", new() { ["check"] = "crash-first-accept" });
+        var evidence = await mock.AskAsync("evidence", []);
+
+        Assert.Matches("seen: .*\n +the cause: .*\n +the fix: ", $"{result["report"]}");
+        Assert.Contains("| 4201", $"{evidence["text"]}");
+    }
+
     private static Task<DrivenMock> StartDemoAsync() =>
         DrivenMock.StartAsync(Stated, ["--like-mesos", "--config", "-", .. DrivenMock.Demo]);
 }

@@ -2,17 +2,19 @@ using System.Text.Json;
 
 namespace MesosMock.Server.Control;
 
-/// <summary>The file in which a failed test leaves a cluster's journal. Each write replaces the
-/// one before.</summary>
-internal sealed class SavedJournal
+/// <summary>What a failed test leaves. Any thread may use it.</summary>
+internal sealed class TestEvidence
 {
     private const int BatchMax = 1000;
 
     private readonly Lock _lock = new();
     private string? _path;
 
-    /// <returns>The path of the file, or why it was not written.</returns>
-    public string Write(IClusterJournal journal)
+    /// <summary>The cluster of the last report; null for the test's own.</summary>
+    public OtherCluster? OtherCluster { get; set; }
+
+    /// <summary>Each write replaces the one before.</summary>
+    public SavedJournal Save(IClusterJournal journal)
     {
         lock (_lock)
         {
@@ -23,12 +25,12 @@ internal sealed class SavedJournal
                     Directory.CreateTempSubdirectory("mesosmock-test-").FullName, "journal.jsonl");
                 using var file = File.Create(_path);
                 WriteLines(journal, file);
-                return _path;
+                return new(_path, Problem: null);
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)
             {
                 // The test's failure matters more than its journal.
-                return $"not written: {error.Message}";
+                return new(Path: null, error.Message);
             }
         }
     }
@@ -52,3 +54,13 @@ internal sealed class SavedJournal
         }
     }
 }
+
+/// <param name="Path">The file; null if it was not written.</param>
+/// <param name="Problem">Why it was not written; null if it was.</param>
+internal readonly record struct SavedJournal(string? Path, string? Problem)
+{
+    public string Text => Path ?? $"not written: {Problem}";
+}
+
+/// <summary>A cluster that a check has started for itself, as it was at the end.</summary>
+internal sealed record OtherCluster(ClusterView View, IClusterJournal Journal);
