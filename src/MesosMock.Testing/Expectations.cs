@@ -290,8 +290,8 @@ internal static class FailureReport
             Clock = (state.Clock.Now, state.Clock.Speed, state.Clock.Paused),
             Frameworks = state.Frameworks.Select(item => (item.Name, item.State)),
             Agents = state.Agents.Select(item => (item.State, item.Partitioned)),
-            Tasks = [.. state.Tasks.Select(
-                item => (item.Id, EnumNames<TaskState>.Name(item.State), item.AgentId))],
+            Tasks = [.. state.Tasks.Select(item => new ReportedTask(
+                item.Id, item.Name, EnumNames<TaskState>.Name(item.State), item.AgentId))],
             Faults =
                 [.. state.Faults.Select(item => (item.Number, item.Fault, item.State, item.Fired))],
             Waits = state.Waits.Select(item => item.Text),

@@ -46,13 +46,16 @@ internal sealed record ReportedCluster
 
     public required IEnumerable<(string State, bool Partitioned)> Agents { get; init; }
 
-    public required (string Id, string State, string AgentId)[] Tasks { get; init; }
+    public required ReportedTask[] Tasks { get; init; }
 
     public required (int Number, string Fault, string State, long Fired)[] Faults { get; init; }
 
     public required IEnumerable<string> Waits { get; init; }
 
     public required IEnumerable<ReportedEntry> Journal { get; init; }
+
+    /// <summary>What to change for each broken rule of the linter, the worst first.</summary>
+    public IEnumerable<string> Remedies { get; init; } = [];
 
     public static ReportedCluster Of(
         string address, ClusterView view, IEnumerable<JournalEntry> journal) => new()
@@ -73,10 +76,14 @@ internal sealed record ReportedCluster
                 rule => (rule.Number, rule.FaultId, JournalJson.NameOf(rule.State), rule.Fired))],
             Waits = view.Waits.Select(wait => WaitWords.Tell(wait, view.Now)),
             Journal = journal.Select(Describe),
+            Remedies = view.Lint.From(Severity.Hint)
+                .OrderByDescending(finding => finding.Severity)
+                .DistinctBy(finding => finding.Rule)
+                .Select(finding => $"{finding.Rule}: {finding.Remedy}"),
         };
 
-    private static (string Id, string State, string AgentId) Describe(TaskView task) =>
-        (task.Id.Value, EnumNames<TaskState>.Name(task.State), task.AgentId.Value);
+    private static ReportedTask Describe(TaskView task) => new(
+        task.Id.Value, task.Info.Name, EnumNames<TaskState>.Name(task.State), task.AgentId.Value);
 
     private static ReportedEntry Describe(JournalEntry entry) =>
         new(entry.Sequence, TimeOf(entry.Time), JournalJson.NameOf(entry.Kind), () => entry.Text);
@@ -84,6 +91,8 @@ internal sealed record ReportedCluster
     private static DateTimeOffset TimeOf(Instant time) =>
         DateTimeOffset.UnixEpoch.AddTicks(time.Ticks);
 }
+
+internal sealed record ReportedTask(string Id, string Name, string State, string AgentId);
 
 /// <summary>
 /// What a report needs of a journal entry, be it the simulator's or the client's. Only the few
@@ -97,11 +106,11 @@ internal sealed record ReportedEntry(
 internal static partial class FailureText
 {
     public const string CannotRecover = "the framework can no longer recover";
+    public const int OutputLinesMax = 10;
 
     private const int EntriesPerKindMax = 5;
     private const int MessagesMax = 20;
     private const int NamesMax = 8;
-    private const int OutputLinesMax = 10;
     private const int StoriesMax = 3;
     private const int WaitsMax = 3;
 
@@ -120,6 +129,7 @@ internal static partial class FailureText
             ? $"{failed.Expression} (calls and events after {failed.After})"
             : failed.Expression;
         Add(text, "expected", expected);
+        var ownStart = text.Length;
         foreach (var unmet in failed.Unmet)
         {
             Add(text, "seen", unmet.Seen);
@@ -142,17 +152,36 @@ internal static partial class FailureText
         }
 
         AddLast(text, "findings", entries.Where(entry => entry.Kind == "lint"));
+        AddLines(text, "remedies", state.Remedies.Take(EntriesPerKindMax));
         AddState(text, state);
         AddLines(text, "offers", failed.NoOffers);
+        NameTasks(text, ownStart, state.Tasks);
         foreach (var (status, output) in failed.Started)
         {
             var lines = output.TakeLast(OutputLinesMax).Select(line => $"| {line}");
             AddLines(text, "started", lines.Prepend(status));
         }
 
+        var messagesStart = text.Length;
         AddMessages(text, entries);
+        NameTasks(text, messagesStart, state.Tasks);
         Add(text, "journal", failed.JournalFile);
         return text.ToString().TrimEnd();
+    }
+
+    /// <summary>From a position on, adds the name to each random task id that lacks it.</summary>
+    private static void NameTasks(StringBuilder text, int start, ReportedTask[] tasks)
+    {
+        var named = RandomId().Replace(text.ToString(start, text.Length - start), match =>
+        {
+            var id = match.Value;
+            var name = Array.Find(tasks, task => task.Id == id)?.Name ?? "";
+            var hasName = name == id
+                || match.Groups["prefix"].Value.Contains(name, StringComparison.Ordinal);
+            return hasName ? id : $"{id} ({Printable(name)})";
+        });
+        text.Length = start;
+        text.Append(named);
     }
 
     /// <summary>Adds the last entries of a kind, which routine messages would crowd out.</summary>
@@ -277,6 +306,10 @@ internal static partial class FailureText
         var shown = string.Join(", ", all.Take(NamesMax));
         return all.Length > NamesMax ? $"{shown} and {all.Length - NamesMax} more" : shown;
     }
+
+    // Matches a word with a UUID or its first digits, such as task.a3fc38ee-bb37.
+    [GeneratedRegex(@"(?<![\w.-])(?<prefix>[\w.-]*?)[0-9a-f]{8}[\w.-]*")]
+    private static partial Regex RandomId();
 
     // Matches a terminal's colour code, such as ESC[1;31m.
     [GeneratedRegex(@"\e\[[0-9;]*m")]

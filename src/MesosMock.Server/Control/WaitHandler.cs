@@ -142,7 +142,9 @@ internal sealed class WaitHandler(EndpointServices services)
         var hasHeld = wait.Met.IsCompleted;
         var sequence = hasHeld ? await wait.Met : services.Journal.Last;
         var failed = new FailedExpectation(
-            $"within {asked.Timeout.TotalSeconds:0.###} s",
+            asked.Timeout > TimeSpan.Zero
+                ? $"within {asked.Timeout.TotalSeconds:0.###} s"
+                : "so far",
             asked.IsNever ? $"never {asked.Expression}" : asked.Expression,
             hasHeld ? [] : wait.Expression.FindUnmet(),
             wait.After);

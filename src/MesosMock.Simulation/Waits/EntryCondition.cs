@@ -34,6 +34,9 @@ internal sealed class EntryCondition(
 
     public string Type => type;
 
+    /// <summary>The last finding of the linter that it has counted; null for none.</summary>
+    public string? LastFinding { get; private set; }
+
     public void Reset() => _count = 0;
 
     /// <summary>Counts a message if it matches with any of its tasks.</summary>
@@ -71,6 +74,7 @@ internal sealed class EntryCondition(
         if (matches == fields.Count)
         {
             _count++;
+            LastFinding = kind == JournalKind.Lint ? entry.Text : null;
         }
         else if (matches >= _nearestMatches)
         {

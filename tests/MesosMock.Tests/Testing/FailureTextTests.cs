@@ -90,6 +90,25 @@ public sealed class FailureTextTests
             text);
     }
 
+    [Theory]
+    [InlineData("a3fc38ee-bb37-4d99-be97-8395585fa5db", " (db)")]
+    [InlineData("db.a3fc38ee-bb37-4d99-be97-8395585fa5ba", "")]
+    public void A_random_task_id_gets_its_name_except_in_the_output(string id, string addition)
+    {
+        var failed = new FailedExpectation("so far", "steady", [new($"{id} is lost")], 0)
+        {
+            Started = [("scheduler", [$"{id} ended"])],
+        };
+        var state = AtOne with { Tasks = [new() { Id = id, Name = "db" }] };
+
+        var text = FailureReport.Of(
+            failed, new("http://mock"), state, [Entry(1, "call", $"KILL {id} by web")], "none");
+
+        Assert.Contains($"{id}{addition} is lost", text);
+        Assert.Contains($"KILL {id}{addition} by web", text);
+        Assert.Contains($"| {id} ended", text);
+    }
+
     [Fact]
     public void Only_the_newest_messages_are_shown()
     {
