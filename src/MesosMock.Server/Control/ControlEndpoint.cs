@@ -10,6 +10,8 @@ internal sealed class ControlEndpoint(EndpointServices services)
 {
     public const string Path = "/mesosmock/v1";
 
+    private const string EvidencePath = "/evidence";
+
     /// <summary>All routes below it. The reply to an unknown path lists them.</summary>
     public static readonly IReadOnlyList<ControlRoute> Routes =
     [
@@ -38,7 +40,7 @@ internal sealed class ControlEndpoint(EndpointServices services)
             services => new TestHandlers(services).WaitForExitAsync),
         new("/checks/run", HttpMethods.Post, services => new TestHandlers(services).RunCheckAsync),
         new("/scenario", HttpMethods.Post, services => new TestHandlers(services).RunScenarioAsync),
-        new("/evidence", HttpMethods.Post,
+        new(EvidencePath, HttpMethods.Post,
             services => new TestHandlers(services).SaveEvidenceAsync),
         new("/openapi.json", HttpMethods.Get, _ => OpenApiDocument.SendAsync),
     ];
@@ -93,6 +95,12 @@ internal sealed class ControlEndpoint(EndpointServices services)
                 StatusCodes.Status404NotFound,
                 $"there is nothing at {path}; known: {string.Join(", ", _routes.Keys)}",
                 NearestName.FindAll(rest, _routes.Keys));
+        }
+
+        if (rest != EvidencePath)
+        {
+            // A test that goes on has caught the last report, so nobody reads that.
+            services.Evidence.ReportedOutput = [];
         }
 
         if (routes.TryGetValue(context.Request.Method, out var handle))

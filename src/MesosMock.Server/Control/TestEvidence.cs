@@ -13,6 +13,9 @@ internal sealed class TestEvidence
     /// <summary>The cluster of the last report; null for the test's own.</summary>
     public OtherCluster? OtherCluster { get; set; }
 
+    /// <summary>The framework's lines in the report that has answered the last request.</summary>
+    public IReadOnlyList<string> ReportedOutput { get; set; } = [];
+
     /// <summary>Each write replaces the one before.</summary>
     public SavedJournal Save(IClusterJournal journal)
     {

@@ -112,12 +112,21 @@ internal sealed class TestHandlers(EndpointServices services)
             var state = JournalJson.NameOf(process.State);
             var part = process.Output.Count > OutputLinesMax ? "last output" : "output";
             lines.Add($"{part} of {process.Command} ({state}):");
-            lines.AddRange(process.Output.TakeLast(OutputLinesMax).Select(Describe));
+            lines.AddRange(DescribeOutput(process));
         }
 
         lines.Add($"journal (seed {services.Options.Cluster.Seed}): {file}");
         var text = string.Join('\n', lines.Select(FailureText.Printable));
         return ControlAnswer.Create(json => json.WriteString("text"u8, text));
+    }
+
+    private IEnumerable<string> DescribeOutput(SchedulerView process)
+    {
+        var reported = services.Evidence.ReportedOutput;
+        var written = process.Output.Where(line => line.Source != OutputSource.Mock);
+        return reported.Count > 0 && written.Select(line => line.Text).SequenceEqual(reported)
+            ? ["  (the report has all of it)"]
+            : process.Output.TakeLast(OutputLinesMax).Select(Describe);
     }
 
     private static string Describe(OutputLine line) =>

@@ -112,6 +112,14 @@ internal sealed class WaitAnswers(EndpointServices services)
     {
         var view = other?.View ?? await services.Loop.TakeViewAsync();
         var journal = other?.Journal ?? services.Journal;
+        if (view.Scheduler is { } scheduler)
+        {
+            var started = Describe(scheduler);
+            failed = failed with { Started = [started] };
+            services.Evidence.ReportedOutput =
+                [.. started.Output.TakeLast(FailureText.OutputLinesMax)];
+        }
+
         services.Evidence.OtherCluster = other;
         var journalFile = services.Options.IsDrivenByTest
             ? services.Evidence.Save(journal).Text
@@ -123,7 +131,6 @@ internal sealed class WaitAnswers(EndpointServices services)
             failed with
             {
                 Repeat = [$"start the mock with --seed {view.Options.Seed}"],
-                Started = view.Scheduler is { } scheduler ? [Describe(scheduler)] : [],
                 Stories = [.. view.Stories],
                 JournalFile = journalFile,
             },

@@ -159,6 +159,22 @@ public sealed class TestRouteTests
         Assert.Contains("| 4201", $"{evidence["text"]}");
     }
 
+    [LinuxFact(Linux.Processes)]
+    public async Task The_evidence_repeats_a_short_output_only_if_the_test_has_gone_on()
+    {
+        await using var mock = await DrivenMock.StartAsync("", "--", "sh", "-c", "echo 42; exit 3");
+
+        var failure =
+            await mock.AskAsync("wait", new() { ["expr"] = "steady", ["fail_on_exit"] = true });
+        var first = await mock.AskAsync("evidence", []);
+        await mock.AskAsync("tasks");
+        var second = await mock.AskAsync("evidence", []);
+
+        Assert.Contains("| 42", $"{failure["report"]}");
+        Assert.DoesNotContain("| 42", $"{first["text"]}");
+        Assert.Contains("| 42", $"{second["text"]}");
+    }
+
     private static Task<DrivenMock> StartDemoAsync() =>
         DrivenMock.StartAsync(Stated, ["--like-mesos", "--config", "-", .. DrivenMock.Demo]);
 }
