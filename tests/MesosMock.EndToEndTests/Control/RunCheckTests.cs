@@ -4,7 +4,7 @@ namespace MesosMock.EndToEndTests.Control;
 
 /// <summary>The verdicts of <c>run_check</c>. They wait for limits in real time, so both sides of
 /// each play at once.</summary>
-[Trait("Tier", "native")]
+[Trait(Tier.Name, Tier.Native)]
 public sealed class RunCheckTests
 {
     private static readonly string[] NoRelaunch = ["--bug", "no-relaunch"];
@@ -24,8 +24,8 @@ public sealed class RunCheckTests
     public async Task A_stated_timeout_is_final_for_lost_work()
     {
         var answers = await Task.WhenAll(
-            RunAsync("away-reconcile", "replicas = 8, timeout = '2m'"),
-            RunAsync("away-reconcile", "replicas = 8, timeout = '2s'", NoRelaunch));
+            RunAsync("away-reconcile-cut", "replicas = 8, timeout = '2m'"),
+            RunAsync("away-reconcile-cut", "replicas = 8, timeout = '2s'", NoRelaunch));
 
         AssertVerdicts(answers, "pass", "fail");
     }

@@ -24,6 +24,28 @@ public sealed class LiveCheckTests
     }
 
     [Fact]
+    public async Task A_framework_has_operations_once_it_got_the_status_of_one()
+    {
+        var options = new MasterServerOptions { Address = IPAddress.Loopback, Port = 0 };
+        await using var server =
+            await MasterServer.StartAsync(options, NullLoggerFactory.Instance, TimeProvider.System);
+        var port = server.EndPoint.Port;
+        await using var scheduler = await RealTasks.RealScheduler.SubscribeAsync(port, new(port));
+        var framework = new LiveFramework(new(scheduler.Framework.FrameworkId));
+        await framework.RefreshAsync(server);
+        var hadOperations = framework.Facts.Seen.HasOperations;
+
+        await scheduler.AcceptAsync(() => """
+            {"type":"RESERVE","id":{"value":"first"},
+            "reserve":{"resources":[{"name":"cpus","type":"SCALAR","scalar":{"value":1}}]}}
+            """);
+        await scheduler.NextAsync("UPDATE_OPERATION_STATUS");
+        await framework.RefreshAsync(server);
+
+        Assert.Equal((false, true), (hadOperations, framework.Facts.Seen.HasOperations));
+    }
+
+    [Fact]
     public async Task The_demo_passes_a_check_whose_fault_is_healed_afterwards()
     {
         var options = new MasterServerOptions
