@@ -44,14 +44,13 @@ public sealed class LockOutTests
     [LinuxFact(Linux.Processes)]
     public async Task A_client_certificate_needs_no_token_but_the_port_without_TLS_does()
     {
-        const string Tls = "tls = { enabled = true, authority_file = '', "
-            + "require_client_cert = true, client_file = 'client.pem' }";
+        const string Tls = "tls = { enabled = true, require_client_cert = true }";
         await using var mock = await DrivenMock.StartAsync(Tls, "--config", "-");
         using var stranger = ControlClient.Create(mock.ControlUrl, new());
         using var certified = ControlClient.Create(new Uri($"{mock.Started["url"]}"), new()
         {
             CaFile = $"{mock.Started["ca_file"]}",
-            CertFile = mock.Folder.PathOf("client.pem"),
+            CertFile = $"{mock.Started["cert_file"]}",
         });
 
         var state = await certified.GetStateAsync();

@@ -14,7 +14,7 @@ public sealed class RunCheckTests
     {
         var answers = await Task.WhenAll(
             RunAsync("task-failed", "replicas = 8"),
-            RunAsync("task-failed", "replicas = 9, timeout = '2s'"));
+            RunAsync("task-failed", "replicas = 9, timeout = '4s'"));
 
         AssertVerdicts(answers, "pass", "unclear");
         Assert.DoesNotContain("tasks force", $"{answers[1]["report"]}");
@@ -25,7 +25,7 @@ public sealed class RunCheckTests
     {
         var answers = await Task.WhenAll(
             RunAsync("away-reconcile-cut", "replicas = 8, timeout = '2m'"),
-            RunAsync("away-reconcile-cut", "replicas = 8, timeout = '2s'", NoRelaunch));
+            RunAsync("away-reconcile-cut", "replicas = 8, timeout = '4s'", NoRelaunch));
 
         AssertVerdicts(answers, "pass", "fail");
     }
@@ -33,7 +33,7 @@ public sealed class RunCheckTests
     [LinuxFact(Linux.Processes)]
     public async Task A_stated_wait_for_unreachable_tasks_is_final()
     {
-        const string Stated = "replicas = 8, timeout = '2s'";
+        const string Stated = "replicas = 8, timeout = '4s'";
 
         var answers = await Task.WhenAll(
             RunAsync("agent-dies", Stated, NoRelaunch),
@@ -49,7 +49,7 @@ public sealed class RunCheckTests
 
         var answers = await Task.WhenAll(
             RunAsync("task-finished", Stated),
-            RunAsync("task-finished", $"{Stated}, timeout = '2s'", NoRelaunch));
+            RunAsync("task-finished", $"{Stated}, timeout = '4s'", NoRelaunch));
 
         AssertVerdicts(answers, "pass", "fail");
     }
