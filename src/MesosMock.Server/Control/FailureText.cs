@@ -175,13 +175,24 @@ internal static partial class FailureText
         var named = RandomId().Replace(text.ToString(start, text.Length - start), match =>
         {
             var id = match.Value;
-            var name = Array.Find(tasks, task => task.Id == id)?.Name ?? "";
-            var hasName = name == id
+
+            // A story has only the first digits.
+            var found = Array.Find(tasks, task => task.Id == id) ?? FindByStart(tasks, id);
+            var name = found?.Name ?? "";
+            var hasName = name == found?.Id
                 || match.Groups["prefix"].Value.Contains(name, StringComparison.Ordinal);
             return hasName ? id : $"{id} ({Printable(name)})";
         });
         text.Length = start;
         text.Append(named);
+    }
+
+    /// <returns>Null unless exactly one id begins so.</returns>
+    private static ReportedTask? FindByStart(ReportedTask[] tasks, string start)
+    {
+        var found =
+            Array.FindAll(tasks, task => task.Id.StartsWith(start, StringComparison.Ordinal));
+        return found is [var only] ? only : null;
     }
 
     /// <summary>Adds the last entries of a kind, which routine messages would crowd out.</summary>

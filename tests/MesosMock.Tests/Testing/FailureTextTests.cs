@@ -95,7 +95,7 @@ public sealed class FailureTextTests
     [InlineData("db.a3fc38ee-bb37-4d99-be97-8395585fa5ba", "")]
     public void A_random_task_id_gets_its_name_except_in_the_output(string id, string addition)
     {
-        var failed = new FailedExpectation("so far", "steady", [new($"{id} is lost")], 0)
+        var failed = new FailedExpectation("so far", "steady", [new($"{id[..8]} is lost")], 0)
         {
             Started = [("scheduler", [$"{id} ended"])],
         };
@@ -104,7 +104,7 @@ public sealed class FailureTextTests
         var text = FailureReport.Of(
             failed, new("http://mock"), state, [Entry(1, "call", $"KILL {id} by web")], "none");
 
-        Assert.Contains($"{id}{addition} is lost", text);
+        Assert.Contains($"{id[..8]}{addition} is lost", text);
         Assert.Contains($"KILL {id}{addition} by web", text);
         Assert.Contains($"| {id} ended", text);
     }
