@@ -103,20 +103,30 @@ internal sealed class TestHandlers(EndpointServices services)
             return unreadable ?? NotOfTest;
         }
 
-        var process = await ReadProcessAsync();
-        var file = services.SavedJournal.Write(services.Journal);
+        var other = services.Evidence.OtherCluster;
+        var process = other?.View.Scheduler ?? await ReadProcessAsync();
+        var file = services.Evidence.Save(other?.Journal ?? services.Journal).Text;
         List<string> lines = [];
         if (process is not null)
         {
             var state = JournalJson.NameOf(process.State);
             var part = process.Output.Count > OutputLinesMax ? "last output" : "output";
             lines.Add($"{part} of {process.Command} ({state}):");
-            lines.AddRange(process.Output.TakeLast(OutputLinesMax).Select(Describe));
+            lines.AddRange(DescribeOutput(process));
         }
 
         lines.Add($"journal (seed {services.Options.Cluster.Seed}): {file}");
         var text = string.Join('\n', lines.Select(FailureText.Printable));
         return ControlAnswer.Create(json => json.WriteString("text"u8, text));
+    }
+
+    private IEnumerable<string> DescribeOutput(SchedulerView process)
+    {
+        var reported = services.Evidence.ReportedOutput;
+        var written = process.Output.Where(line => line.Source != OutputSource.Mock);
+        return reported.Count > 0 && written.Select(line => line.Text).SequenceEqual(reported)
+            ? ["  (the report has all of it)"]
+            : process.Output.TakeLast(OutputLinesMax).Select(Describe);
     }
 
     private static string Describe(OutputLine line) =>
@@ -172,11 +182,12 @@ internal sealed class TestHandlers(EndpointServices services)
         }
 
         var reason = verdict == Verdict.Fail ? $"{title} has failed" : $"{title} is unclear";
-        Unmet[] seen = [.. outcome.Details.Prepend(sentence).Select(line => new Unmet(line))];
-        var failed = new FailedExpectation($"because {reason}", "a pass", seen, After: null);
-        var report = outcome.OtherCluster is var (view, journal)
-            ? WaitAnswers.Report(context, failed, view, journal, new SavedJournal().Write(journal))
-            : await _answers.ReportAsync(context, failed);
+        Unmet[] seen = [new(sentence)];
+        var failed = new FailedExpectation($"because {reason}", "a pass", seen, After: null)
+        {
+            Details = outcome.Details,
+        };
+        var report = await _answers.ReportAsync(context, failed, outcome.OtherCluster);
         return Fail(context, verdict, sentence, report);
     }
 

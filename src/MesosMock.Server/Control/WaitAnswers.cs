@@ -107,22 +107,23 @@ internal sealed class WaitAnswers(EndpointServices services)
         return [.. notes.Select(note => note.FullText)];
     }
 
-    public async Task<string> ReportAsync(HttpContext context, FailedExpectation failed)
+    public async Task<string> ReportAsync(
+        HttpContext context, FailedExpectation failed, OtherCluster? other = null)
     {
-        var view = await services.Loop.TakeViewAsync();
-        var file = services.Options.IsDrivenByTest
-            ? services.SavedJournal.Write(services.Journal)
-            : "GET journal of the control API";
-        return Report(context, failed, view, services.Journal, file);
-    }
+        var view = other?.View ?? await services.Loop.TakeViewAsync();
+        var journal = other?.Journal ?? services.Journal;
+        if (view.Scheduler is { } scheduler)
+        {
+            var started = Describe(scheduler);
+            failed = failed with { Started = [started] };
+            services.Evidence.ReportedOutput =
+                [.. started.Output.TakeLast(FailureText.OutputLinesMax)];
+        }
 
-    public static string Report(
-        HttpContext context,
-        FailedExpectation failed,
-        ClusterView view,
-        IClusterJournal journal,
-        string journalFile)
-    {
+        services.Evidence.OtherCluster = other;
+        var journalFile = services.Options.IsDrivenByTest
+            ? services.Evidence.Save(journal).Text
+            : "GET journal of the control API";
         var last = journal.Last;
         var count = (int)Math.Min(last, ReportedEntriesMax);
         var entries = journal.Read(last - count, count);
@@ -130,7 +131,6 @@ internal sealed class WaitAnswers(EndpointServices services)
             failed with
             {
                 Repeat = [$"start the mock with --seed {view.Options.Seed}"],
-                Started = view.Scheduler is { } scheduler ? [Describe(scheduler)] : [],
                 Stories = [.. view.Stories],
                 JournalFile = journalFile,
             },

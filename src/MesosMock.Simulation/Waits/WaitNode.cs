@@ -6,6 +6,9 @@ internal abstract class WaitNode(params WaitNode[] parts)
     public virtual Doubt? Doubt =>
         parts.Select(part => part.Doubt).FirstOrDefault(doubt => doubt is not null);
 
+    /// <summary>Whether it asks for an exit of the framework's process.</summary>
+    public virtual bool AwaitsExit => parts.Any(part => part.AwaitsExit);
+
     protected WaitNode[] Parts => parts;
 
     public virtual void Observe(in JournalEntry entry)
@@ -99,6 +102,8 @@ internal sealed class NotOf(WaitNode part, string text) : WaitNode(part)
 {
     private Truth _truthOfPart = Truth.False;
 
+    public override bool AwaitsExit => false;
+
     public override Truth Evaluate(in WaitFacts facts)
     {
         _truthOfPart = Parts[0].Evaluate(facts);
@@ -112,6 +117,7 @@ internal sealed class NotOf(WaitNode part, string text) : WaitNode(part)
 
     public override IEnumerable<Unmet> FindUnmet() => _truthOfPart switch
     {
+        Truth.True when Parts[0] is EntryCondition { LastFinding: { } found } => [new(found)],
         Truth.True => [new Unmet($"{text}: it does")],
         Truth.Unknown => Parts[0].FindUnmet(),
         _ => [],

@@ -14,6 +14,9 @@ internal sealed class DrivenMock(Process process, JsonNode started) : IAsyncDisp
 
     public static string[] Demo { get; } = ["--", "mesosmock", "demo-framework", "{url}"];
 
+    /// <summary>What <c>--json</c> has printed.</summary>
+    public JsonNode Started => started;
+
     public Uri ControlUrl { get; } = new($"{started["control_url"]}");
 
     public ControlClient Control => field ??= Connect();
@@ -41,6 +44,13 @@ internal sealed class DrivenMock(Process process, JsonNode started) : IAsyncDisp
 
     /// <summary>A client with connections of its own.</summary>
     public ControlClient Connect() => new(ControlUrl, (string?)started["control_token"]);
+
+    /// <summary>The answer to a GET, or to the POST of a body, whatever its status.</summary>
+    public async Task<JsonNode> AskAsync(string route, JsonObject? body = null)
+    {
+        var response = await Control.SendAsync(route, body, CancellationToken.None);
+        return JsonNode.Parse(response.Text)!; // it is an object
+    }
 
     public async Task WaitAsync(string expression)
     {

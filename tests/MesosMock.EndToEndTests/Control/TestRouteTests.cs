@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Control;
 
@@ -22,9 +21,10 @@ public sealed class TestRouteTests
         await mock.Control.ActAsync("scheduler kill");
         await mock.Control.ActAsync("frameworks remove all");
 
-        var found = await mock.Control.GetTasksAsync("task(web-1)", Never);
+        var found = await mock.AskAsync("tasks?match=task(web-1)");
 
-        Assert.Equal(["TASK_FAILED", "TASK_KILLED"], found.Tasks.Select(task => task.State));
+        var states = found["tasks"]!.AsArray().Select(task => $"{task!["state"]}");
+        Assert.Equal(["TASK_FAILED", "TASK_KILLED"], states);
         await mock.WaitAsync("count(task(web-1, state=KILLED)) == 1 and count(task(*)) == 0");
     }
 
@@ -33,12 +33,12 @@ public sealed class TestRouteTests
     {
         await using var mock = await DrivenMock.StartAsync("", "--", "sh", "-c", "exit 3");
 
-        var exit = await mock.Control.WaitForExitAsync(Patience.Max, Never);
+        var exit = await mock.AskAsync("wait/exit", []);
         var afterFirst = await WaitAsync("");
         await mock.Control.ActAsync("scheduler restart");
         await WaitAsync("call(KILL)");
 
-        Assert.Equal((3, 200, 408), (exit.ExitCode, afterFirst, await WaitAsync("")));
+        Assert.Equal((3, 200, 408), ((int)exit["exit_code"]!, afterFirst, await WaitAsync("")));
 
         async Task<int> WaitAsync(string expression)
         {
@@ -56,11 +56,11 @@ public sealed class TestRouteTests
         await using var mock =
             await DrivenMock.StartAsync("", ["--scenario", file.Path, .. DrivenMock.Demo]);
 
-        var before = await mock.Control.SaveEvidenceAsync(Never);
-        var result = await mock.Control.RunScenarioAsync(Never);
+        var before = await mock.AskAsync("evidence", []);
+        var result = await mock.AskAsync("scenario", []);
 
-        Assert.Contains("(killed):\njournal", before.Text);
-        Assert.Equal("pass", result.Verdict);
+        Assert.Contains("(killed):\njournal", $"{before["text"]}");
+        Assert.Equal("pass", $"{result["verdict"]}");
     }
 
     [LinuxFact(Linux.Processes)]
@@ -68,10 +68,10 @@ public sealed class TestRouteTests
     {
         await using var mock = await StartDemoAsync();
 
-        var result = await mock.Control.RunCheckAsync("crash-first-accept", Never);
+        var result = await mock.AskAsync("checks/run", new() { ["check"] = "crash-first-accept" });
 
-        Assert.Equal("pass", result.Verdict);
-        Assert.Single((await mock.Control.GetCallsAsync("SUBSCRIBE", Never)).Calls);
+        Assert.Equal("pass", $"{result["verdict"]}");
+        Assert.Single((await mock.AskAsync("calls?type=SUBSCRIBE"))["calls"]!.AsArray());
     }
 
     [LinuxFact(Linux.Processes)]
@@ -80,12 +80,11 @@ public sealed class TestRouteTests
         await using var mock = await DrivenMock.StartAsync("", "--", "sh", "-c", "exit 3");
         await mock.Control.ActAsync("agents add");
 
-        var error = await Assert.ThrowsAsync<ControlException>(
-            () => mock.Control.RunCheckAsync("task-failed", Never));
+        var result = await mock.AskAsync("checks/run", new() { ["check"] = "task-failed" });
 
         var files = Directory.GetFiles(mock.Folder.Path, "*.jsonl", SearchOption.AllDirectories);
         var lines = await File.ReadAllLinesAsync(Assert.Single(files));
-        Assert.Contains("exited with code 3", error.Message);
+        Assert.Contains("exited with code 3", $"{result["error"]}");
         Assert.Contains("agents add", lines.Select(line => $"{JsonNode.Parse(line)!["text"]}"));
     }
 
@@ -102,6 +101,78 @@ public sealed class TestRouteTests
 
         Assert.Equal(2, code);
         Assert.Contains(reason, errors);
+    }
+
+    [LinuxTheory(Linux.Processes)]
+    [InlineData("process(EXITED, code=3)", 3, true)]
+    [InlineData("process(STARTED)", 0, true)]
+    [InlineData("process(STARTED)", 3, false)]
+    public async Task A_scenario_covers_only_an_exit_that_is_no_crash(
+        string expected, int code, bool isCovered)
+    {
+        using var file = new TemporaryFile($$"""
+            step = [
+              { do = "agents add" },
+              { wait = "event(SUBSCRIBED)", within = "2m" },
+              { do = "frameworks remove all" },
+              { after = "2s", expect = "{{expected}}", within = "2m" },
+            ]
+            """);
+        const string Subscribe =
+            """{"type":"SUBSCRIBE","subscribe":{"framework_info":{"user":"a","name":"a"}}}""";
+        var script = $"curl -sN --noproxy '*' -H Content-Type:application/json -d '{Subscribe}' "
+            + $"$0/api/v1/scheduler; exit {code}";
+        await using var mock = await DrivenMock.StartAsync(
+            "", "--scenario", file.Path, "--", "sh", "-c", script, "{url}");
+
+        var result = await mock.AskAsync("scenario", []);
+        await mock.AskAsync("wait", new() { ["expr"] = "call(KILL)", ["fail_on_exit"] = true });
+        var closing = await mock.AskAsync("wait", new() { ["expr"] = "", ["fail_on_exit"] = true });
+
+        Assert.Equal(("pass", isCovered), ($"{result["verdict"]}", closing["report"] is null));
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_scenario_is_read_only_once()
+    {
+        await using var mock = await DrivenMock.StartAsync(
+            "step = [{ expect = 'event(SUBSCRIBED)', within = '2m' }]",
+            ["--scenario", "/dev/stdin", .. DrivenMock.Demo]);
+
+        var result = await mock.AskAsync("scenario", []);
+
+        Assert.Equal("pass", $"{result["verdict"]}");
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_failed_check_of_the_start_has_a_fix_and_the_evidence_of_its_cluster()
+    {
+        var script = "mkdir first || mkdir second || { seq 4200 4220; exit 3; }; "
+            + $"exec '{MockProgram.Path}' demo-framework $0";
+        await using var mock = await DrivenMock.StartAsync(
+            Stated, "--like-mesos", "--config", "-", "--", "sh", "-c", script, "{url}");
+
+        var result = await mock.AskAsync("checks/run", new() { ["check"] = "crash-first-accept" });
+        var evidence = await mock.AskAsync("evidence", []);
+
+        Assert.Matches("seen: .*\n +the cause: .*\n +the fix: ", $"{result["report"]}");
+        Assert.Contains("| 4201", $"{evidence["text"]}");
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task The_evidence_repeats_a_short_output_only_if_the_test_has_gone_on()
+    {
+        await using var mock = await DrivenMock.StartAsync("", "--", "sh", "-c", "echo 42; exit 3");
+
+        var failure =
+            await mock.AskAsync("wait", new() { ["expr"] = "steady", ["fail_on_exit"] = true });
+        var first = await mock.AskAsync("evidence", []);
+        await mock.AskAsync("tasks");
+        var second = await mock.AskAsync("evidence", []);
+
+        Assert.Contains("| 42", $"{failure["report"]}");
+        Assert.DoesNotContain("| 42", $"{first["text"]}");
+        Assert.Contains("| 42", $"{second["text"]}");
     }
 
     private static Task<DrivenMock> StartDemoAsync() =>

@@ -48,11 +48,14 @@ public sealed class RunnerTests
         using var project = await InstallAsync("node");
         var bin = $"'{NodeRunners}'/.bin";
         var vitest = $"ln -sf '{NodeRunners}/vitest' ../node_modules; {bin}/vitest run vitest.test";
+        var lateCrash = new BindingCase(
+            "late crash", Steps: null, Bug: null, ["code 7", "✔ shares one hook", "1 failing"]);
 
         await Task.WhenAll(
             AssertJudgesAsync(project, "jest", $"{bin}/jest jest/jest.test.js"),
             AssertJudgesAsync(project, "vitest", vitest),
             AssertJudgesAsync(project, "mocha", $"{bin}/mocha mocha.test.mjs"),
+            AssertAsync(project, "hooks", $"{bin}/mocha -t 0 hooks.test.mjs", lateCrash),
             AssertAsync(project, "unclosed", "node --test unclosed.test.mjs", Correct));
     }
 
@@ -84,6 +87,25 @@ public sealed class RunnerTests
         await AssertAsync(project, ".work", Test, Correct with { Prints = [@"\(cached\)"] });
         await AssertAsync(project, ".work", Test, Broken);
         await AssertAsync(project, "user", Import, Correct);
+    }
+
+    [FactAfterPacking]
+    public async Task Go_test_notices_a_change_of_a_file_that_an_option_names_below_Dir()
+    {
+        using var project = await InstallAsync("go");
+        const string Test = """
+            mkdir ../e2e
+            cp inputs_test.go ../e2e
+            echo 'exit 0' >job
+            touch -h -d 2020-01-01 job . .. ../* ../*/*
+            go test -vet=off ../e2e
+            go test -vet=off ../e2e
+            echo 'exit 17' >job
+            go test -vet=off ../e2e
+            """;
+
+        var expected = Broken with { Prints = [@"\(cached\)", "exit code 17"] };
+        await AssertAsync(project, ".work", Test, expected);
     }
 
     private static async Task<BindingProject> InstallAsync(string name)
