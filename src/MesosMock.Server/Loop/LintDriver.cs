@@ -41,8 +41,9 @@ internal sealed class LintDriver(Linter linter, StreamHub hub, RealTime time, IL
     public IReadOnlyList<Command.Report> EndTurn()
     {
         // A timer may fire a little early.
-        if (linter.Now - _lastTickAt >= Linter.TickInterval * 0.9)
+        if (linter.IsTickUrgent || linter.Now - _lastTickAt >= Linter.TickInterval * 0.9)
         {
+            linter.IsTickUrgent = false;
             _lastTickAt = linter.Now;
             linter.Tick(hub.IsStalled);
         }

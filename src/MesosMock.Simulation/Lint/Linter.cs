@@ -36,6 +36,10 @@ public sealed class Linter
     /// <summary>How often the host calls <see cref="Tick"/>.</summary>
     public static TimeSpan TickInterval { get; } = TimeSpan.FromSeconds(1);
 
+    /// <summary>Whether a report is about to be written, so that the next tick must not wait.
+    /// </summary>
+    public bool IsTickUrgent { get; set; }
+
     /// <summary>Real time since any fixed moment. The host sets it before each command.</summary>
     public TimeSpan Now
     {

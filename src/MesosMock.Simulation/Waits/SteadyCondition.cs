@@ -68,6 +68,11 @@ internal sealed class SteadyCondition : StateCondition
         }
 
         var isOver = (_recovery.IsOver || Mistake is not null) && !Judgement.HasRecovered;
+        if (isOver && _overAt is null)
+        {
+            simulator.Observers.Linter?.IsTickUrgent = true;
+        }
+
         _overAt = isOver ? _overAt ?? now : null;
         var isExplained = Mistake is not null || Judgement.Problem is { Kind: ProblemKind.NewId };
         HasFailed = now - _overAt >= (isExplained ? ShortReportDelay : ReportDelay);
