@@ -120,6 +120,11 @@ public sealed class MasterServer : IAsyncDisposable
         ArgumentNullException.ThrowIfNull(time);
         var opened = new StartupResources();
         await using var closing = opened.ConfigureAwait(false);
+        if (options.IsSuccessor)
+        {
+            await AwaitFreePortAsync(options).ConfigureAwait(false);
+        }
+
         var sockets = BindMasters(options, opened);
 
         // A bound socket has an address.
@@ -245,6 +250,17 @@ public sealed class MasterServer : IAsyncDisposable
 
     /// <summary>Replaces an older record, since nothing can stop the start any more.</summary>
     internal void BeginRecord() => _log?.Begin();
+
+    /// <summary>A child process that is starting holds a copy of the old server's socket.</summary>
+    private static async Task AwaitFreePortAsync(MasterServerOptions options)
+    {
+        const int LooksMax = 100;
+        var endPoint = new IPEndPoint(options.Address, options.Port);
+        for (var looks = 0; looks < LooksMax && !AgentPorts.IsFree(endPoint); looks++)
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(50)).ConfigureAwait(false);
+        }
+    }
 
     private static Socket[] BindMasters(MasterServerOptions options, StartupResources opened)
     {

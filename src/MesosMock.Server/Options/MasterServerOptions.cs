@@ -121,6 +121,9 @@ public sealed record MasterServerOptions
     /// <summary>Reads the flags of a stand-in for an agent; null if none may register.</summary>
     internal Func<IReadOnlyDictionary<string, string?>, StandInFlags>? ReadAgentFlags { get; init; }
 
+    /// <summary>Whether it takes over the port of a server that has just ended.</summary>
+    internal bool IsSuccessor { get; init; }
+
     /// <summary>A port of 127.0.0.1 that also serves the control API of the master's listener, and
     /// that no fault closes. 0 picks a free one; null for none.</summary>
     internal int? SpareControlPort { get; init; }

@@ -62,6 +62,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     /// journal file, which would replace those of the failure.</summary>
     public MasterServerOptions OptionsOfSuccessor => Options with
     {
+        IsSuccessor = true,
         Port = Server.EndPoint.Port,
         ControlPort = Server.ControlEndPoint?.Port,
         SpareControlPort = Server.SpareControlEndPoint?.Port,

@@ -70,7 +70,7 @@ internal sealed class TestPlayer(
         var handover = new Handover(Breakpoints: [], Replicas: null);
         if (_cluster is { } old)
         {
-            options = WithPortsOf(old.OptionsOfSuccessor, options);
+            options = WithPortsOf(old.OptionsOfSuccessor, options) with { IsSuccessor = true };
             handover = await old.HandOverAsync();
             console.Detach();
             await DisposeAsync();
