@@ -176,8 +176,8 @@ public sealed class CauseTests
     [Fact]
     public async Task An_old_stream_id_fails_each_reconnection_and_shows_the_first_refusal()
     {
-        var plan = Only("stream-closed", "stream-silent", "master-refuses", "master-down")
-            with { Profile = Profile.Standard };
+        var plan = Only("stream-closed", "stream-silent", "master-refuses", "master-down");
+        plan = plan with { Profile = Profile.Standard };
 
         var grade = await RunAsync(new() { KeepsFirstStreamId = true }, plan);
 

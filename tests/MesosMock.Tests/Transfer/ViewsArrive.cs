@@ -25,7 +25,8 @@ internal sealed class ViewsArrive(World world) : Rule(world)
             return;
         }
 
-        Last = new() { View = World.Cluster.ViewForConsole(World.Agents.First().Id.Value) };
+        var described = World.Agents.Select(agent => agent.Id.Value).FirstOrDefault();
+        Last = new() { View = World.Cluster.ViewForConsole(described) };
         Sent++;
         string? found = null;
         var error = Record.Exception(() => found = Compare(Last, _journey.Send(Last)));
