@@ -38,7 +38,7 @@ public sealed class Linter
 
     /// <summary>Whether a report is about to be written, so that the next tick must not wait.
     /// </summary>
-    public bool IsTickUrgent { get; set; }
+    internal bool IsTickUrgent { get; set; }
 
     /// <summary>Real time since any fixed moment. The host sets it before each command.</summary>
     public TimeSpan Now

@@ -9,7 +9,7 @@ internal sealed class SteadyCondition : StateCondition
     // The delay lets the story and the linter see the consequences of a failure, for the report.
     private static readonly TimeSpan ReportDelay = TimeSpan.FromSeconds(2);
 
-    // A new id and an error of the linter explain themselves.
+    // An error of the linter explains itself.
     private static readonly TimeSpan ShortReportDelay = TimeSpan.FromMilliseconds(200);
 
     private Recovery? _recovery;
@@ -68,14 +68,14 @@ internal sealed class SteadyCondition : StateCondition
         }
 
         var isOver = (_recovery.IsOver || Mistake is not null) && !Judgement.HasRecovered;
-        if (isOver && _overAt is null)
+        if (Judgement.Problem is { Kind: ProblemKind.NewId } && isOver && !HasFailed)
         {
+            // The linter can report the old id's tasks as soon as one of their agents is back.
             simulator.Observers.Linter?.IsTickUrgent = true;
         }
 
         _overAt = isOver ? _overAt ?? now : null;
-        var isExplained = Mistake is not null || Judgement.Problem is { Kind: ProblemKind.NewId };
-        HasFailed = now - _overAt >= (isExplained ? ShortReportDelay : ReportDelay);
+        HasFailed = now - _overAt >= (Mistake is null ? ReportDelay : ShortReportDelay);
         if (!Judgement.HasRecovered)
         {
             WhyNot = DescribeFailure();
