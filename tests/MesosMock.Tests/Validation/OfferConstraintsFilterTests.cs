@@ -128,12 +128,20 @@ public sealed class OfferConstraintsFilterTests
 
     [Theory]
     [InlineData("(a|b){200}")]
-    [InlineData("(?:(?:){20000}){40000}")]
-    [InlineData("((a{1,20}){1,20}){1,20}")]
+    [InlineData("(?:(?:){20}){40}")]
+    [InlineData("((a{1,9}){1,9}){1,9}")]
     public void Large_patterns_are_refused(string pattern) => Assert.Matches(
         "^A role eng has an invalid 'AttributeConstraint': Regex '.*' is too complex: program size"
             + " of [0-9]+ is larger than maximum of 100 allowed$",
         Error([[Constraint("rack", new() { TextNotMatches = new(pattern) })]]));
+
+    [Fact]
+    public void Too_many_patterns_are_refused_before_any_is_read()
+    {
+        var broken = Constraint("rack", new() { TextMatches = new("(") });
+
+        Assert.StartsWith("The mock's limit", Error([[.. Enumerable.Repeat(broken, 50_001)]]));
+    }
 
     [Fact]
     public void A_deeply_nested_pattern_is_refused()

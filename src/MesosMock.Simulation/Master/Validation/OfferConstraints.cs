@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text.RegularExpressions;
 using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
@@ -8,10 +6,13 @@ namespace MesosMock.Simulation.Master;
 
 /// <summary>
 /// A framework's offer constraints, compiled once: which agents a role is never offered
-/// (src/master/allocator/mesos/offer_constraints_filter.cpp). Immutable.
+/// (src/master/allocator/mesos/offer_constraints_filter.cpp).
 /// </summary>
 internal sealed class OfferConstraintsFilter
 {
+    private const int PatternsMax = 50_000;
+    private const int PatternCharactersMax = 1_000_000;
+
     // A role's groups are alternatives; all constraints of one group have to hold.
     private readonly Dictionary<string, AttributeConstraintMatcher[][]> groupsByRole = [];
 
@@ -30,7 +31,7 @@ internal sealed class OfferConstraintsFilter
     /// </returns>
     public static string? Validate(
         OfferConstraints? constraints, int regexSizeMax = MasterConstants.RegexProgramSizeMax) =>
-        Errors.First(
+        ValidateSize(constraints) ?? Errors.First(
             constraints?.RoleConstraints ?? [],
             entry => ValidateRole(entry.Key, entry.Value, regexSizeMax));
 
@@ -57,6 +58,22 @@ internal sealed class OfferConstraintsFilter
         }
 
         return true;
+    }
+
+    /// <summary>Differs from Mesos, which limits only each pattern.</summary>
+    private static string? ValidateSize(OfferConstraints? constraints)
+    {
+        var patterns = (constraints?.RoleConstraints ?? [])
+            .SelectMany(entry => entry.Value.Groups)
+            .SelectMany(group => group.AttributeConstraints)
+            .Select(constraint => AttributeConstraintMatcher.PatternOf(constraint.Predicate))
+            .OfType<string>()
+            .ToList();
+        var characters = patterns.Sum(pattern => (long)pattern.Length);
+        return patterns.Count > PatternsMax || characters > PatternCharactersMax
+            ? $"The mock's limit is {PatternsMax} regular expressions, with "
+                + $"{PatternCharactersMax} characters in all"
+            : null;
     }
 
     private static string? ValidateRole(
@@ -101,8 +118,8 @@ internal sealed class AttributeConstraintMatcher(AttributeConstraint constraint)
     private readonly AttributeConstraintPredicate predicate = constraint.Predicate;
 
     // Set exactly for the two predicates with a pattern.
-    private readonly Regex? regex =
-        PatternOf(constraint.Predicate) is { } pattern ? ConstraintRegex.Compile(pattern) : null;
+    private readonly Re2Pattern? regex =
+        PatternOf(constraint.Predicate) is { } pattern ? new(pattern) : null;
 
     public static string? Validate(AttributeConstraint constraint, int regexSizeMax)
     {
@@ -117,7 +134,7 @@ internal sealed class AttributeConstraintMatcher(AttributeConstraint constraint)
         }
 
         var pattern = PatternOf(constraint.Predicate);
-        return pattern is null ? null : ConstraintRegex.Validate(pattern, regexSizeMax);
+        return pattern is null ? null : Re2Pattern.Validate(pattern, regexSizeMax);
     }
 
     public bool Matches(AgentInfo agent)
@@ -161,7 +178,7 @@ internal sealed class AttributeConstraintMatcher(AttributeConstraint constraint)
         };
     }
 
-    private static string? PatternOf(AttributeConstraintPredicate predicate) =>
+    public static string? PatternOf(AttributeConstraintPredicate predicate) =>
         predicate.TextMatches?.Regex ?? predicate.TextNotMatches?.Regex;
 
     private static string? ValidateSelector(AttributeConstraintSelector selector) => selector switch
@@ -201,224 +218,4 @@ internal sealed class AttributeConstraintMatcher(AttributeConstraint constraint)
         { TextMatches: not null } => text is not null && regex!.IsMatch(text),
         _ => text is null || !regex!.IsMatch(text),
     };
-}
-
-/// <summary>
-/// Patterns of offer constraints. Mesos uses RE2; here they run on .NET's engine of the same kind
-/// (no backtracking, linear time), which has nearly the same syntax.
-/// </summary>
-/// <remarks>
-/// Differs from Mesos: Unicode classes follow .NET, POSIX classes such as <c>[[:alpha:]]</c> are
-/// unknown, and the size limit is compared with an estimate of RE2's program size.
-/// </remarks>
-internal static class ConstraintRegex
-{
-    /// <returns>An error text in Mesos's form, or null if the pattern is valid.</returns>
-    public static string? Validate(string pattern, int sizeMax)
-    {
-        try
-        {
-            // The constructor throws for an invalid pattern. Compile alone would not do: the group
-            // that it adds could pair with the pattern's own parentheses.
-            _ = new Regex(Translate(pattern), RegexOptions.NonBacktracking);
-            var size = RegexProgramSize.Estimate(pattern);
-            if (size > sizeMax)
-            {
-                return $"Regex '{pattern}' is too complex: program size of {size}"
-                    + $" is larger than maximum of {sizeMax} allowed";
-            }
-
-            // A pattern may be valid only by itself: the comment in (?x)a#b swallows what follows.
-            _ = Compile(pattern);
-            return null;
-        }
-        catch (RegexParseException exception)
-        {
-            return Failure(pattern, Explain(exception.Error, pattern));
-        }
-        catch (NotSupportedException)
-        {
-            // Backreferences and lookarounds: RE2 has neither.
-            return Failure(pattern, $"invalid perl operator: {pattern}");
-        }
-    }
-
-    /// <summary>Compiles a valid pattern that must match the whole text.</summary>
-    public static Regex Compile(string pattern) => new(
-        $@"\A(?:{Translate(pattern)})\z",
-        RegexOptions.NonBacktracking | RegexOptions.CultureInvariant);
-
-    // RE2 writes a named group as (?P<name>x), and .NET as (?<name>x).
-    private static string Translate(string pattern) =>
-        pattern.Replace("(?P<", "(?<", StringComparison.Ordinal);
-
-    private static string Failure(string pattern, string why) =>
-        $"Failed to construct regex from pattern '{pattern}': {why}";
-
-    private static string FromFirstBracket(string pattern)
-    {
-        var start = pattern.IndexOf('[', StringComparison.Ordinal);
-        return pattern[start..];
-    }
-
-    // RE2's messages (re2/re2.cc, the code texts) for common mistakes.
-    private static string Explain(RegexParseError error, string pattern) => error switch
-    {
-        RegexParseError.InsufficientClosingParentheses => $"missing ): {pattern}",
-        RegexParseError.InsufficientOpeningParentheses => $"unexpected ): {pattern}",
-        RegexParseError.UnterminatedBracket => $"missing ]: {FromFirstBracket(pattern)}",
-        RegexParseError.ReversedCharacterRange => $"invalid character class range: {pattern}",
-        RegexParseError.QuantifierAfterNothing =>
-            $"no argument for repetition operator: {pattern}",
-        RegexParseError.NestedQuantifiersNotParenthesized =>
-            $"bad repetition operator: {pattern}",
-        RegexParseError.UnescapedEndingBackslash => @"trailing \: \",
-        RegexParseError.UnrecognizedEscape => $"invalid escape sequence: {pattern}",
-        _ => $"invalid perl operator: {pattern}",
-    };
-}
-
-/// <summary>
-/// Estimates the number of RE2 instructions for a pattern: one for each character or class, one for
-/// each operator, counted repetitions expanded. Patterns a few times over the limit are detected;
-/// borderline ones may pass or fail.
-/// </summary>
-internal static class RegexProgramSize
-{
-    // The instructions around every program: the unanchored prefix, match and fail.
-    private const int Frame = 4;
-
-    // More than any limit; stops nested repetitions from overflowing.
-    private const int SizeMax = 1_000_000;
-    private const int RepetitionsMax = 250_000;
-
-    // A deeper pattern counts as too large, because it could overflow the stack.
-    private const int DepthMax = 200;
-
-    // One instruction opens a group, and one closes it.
-    private const int InstructionsPerGroup = 2;
-
-    /// <summary>Estimates a pattern; it must be well-formed.</summary>
-    public static int Estimate(string pattern)
-    {
-        var position = 0;
-        return Frame + EstimateGroup(pattern, ref position, depth: 0);
-    }
-
-    // Walks up to the closing parenthesis or the end.
-    private static int EstimateGroup(string pattern, ref int position, int depth)
-    {
-        if (depth > DepthMax)
-        {
-            position = pattern.Length;
-            return SizeMax;
-        }
-
-        var size = 0;
-        while (position < pattern.Length && pattern[position] != ')')
-        {
-            size = Math.Min(size + EstimateRepeated(pattern, ref position, depth), SizeMax);
-        }
-
-        position++;
-        return size;
-    }
-
-    private static int EstimateRepeated(string pattern, ref int position, int depth)
-    {
-        var size = EstimateAtom(pattern, ref position, depth);
-        while (position < pattern.Length && pattern[position] is '*' or '+' or '?' or '{')
-        {
-            if (pattern[position] == '{')
-            {
-                var repetitions = ReadRepetitions(pattern, ref position);
-                size = (int)Math.Min((long)size * repetitions, SizeMax);
-            }
-            else
-            {
-                size++;
-            }
-
-            position++;
-        }
-
-        return size;
-    }
-
-    private static int EstimateAtom(string pattern, ref int position, int depth)
-    {
-        switch (pattern[position])
-        {
-            case '(':
-                position++;
-                SkipGroupOptions(pattern, ref position);
-                return InstructionsPerGroup + EstimateGroup(pattern, ref position, depth + 1);
-
-            case '[':
-                SkipClass(pattern, ref position);
-                return 1;
-
-            case '\\':
-                position += 2;
-                return 1;
-
-            default:
-                position++;
-                return 1;
-        }
-    }
-
-    private static void SkipGroupOptions(string pattern, ref int position)
-    {
-        if (position < pattern.Length && pattern[position] == '?')
-        {
-            while (position < pattern.Length && pattern[position] is not (':' or '>' or ')'))
-            {
-                position++;
-            }
-        }
-    }
-
-    private static void SkipClass(string pattern, ref int position)
-    {
-        // Skip the opening bracket and a negation.
-        position++;
-        if (position < pattern.Length && pattern[position] == '^')
-        {
-            position++;
-        }
-
-        // The first character is a member even if it is a closing bracket.
-        position++;
-        while (position < pattern.Length && pattern[position] != ']')
-        {
-            if (pattern[position] == '\\')
-            {
-                position++;
-            }
-
-            position++;
-        }
-
-        position++;
-    }
-
-    // The larger count of {n}, {n,} or {n,m}; 1 if it is not a repetition. Stops at the brace.
-    private static int ReadRepetitions(string pattern, ref int position)
-    {
-        var close = pattern.IndexOf('}', position);
-        if (close < 0)
-        {
-            return 1;
-        }
-
-        var counts = pattern[(position + 1)..close].Split(',');
-        position = close;
-        var minimum = counts[0];
-        var maximum = counts[^1];
-        var largest = maximum.Length == 0 ? minimum : maximum;
-        return int.TryParse(largest, NumberStyles.None, CultureInfo.InvariantCulture, out var count)
-            ? Math.Clamp(count, 1, RepetitionsMax)
-            : 1;
-    }
 }
