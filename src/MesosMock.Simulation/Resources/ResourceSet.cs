@@ -393,6 +393,13 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
             return new ResourceSet(given).OrEmpty();
         }
 
+        if (given.Length > SummedAtOnceMax)
+        {
+            // Each addition copies the ranges so far, so the halves are merged first.
+            var half = given.Length / 2;
+            return Merge(given[..half]).Add(Merge(given[half..]));
+        }
+
         // The array is its own buffer: the first item is in place, and the others are appended.
         var count = Append(added: given.AsSpan(1), merged: given, count: 1);
         return new ResourceSet(Trim(given, count));
