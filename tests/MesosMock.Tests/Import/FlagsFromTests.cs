@@ -90,6 +90,8 @@ public sealed class FlagsFromTests
         " --cluster="My Prod" --offer_timeout="2mins"
         I0303 master.cpp:450] Master allowing --cluster="x"
         """)]
+    [InlineData("HTTP/1.1 200 OK\nServer: a-proxy\nContent-Type: application/json\n"
+        + """{"flags": {"cluster": "My Prod", "offer_timeout": "2mins"}}""")]
     [InlineData("HTTP/1.1 307 X\r\n\r\nHTTP/1.1 200 OK\r\nA: b\r\n\r\n"
         + """{"flags": {"cluster": "My Prod", "offer_timeout": "2mins"}}""")]
     [InlineData("MESOS_CLUSTER=My Prod\nMESOS_OFFER_TIMEOUT=2mins\n;Environment=MESOS_CLUSTER=x")]

@@ -250,8 +250,8 @@ internal static partial class FlagsText
         RegexOptions.Singleline)]
     private static partial Regex Assignment();
 
-    // The HTTP headers that curl -i saves, also after a redirect.
-    [GeneratedRegex(@"\A(HTTP/[0-9.]+ .*\n(.*\S.*\n)*\r?\n)+")]
+    // The HTTP headers that curl -i saves, also after a redirect. The empty line may be lost.
+    [GeneratedRegex(@"\A(?>HTTP/[0-9.]+ .*\n(?>[\w.-]+:.*\n)*(\r?\n)?)+")]
     private static partial Regex Headers();
 
     // Matches the next --name="value" of a log. A master does not escape the quotes and line breaks
