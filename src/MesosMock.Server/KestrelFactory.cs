@@ -31,7 +31,8 @@ internal static class KestrelFactory
             UnsafePreferInlineScheduling = true,
         };
         var logger = loggers.CreateLogger("Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets");
-        return new PortListener(socket, new SocketConnectionContextFactory(transport, logger));
+        var connections = new SocketConnectionContextFactory(transport, logger);
+        return new PortListener(socket, connections, loggers.CreateLogger("MesosMock"));
     }
 
     public static KestrelServer Create<TListener>(

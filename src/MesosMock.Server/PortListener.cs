@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
+using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Server;
 
@@ -9,17 +10,23 @@ namespace MesosMock.Server;
 /// a while, and keep the open ones.</summary>
 /// <param name="bound">A socket from <see cref="Bind"/>, which it owns.</param>
 /// <param name="connections">Wraps accepted sockets; it owns that, too.</param>
-internal sealed class PortListener(Socket bound, SocketConnectionContextFactory connections)
+/// <param name="logger">Gets the errors of the socket.</param>
+internal sealed partial class PortListener(
+    Socket bound, SocketConnectionContextFactory connections, ILogger logger)
     : IConnectionListenerFactory, IConnectionListener
 {
     // As in Kestrel.
     private const int Backlog = 512;
+
+    // A child process that is starting holds the old socket for a moment, which is no error.
+    private const int QuietFailuresMax = 50;
 
     private static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(20);
 
     private readonly Lock _lock = new();
     private readonly IPEndPoint _endPoint = (IPEndPoint)bound.LocalEndPoint!; // it is bound
     private Socket? _socket = bound;
+    private int _failures;
     private bool _isListening;
     private bool _isRefusing;
     private volatile bool _isUnbound;
@@ -83,8 +90,16 @@ internal sealed class PortListener(Socket bound, SocketConnectionContextFactory 
             try
             {
                 var socket = await listener.AcceptAsync(cancellationToken).ConfigureAwait(false);
+                _failures = 0;
                 socket.NoDelay = true;
                 return connections.Create(socket);
+            }
+            catch (SocketException error) when (error.SocketErrorCode
+                is not (SocketError.OperationAborted or SocketError.ConnectionAborted))
+            {
+                // As without file descriptors, when the next try would fail at once, too.
+                CountFailure(error);
+                await Task.Delay(RetryPause, cancellationToken).ConfigureAwait(false);
             }
             catch (Exception error) when (error is SocketException or ObjectDisposedException)
             {
@@ -119,9 +134,10 @@ internal sealed class PortListener(Socket bound, SocketConnectionContextFactory 
         {
             return Listen();
         }
-        catch (SocketException)
+        catch (SocketException error)
         {
-            // A child process that is starting may still hold the old socket. The loop tries again.
+            // The loop of AcceptAsync tries again.
+            CountFailure(error);
             return null;
         }
     }
@@ -138,6 +154,11 @@ internal sealed class PortListener(Socket bound, SocketConnectionContextFactory 
             }
 
             _socket ??= Bind(_endPoint.Address, _endPoint.Port);
+            if (!_isListening && OperatingSystem.IsLinux())
+            {
+                SetReuse(_socket, isAllowed: !_isRefusing);
+            }
+
             if (!_isRefusing && !_isListening)
             {
                 _socket.Listen(Backlog);
@@ -147,6 +168,29 @@ internal sealed class PortListener(Socket bound, SocketConnectionContextFactory 
             return _isListening ? _socket : null;
         }
     }
+
+    /// <summary>With SO_REUSEADDR, only listening keeps a port; without it, open connections
+    /// prevent listening (socket(7)). .NET's own option would also set SO_REUSEPORT.</summary>
+    private static void SetReuse(Socket socket, bool isAllowed)
+    {
+        const int SocketLevel = 1;
+        const int ReuseAddress = 2;
+        var value = BitConverter.GetBytes(isAllowed ? 1 : 0);
+        socket.SetRawSocketOption(SocketLevel, ReuseAddress, value);
+    }
+
+    private void CountFailure(SocketException error)
+    {
+        if (Interlocked.Increment(ref _failures) == QuietFailuresMax)
+        {
+            PortFailed(logger, _endPoint, error.Message);
+        }
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "{EndPoint} takes no connections: {Reason:l}; the mock keeps trying")]
+    private static partial void PortFailed(ILogger logger, IPEndPoint endPoint, string reason);
 
     private void Close()
     {
