@@ -16,7 +16,7 @@ internal interface IFrameworkProcess : IAsyncDisposable
     /// <summary>Whether it has exited and left nobody in its group.</summary>
     bool IsGone { get; }
 
-    /// <summary>Suspends it and what it has started, or resumes them. It does not block.</summary>
+    /// <summary>Suspends it and what it has started, or resumes them.</summary>
     /// <returns>Whether that is possible.</returns>
     bool TrySuspend(bool isSuspended);
 
@@ -33,7 +33,7 @@ internal sealed record ChildOptions
     /// <summary>Gets its output piece by piece, and whether a piece is of standard error.</summary>
     public Action<string, bool>? OnOutput { get; init; }
 
-    /// <summary>False acts as a system without <c>setsid</c> does.</summary>
+    /// <summary>False acts as on macOS, which has no <c>setsid</c> and no <c>/proc</c>.</summary>
     public bool MayHaveGroup { get; init; } = true;
 
     /// <summary>False for a library, which must leave signals to its host.</summary>
@@ -68,11 +68,8 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     // process, even after a SIGKILL.
     private const string Guard = "read line || kill -9 -$0";
 
-    // Prints the descendants of a process.
-    private const string Tree = "tree() { for one in $(pgrep -P $1); do echo $one; tree $one; "
-        + "done; }; tree $0";
-
     private readonly bool _hasGroup;
+    private readonly bool _hasProc;
     private readonly Process? _process;
     private readonly Process? _guard;
     private readonly Task _reading = Task.CompletedTask;
@@ -85,7 +82,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     private bool _isDisposed;
     private volatile bool _isEnding;
 
-    // Without a process group, descendants can only be found while their ancestor runs.
+    // Outside its process group, descendants can only be found while their ancestor runs.
     private int[] _descendants = [];
 
     /// <summary>Starts a program. One that cannot be started seems to exit at once.</summary>
@@ -98,6 +95,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     {
         _time = time;
         _onOutput = options.OnOutput;
+        _hasProc = OperatingSystem.IsLinux() && options.MayHaveGroup;
 
         var program = start.FileName;
 
@@ -186,7 +184,11 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         {
             if (_process is not null && !_isDisposed)
             {
-                Send(_process, isSuspended ? SignalStop : SignalContinue);
+                // The group gets the signal first, since the search takes some milliseconds.
+                var signal = isSuspended ? SignalStop : SignalContinue;
+                Send(_process, signal);
+                FindDescendants(_process);
+                TrySignalDescendants(signal);
             }
         }
 
@@ -227,8 +229,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         }
 
         _isEnding = true;
-        var needsSearch = !_hasGroup && !_process.HasExited;
-        _descendants = needsSearch ? await FindDescendantsAsync(_process) : [];
+        FindDescendants(_process);
         var start = _time.GetTimestamp();
         var isAnyAlive = Send(_process, SignalTerminate);
         while (isAnyAlive && _time.GetElapsedTime(start) < Grace)
@@ -252,22 +253,8 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     [LibraryImport("libc", EntryPoint = "kill")]
     private static partial int SendSignal(int process, int signal);
 
-    private static async Task<int[]> FindDescendantsAsync(Process process)
-    {
-        if (OperatingSystem.IsWindows())
-        {
-            return [];
-        }
-
-        var start = new ProcessStartInfo("/bin/sh", ["-c", Tree, $"{process.Id}"])
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        using var search = Process.Start(start)!; // a program that cannot be started throws
-        var found = await search.StandardOutput.ReadToEndAsync();
-        return [.. found.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(int.Parse)];
-    }
+    [LibraryImport("libc", EntryPoint = "getpgid")]
+    private static partial int GetGroup(int process);
 
     private static Process? StartGuard(int group)
     {
@@ -286,6 +273,16 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     }
 
     private static bool TrySignal(int process, int signal) => SendSignal(process, signal) == 0;
+
+    /// <summary>Leaves out the members of its group, which would get each signal twice.</summary>
+    private void FindDescendants(Process process)
+    {
+        if (!OperatingSystem.IsWindows() && !process.HasExited)
+        {
+            var all = ProcessTable.FindDescendants(process.Id, _hasProc).Union(_descendants);
+            _descendants = [.. all.Where(id => GetGroup(id) != process.Id)];
+        }
+    }
 
     private void Kill(Process process)
     {

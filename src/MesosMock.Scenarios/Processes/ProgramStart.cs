@@ -11,17 +11,17 @@ internal static partial class ProgramStart
     public static ProcessStartInfo Of(IReadOnlyList<string> words)
     {
         var command = OwnProgram.Resolve(words);
-        return new(ProgramFinder.Complete(command[0]), command.Skip(1));
+        return SocketThreads.HideFrom(new(ProgramFinder.Complete(command[0]), command.Skip(1)));
     }
 
     /// <summary>A line for the system's shell.</summary>
     /// <param name="line">The line, with places such as <c>{ca_file}</c>.</param>
     /// <param name="fill">Gives a place its value, which the shell must take as text.</param>
     public static ProcessStartInfo OfShell(string line, Func<string, string> fill) =>
-        OperatingSystem.IsWindows()
+        SocketThreads.HideFrom(OperatingSystem.IsWindows()
             // cmd.exe does not know the escapes that .NET writes for a list of arguments.
             ? new("cmd.exe", $"/s /c \"{Fill(line, fill, isOfWindows: true)}\"")
-            : new("/bin/sh", ["-c", Fill(line, fill, isOfWindows: false)]);
+            : new("/bin/sh", ["-c", Fill(line, fill, isOfWindows: false)]));
 
     /// <summary>Fills in the places, each as the quotes around it need.</summary>
     public static string Fill(string line, Func<string, string> fill, bool isOfWindows)

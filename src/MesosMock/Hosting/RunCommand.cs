@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net.Sockets;
 using System.Security.Cryptography;
+using MesosMock.Scenarios.Processes;
 using MesosMock.Server.Processes;
 using Microsoft.Extensions.Logging;
 using Serilog.Core;
@@ -130,7 +131,8 @@ internal static class RunCommand
 
         var quit = console is null ? null : ConsoleSession.WaitForQuitAsync(console, GoOnHeadless);
         var stopped = Task.Delay(Timeout.InfiniteTimeSpan, stop.Token);
-        Task?[] ends = [stopped, quit, owner?.WaitForExitAsync(stop.Token)];
+        var ownerEnd = owner is null ? null : ProcessTable.WaitForEndAsync(owner, stop.Token);
+        Task?[] ends = [stopped, quit, ownerEnd];
         if (await clusters.ServeAsync(Task.WhenAny(ends.OfType<Task>()), stop.Token) is { } fault)
         {
             return (ExitCodes.Internal, DescribeInternalError(fault));

@@ -1,10 +1,14 @@
-namespace MesosMock.Hosting;
+using System.Diagnostics;
+
+namespace MesosMock.Scenarios.Processes;
 
 /// <summary>Configures which thread handles socket events.</summary>
 internal static class SocketThreads
 {
     // Read once by System.Net.Sockets (SocketAsyncEngine.Unix.cs), before the first socket.
     private const string InlineCompletions = "DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS";
+
+    private static bool IsSetByMock { get; set; }
 
     /// <summary>
     /// Lets the thread that receives a call also answer it. Waking another thread would take longer
@@ -16,6 +20,19 @@ internal static class SocketThreads
         if (Environment.GetEnvironmentVariable(InlineCompletions) is null)
         {
             Environment.SetEnvironmentVariable(InlineCompletions, "1");
+            IsSetByMock = true;
         }
+    }
+
+    /// <summary>With this setting, a .NET framework that blocks in a handler can deadlock.
+    /// </summary>
+    public static ProcessStartInfo HideFrom(ProcessStartInfo start)
+    {
+        if (IsSetByMock)
+        {
+            start.Environment.Remove(InlineCompletions);
+        }
+
+        return start;
     }
 }
