@@ -83,8 +83,14 @@ public sealed class Cluster
     /// <summary>Advances the time and fires all timers that are due on the way, in order.</summary>
     /// <remarks>If a timer hits a breakpoint, the time advances only to that moment.</remarks>
     /// <param name="instant">The new time; one before <see cref="Now"/> changes nothing.</param>
-    public void AdvanceTo(Instant instant)
+    public void AdvanceTo(Instant instant) => AdvanceTo(instant, isInterrupted: null);
+
+    /// <summary>The same, but it stays at the current timer once it is interrupted.</summary>
+    internal void AdvanceTo(Instant instant, Func<bool>? isInterrupted)
     {
+        // Observers without a real clock look at each run, and get this many for their verdicts.
+        const int IdleRunsMax = 3600;
+        var idleRuns = 0;
         var end = instant;
         var stopsBefore = _simulator.Breakpoints.Stops;
         while (_simulator.Timers.TryTakeDue(end, out var timer))
@@ -96,15 +102,22 @@ public sealed class Cluster
 
             _simulator.Journal.BeginTimer(timer);
             _simulator.Observers.OnTimerDue(timer);
+            var offersBefore = _simulator.Ids.OfferCount;
             timer.Fire(_simulator);
             _simulator.RealTasks?.EndTurn();
             _simulator.Breakpoints.EndTurn();
             _simulator.Observers.OnTimerFired();
             _simulator.AgentProcesses.Report();
             _simulator.Observers.OnTurnEnded();
-            if (_simulator.Breakpoints.Stops != stopsBefore)
+            if (_simulator.Breakpoints.Stops != stopsBefore || isInterrupted?.Invoke() is true)
             {
                 end = _simulator.Now;
+            }
+
+            var isIdleRun = timer.IsRegular && _simulator.Ids.OfferCount == offersBefore;
+            if (isIdleRun && ++idleRuns > IdleRunsMax)
+            {
+                _simulator.Allocator.SkipIdleRuns(end);
             }
         }
 

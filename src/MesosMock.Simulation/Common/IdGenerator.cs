@@ -29,6 +29,9 @@ internal sealed class IdGenerator
 
     public string MasterId { get; }
 
+    /// <summary>How many offers and inverse offers were made.</summary>
+    public long OfferCount => _nextOffer;
+
     /// <summary>
     /// The generator of the next master. Differs from Mesos in agent ids: they keep the first
     /// master's id and count on, so that the number in an id is always the agent's index.

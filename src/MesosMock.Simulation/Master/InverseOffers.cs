@@ -31,6 +31,10 @@ internal sealed class InverseOffers(Simulator simulator)
         _answers.Remove(agent);
     }
 
+    /// <summary>These filters have no timers. Null if none is active.</summary>
+    public Instant? FindNextFilterEnd() =>
+        _refusedUntil.Values.Where(until => until > simulator.Now).Min(until => (Instant?)until);
+
     public void Offer()
     {
         if (_unavailable.Count == 0)

@@ -33,6 +33,20 @@ internal abstract class Allocator(Simulator simulator)
         }
     }
 
+    /// <summary>After a run without an offer, leaves out the runs until something can change.
+    /// </summary>
+    public void SkipIdleRuns(Instant end)
+    {
+        var due = _cycle.Due;
+        var interval = Simulator.Options.AllocationInterval;
+        Simulator.Timers.Cancel(_cycle);
+        var filterEnd = Simulator.Maintenance.InverseOffers.FindNextFilterEnd();
+        Instant[] changes = [end, Simulator.Timers.NextDue ?? end, filterEnd ?? end];
+        var runs = Math.Max(0, (changes.Min() - due).Ticks / interval.Ticks);
+        Simulator.Metrics.AllocationRuns += runs;
+        Simulator.Timers.Set(_cycle, due + TimeSpan.FromTicks(runs * interval.Ticks));
+    }
+
     /// <summary>A new leader has read its registry (src/master/master.cpp, _recover).</summary>
     public void OnElected()
     {
