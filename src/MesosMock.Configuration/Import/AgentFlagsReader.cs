@@ -56,7 +56,8 @@ internal static class AgentFlagsReader
             return [flag];
         }
 
-        if (WireText.Read<DomainInfo>(value)?.FaultDomain is not { } domain)
+        var domain = WireText.Read<DomainInfo>(value)?.FaultDomain;
+        if (domain is null or { Region.Name: "" } or { Zone.Name: "" })
         {
             const string Problem = "is not JSON with a fault_domain's region and zone";
             return [flag with { Key = "region", Problem = Problem }];

@@ -297,7 +297,7 @@ internal sealed class ImportedFlags
 
         var (json, problem) = ContentOf(flag, "region and zone");
         var domain = WireText.Read<DomainInfo>(json)?.FaultDomain;
-        if (domain is null)
+        if (domain is null or { Region.Name: "" } or { Zone.Name: "" })
         {
             problem ??= "is not JSON with a fault_domain's region and zone";
         }

@@ -23,8 +23,7 @@ internal static class ChangedKeys
         ["tls.cert_file", "tls.key_file", "tls.ca_file", "tls.ca_dir"];
 
     // The options alone decide these: a reload changes them, or other keys stand for them.
-    private static readonly string[] DecidedByOptions =
-        ["emulation.", "mesos.", "master.agent_ping_timeout", "master.max_agent_ping_timeouts"];
+    private static readonly string[] DecidedByOptions = ["emulation.", "mesos."];
 
     /// <summary>Finds the changed keys. One that a scenario must not have gets an empty value.
     /// </summary>

@@ -31,7 +31,8 @@ internal static partial class ZooKeeperLog
         LogLevel.Warning,
         "{Url} also has masters that are not of this mock: {Names}. Clients follow the lowest "
             + "number. Those of a killed run go when its session expires; if they are another "
-            + "cluster's, choose another path")]
+            + "cluster's, choose another path. Two mesos-master stand-ins are two clusters; for a "
+            + "failover, start one and run \"mesosmock ctl master failover\"")]
     public static partial void ZooKeeperShared(this ILogger logger, ZooKeeperUrl url, string names);
 
     [LoggerMessage(

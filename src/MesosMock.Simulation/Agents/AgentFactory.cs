@@ -77,6 +77,11 @@ internal sealed class AgentFactory
         };
     }
 
+    public static bool IsRemote(Simulator simulator, DomainInfo? domain) =>
+        FaultDomains.RegionOf(domain) is { } region
+        && simulator.Options.Region is { } masterRegion
+        && region != masterRegion;
+
     /// <summary>The same host with a new id, and with what it kept on its disk.</summary>
     public static Agent Renew(Simulator simulator, Agent former, AgentRecovery recovery)
     {
@@ -88,7 +93,8 @@ internal sealed class AgentFactory
             Listener = former.Listener,
             Processes = former.Processes,
             RegisteredAt = simulator.Now,
-            IsRemote = former.IsRemote,
+            IsRemote = IsRemote(simulator, info.Domain),
+            StandIn = former.StandIn,
             HasHttpCommandExecutor = former.HasHttpCommandExecutor,
             ExecutorRegistrationTimeout = former.ExecutorRegistrationTimeout,
             ExecutorReregistrationTimeout = former.ExecutorReregistrationTimeout,
@@ -123,9 +129,4 @@ internal sealed class AgentFactory
             $"ports:[{partStart}-{partStart + size - 1}]",
             StringComparison.Ordinal);
     }
-
-    private static bool IsRemote(Simulator simulator, DomainInfo? domain) =>
-        FaultDomains.RegionOf(domain) is { } region
-        && simulator.Options.Region is { } masterRegion
-        && region != masterRegion;
 }

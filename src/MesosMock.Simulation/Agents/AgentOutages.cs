@@ -6,34 +6,30 @@ namespace MesosMock.Simulation.Agents;
 /// </summary>
 internal sealed class AgentOutages(Simulator simulator)
 {
+    /// <summary>How long executors wait for their agent: its <c>--recovery_timeout</c>.</summary>
+    public static readonly TimeSpan RecoveryTimeout = TimeSpan.FromMinutes(15);
+
     // Mesos src/master/master.cpp, the message of SlaveObserver.
     private string NeverReregistered => "agent did not reregister within "
         + $"{DurationFlag.Print(simulator.Options.AgentReregisterTimeout)} after disconnecting";
 
     /// <summary>The agent's process dies and is not restarted. The socket breaks at once.</summary>
-    public void Kill(Agent agent, TimeSpan detection)
+    /// <param name="agent">The agent.</param>
+    /// <param name="detection">Time until the master misses its pings.</param>
+    /// <param name="isExact">Whether the user has given that time, so no timeout shortens it.
+    /// </param>
+    public void Kill(Agent agent, TimeSpan detection, bool isExact = false)
     {
-        Forget(agent);
-        agent.Outage = new AgentOutage(AgentOutageKind.Killed)
-        {
-            Detection = LoseAfter(agent, detection, TaskStatusFactory.MissedPings),
-        };
-        EndProcess(agent);
+        var timer = isExact
+            ? LoseAfter(agent, detection, TaskStatusFactory.MissedPings)
+            : LoseDisconnected(agent, detection);
+        EndProcess(agent, new(AgentOutageKind.Killed) { Detection = timer });
     }
 
     /// <summary>The agent's process ends until somebody starts it again. Its tasks run on.
     /// </summary>
-    public void Stop(Agent agent, TimeSpan detection)
-    {
-        var earlier = agent.Outage;
-        simulator.Timers.Cancel(earlier?.Return);
-        agent.Outage = new AgentOutage(AgentOutageKind.Restarting)
-        {
-            Detection =
-                earlier?.Detection ?? LoseAfter(agent, detection, TaskStatusFactory.MissedPings),
-        };
-        EndProcess(agent);
-    }
+    public void Stop(Agent agent, TimeSpan detection) => EndProcess(
+        agent, new(AgentOutageKind.Restarting) { Detection = LoseDisconnected(agent, detection) });
 
     /// <summary>
     /// The network drops the agent's messages. The master only notices missing pings.
@@ -69,36 +65,35 @@ internal sealed class AgentOutages(Simulator simulator)
     public void Reconfigure(Agent agent, AgentStart start, TimeSpan down)
     {
         agent.IsRebooting |= start.IsRebooted;
-        var timer = new StartTimer(agent, start);
-        if (agent.Outage is not { } earlier)
-        {
-            GoDown(agent, AgentOutageKind.Restarting, timer, down);
-            return;
-        }
-
-        // The master sees no change, and marks the agent unreachable when it would have anyway.
-        simulator.Timers.Cancel(earlier.Return);
-        agent.Outage =
-            earlier with { Kind = AgentOutageKind.Restarting, Return = Schedule(timer, down) };
-        EndProcess(agent);
+        GoDown(agent, AgentOutageKind.Restarting, new StartTimer(agent, start), down);
     }
 
-    /// <summary>No task outlives a reboot, however the agent comes back.</summary>
-    public void FinishReboot(Agent agent)
+    /// <summary>Whether a restart surely ends before any timeout.</summary>
+    public bool IsBackInTime(TimeSpan down) => down < PingTimeOfRestart(draw: 0)
+        && down < simulator.Options.AgentReregisterTimeout
+        && down < RecoveryTimeout;
+
+    /// <summary>Ends the tasks that have not outlived the agent's process or its host, however the
+    /// agent comes back.</summary>
+    public void FinishRestart(Agent agent)
     {
-        if (!agent.IsRebooting)
+        if (!agent.IsStoppedByOutage)
         {
             return;
         }
 
-        agent.IsRebooting = false;
         if (agent.IsConnected)
         {
             // A partition has hidden from the master that the old socket broke.
             simulator.Agents.Losses.Disconnect(agent);
         }
 
-        EndTasks(agent);
+        simulator.Agents.Losses.DiscardWithoutCheckpoint(agent);
+        if (agent.IsRebooting)
+        {
+            agent.IsRebooting = false;
+            EndTasks(agent, "Abnormal executor termination: unknown container");
+        }
     }
 
     /// <summary>Cancels what was to follow from the agent's outage.</summary>
@@ -106,19 +101,28 @@ internal sealed class AgentOutages(Simulator simulator)
     {
         simulator.Timers.Cancel(agent.Outage?.Detection);
         simulator.Timers.Cancel(agent.Outage?.Return);
+        simulator.Timers.Cancel(agent.Outage?.RecoveryEnd);
         agent.Outage = null;
     }
 
     private void GoDown(Agent agent, AgentOutageKind kind, Timer returnTimer, TimeSpan down)
     {
-        Forget(agent);
-        agent.Outage = new AgentOutage(kind)
+        var draw = simulator.Random.Uniform("restart_detected", (ulong)agent.Index, 0);
+        EndProcess(agent, new AgentOutage(kind)
         {
-            Detection = LoseAfter(
-                agent, simulator.Options.AgentReregisterTimeout, NeverReregistered),
+            Detection = LoseDisconnected(agent, PingTimeOfRestart(draw)),
             Return = Schedule(returnTimer, down),
-        };
-        EndProcess(agent);
+        });
+    }
+
+    /// <summary>A quick detection saves time after a kill. It must not make a short restart look
+    /// like a loss, unless the master's own flags ask for it.</summary>
+    private TimeSpan PingTimeOfRestart(double draw)
+    {
+        var configured = simulator.AgentRatios.DelayAgentDetected.Sample(draw);
+        var ofMesos = MasterConstants.PingTimeout * MasterConstants.PingTimeoutsMax;
+        var hasFlags = simulator.Options.HostFlags.Any(flag => flag.Key == "agent_ping_timeout");
+        return hasFlags || configured > ofMesos ? configured : ofMesos;
     }
 
     /// <summary>
@@ -136,12 +140,11 @@ internal sealed class AgentOutages(Simulator simulator)
         if (recovery.Refusal is { } refusal)
         {
             simulator.Note(agent, AgentChange.RefusedToStart(refusal));
-            var detection = agent.Outage?.Detection;
-            agent.Outage = new AgentOutage(AgentOutageKind.Killed) { Detection = detection };
+            EndProcess(agent, new AgentOutage(AgentOutageKind.Killed));
         }
         else if (recovery.KeepsId)
         {
-            FinishReboot(agent);
+            FinishRestart(agent);
             simulator.Agents.Update(agent, recovery.Info);
             simulator.Agents.Return(agent);
         }
@@ -153,14 +156,14 @@ internal sealed class AgentOutages(Simulator simulator)
     }
 
     /// <summary>
-    /// After a reboot an agent knows its tasks, and finds none of their containers
+    /// An agent that starts knows its tasks, and finds none of their executors
     /// (src/slave/state.cpp, RunState::recover; src/slave/slave.cpp,
     /// sendExecutorTerminatedStatusUpdate).
     /// </summary>
-    private void EndTasks(Agent agent)
+    private void EndTasks(Agent agent, string message)
     {
         agent.TasksLostByMaster.Clear();
-        foreach (var task in agent.Tasks.Where(task => !task.IsUndelivered).ToArray())
+        foreach (var task in agent.Tasks.Where(task => !task.IsUnknownToAgent).ToArray())
         {
             var isUnrecorded = !task.Framework.Info.Checkpoint && task.Place != TaskPlace.Tracked;
             if (task.Stage == TaskStage.TemporarilyLost || isUnrecorded)
@@ -169,10 +172,7 @@ internal sealed class AgentOutages(Simulator simulator)
             }
             else if (task.Stage != TaskStage.Ended)
             {
-                var status = simulator.Statuses.ExecutorTerminated(task) with
-                {
-                    Message = "Abnormal executor termination: unknown container",
-                };
+                var status = simulator.Statuses.ExecutorTerminated(task) with { Message = message };
                 simulator.TaskLifecycle.Finish(task, status);
             }
         }
@@ -180,9 +180,18 @@ internal sealed class AgentOutages(Simulator simulator)
         simulator.Executors.ForgetAll(agent.Executors);
     }
 
-    /// <summary>During a partition, the master does not see the socket break.</summary>
-    private void EndProcess(Agent agent)
+    /// <summary>The timeouts of an earlier outage run on. During a partition, the master does not
+    /// see the socket break.</summary>
+    private void EndProcess(Agent agent, AgentOutage outage)
     {
+        var earlier = agent.Outage;
+        simulator.Timers.Cancel(earlier?.Return);
+        agent.Outage = outage with
+        {
+            Detection = KeepFirst(earlier?.Detection, outage.Detection),
+            RecoveryEnd =
+                earlier?.RecoveryEnd ?? Schedule(new RecoveryTimer(agent), RecoveryTimeout),
+        };
         foreach (var task in agent.Tasks)
         {
             task.IsUpdateStateForgotten = true;
@@ -192,6 +201,23 @@ internal sealed class AgentOutages(Simulator simulator)
         {
             simulator.Agents.Losses.Disconnect(agent);
         }
+    }
+
+    private Timer? KeepFirst(Timer? earlier, Timer? newer)
+    {
+        var keepsEarlier = newer is null || earlier?.Due <= newer.Due;
+        simulator.Timers.Cancel(keepsEarlier ? newer : earlier);
+        return keepsEarlier ? earlier : newer;
+    }
+
+    /// <summary>The master goes on pinging a disconnected agent, and the shorter timeout counts
+    /// (src/master/master.cpp, SlaveObserver and Master::exited).</summary>
+    private Timer? LoseDisconnected(Agent agent, TimeSpan pingTime)
+    {
+        var timeout = simulator.Options.AgentReregisterTimeout;
+        return timeout < pingTime && agent.IsReachable
+            ? LoseAfter(agent, timeout, NeverReregistered)
+            : LoseAfter(agent, pingTime, TaskStatusFactory.MissedPings);
     }
 
     private Timer? LoseAfter(Agent agent, TimeSpan span, string message) =>
@@ -210,6 +236,19 @@ internal sealed class AgentOutages(Simulator simulator)
             if (agent.IsRegistered)
             {
                 simulator.Agents.Losses.MarkUnreachable(agent, message);
+            }
+        }
+    }
+
+    /// <summary>The executors shut down (src/exec/exec.cpp, _recoveryTimeout).</summary>
+    private sealed class RecoveryTimer(Agent agent) : Timer
+    {
+        public override void Fire(Simulator simulator)
+        {
+            if (!agent.IsRebooting && agent.Frameworks.Any())
+            {
+                simulator.Note(agent, AgentChange.ExecutorsGaveUp);
+                simulator.AgentOutages.EndTasks(agent, "Executor terminated");
             }
         }
     }
@@ -241,6 +280,9 @@ internal sealed record AgentOutage(AgentOutageKind Kind)
 
     /// <summary>Ends the outage; null if the agent does not re-register by itself.</summary>
     public Timer? Return { get; init; }
+
+    /// <summary>Ends the executors; null while the agent's process runs.</summary>
+    public Timer? RecoveryEnd { get; init; }
 
     /// <summary>When the agent re-registers by itself; null if it does not.</summary>
     public Instant? ReturnsAt => Return is { IsWaiting: true } timer ? timer.Due : null;

@@ -19,6 +19,12 @@ internal sealed record AgentStart
 
     public string? Hostname { get; init; }
 
+    /// <summary>Whether these are all its flags, so that a resource or a domain which is not named
+    /// is gone.</summary>
+    public bool IsComplete { get; init; }
+
+    public DomainInfo? Domain { get; init; }
+
     /// <summary>
     /// Whether <c>--reconfiguration_policy</c> is <c>additive</c> and not <c>equal</c>.
     /// </summary>
@@ -41,7 +47,8 @@ internal sealed record AgentStart
                 .Select(resource => resource.Name)
                 .Distinct()
                 .ToList();
-            var unchanged = info.Resources.Where(resource => !names.Contains(resource.Name));
+            var unchanged =
+                info.Resources.Where(resource => !IsComplete && !names.Contains(resource.Name));
             var all = unchanged.Concat(given);
             resources = [.. all.OrderBy(resource => order.IndexOf(resource.Name))];
         }
@@ -51,6 +58,7 @@ internal sealed record AgentStart
             Hostname = Hostname ?? info.Hostname,
             Attributes = Attributes ?? info.Attributes,
             Resources = resources,
+            Domain = IsComplete ? Domain : info.Domain,
         };
     }
 }
@@ -135,6 +143,11 @@ internal static class AgentCompatibility
             changed.Add("attributes");
         }
 
+        if (previous.Domain != current.Domain)
+        {
+            changed.Add("domain");
+        }
+
         return changed.Count == 0
             ? null
             : $"Incompatible agent info detected: other {string.Join(" and ", changed)}";
@@ -147,6 +160,11 @@ internal static class AgentCompatibility
         {
             return $"{NotPermitted}Hostname changed from {previous.Hostname} to"
                 + $" {current.Hostname}";
+        }
+
+        if (previous.Domain is not null && previous.Domain != current.Domain)
+        {
+            return $"{NotPermitted}Domain changed";
         }
 
         var resources = SetOf(current);

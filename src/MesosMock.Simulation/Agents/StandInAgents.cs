@@ -20,12 +20,22 @@ internal sealed class StandInAgents(Simulator simulator)
             return new CallReply(NoLeaderStatus, "");
         }
 
+        const int Max = ClusterOptions.ListeningAgentsMax;
+        if (simulator.AgentTable.All.Count(agent => agent.IsRunning) >= Max)
+        {
+            return CallReply.Conflict($"The mock's limit is {Max} agents that run at once");
+        }
+
         var former = FindAt(command.Listener);
         var saved = command.Saved;
         var hasOtherId = saved.Id is not null && saved.Id != former?.Id.Value;
-        var refusal = former is not null && saved.Exists && !hasOtherId
-            ? Recover(former, command)
-            : Add(former, command);
+        if (former is null || !saved.Exists || hasOtherId)
+        {
+            Add(former, command);
+            return CallReply.Done;
+        }
+
+        var refusal = Recover(former, command);
         return refusal is null ? CallReply.Done : CallReply.Conflict(refusal);
     }
 
@@ -44,17 +54,24 @@ internal sealed class StandInAgents(Simulator simulator)
                 simulator.Agents.Unregister(agent);
                 break;
             case AgentSignal.Shutdown:
+                agent.StandIn = StandInState.Ended;
                 simulator.AgentOutages.Kill(agent, detection);
                 break;
             case AgentSignal.Exit:
+                agent.StandIn = StandInState.Ended;
                 simulator.AgentOutages.Stop(agent, detection);
                 break;
             case AgentSignal.Pause when agent.IsReachable:
+                agent.StandIn = StandInState.Paused;
                 simulator.AgentOutages.Partition(agent, detection, returnAfter: null);
                 break;
-            case AgentSignal.Resumption
-                when agent.Outage is { Kind: AgentOutageKind.Partitioned, Return: null }:
-                simulator.Agents.Return(agent);
+            case AgentSignal.Resumption when agent.StandIn == StandInState.Paused:
+                agent.StandIn = StandInState.Running;
+                if (!agent.IsStoppedByOutage)
+                {
+                    simulator.Agents.Return(agent);
+                }
+
                 break;
         }
     }
@@ -69,17 +86,23 @@ internal sealed class StandInAgents(Simulator simulator)
             Resources = resources.ToWire(ResourceFormat.Unallocated),
             Attributes = AttributesText.Parse(group.Attributes).Attributes,
             Hostname = group.Hostname,
+            Domain = FaultDomains.Of(group.Region, group.Zone),
+            IsComplete = true,
             IsAdditive = command.Settings.IsAdditive,
             ForgetsId = command.Saved.Id is null || !former.IsPresent,
         };
         var recovery = AgentRecovery.Of(former, start, simulator.Allocator);
-        var domain = FaultDomains.Of(group.Region, group.Zone);
-        var domainChange = domain == former.Info.Domain ? null : "the domain has changed";
-        if ((recovery.Refusal ?? domainChange) is { } refusal)
+        if (recovery.Refusal is { } refusal)
         {
-            return $"Failed to perform recovery: {refusal}; empty the work directory to start anew";
+            var withoutId = start with { ForgetsId = true };
+            var anew = AgentRecovery.Of(former, withoutId, simulator.Allocator);
+            var remedy = anew.Refusal is null
+                ? $"remove meta/{WireNames.Agents}/latest in the work directory to get a new id"
+                : "restore the resources, or empty the work directory, which loses its volumes";
+            return $"Failed to perform recovery: {refusal}; {remedy}";
         }
 
+        former.StandIn = StandInState.Running;
         former.HasHttpCommandExecutor = group.HasHttpCommandExecutor;
         former.ExecutorRegistrationTimeout = group.ExecutorRegistrationTimeout;
         former.ExecutorReregistrationTimeout = group.ExecutorReregistrationTimeout;
@@ -96,8 +119,7 @@ internal sealed class StandInAgents(Simulator simulator)
         return null;
     }
 
-    /// <returns>Why the agent does not start; null if it does.</returns>
-    private string? Add(Agent? former, Command.StartAgent command)
+    private void Add(Agent? former, Command.StartAgent command)
     {
         var group = command.Settings.Group;
         if (former is not null)
@@ -105,10 +127,6 @@ internal sealed class StandInAgents(Simulator simulator)
             simulator.AgentOutages.Forget(former);
             simulator.Agents.Displace(former);
             simulator.AgentAddresses.Release(command.Listener);
-        }
-        else if (simulator.AgentAddresses.RefuseMore(1) is { } refusal)
-        {
-            return refusal;
         }
         else
         {
@@ -122,8 +140,9 @@ internal sealed class StandInAgents(Simulator simulator)
         var atAddress = group with { Ip = ownIp, Port = port };
         var number = simulator.AgentTable.Count;
         var factory = new AgentFactory(simulator, atAddress, number) { KeepsPorts = true };
-        simulator.Agents.Arrive(factory.Make(number));
-        return null;
+        var agent = factory.Make(number);
+        agent.StandIn = StandInState.Running;
+        simulator.Agents.Arrive(agent);
     }
 }
 
@@ -136,6 +155,13 @@ internal sealed record StandInSettings(AgentGroupOptions Group, bool IsAdditive)
 /// <param name="Exists">Whether an agent has used it, and left its reservations there.</param>
 /// <param name="Id">The id of that agent; null if the link to it is gone.</param>
 internal sealed record SavedAgentState(bool Exists, string? Id);
+
+internal enum StandInState
+{
+    Running,
+    Paused,
+    Ended,
+}
 
 /// <summary>What can happen to the process of an agent.</summary>
 internal enum AgentSignal

@@ -33,6 +33,9 @@ public sealed record ClusterOptions
     /// <summary>What healthy means for the framework under test.</summary>
     internal FrameworkDesign Design { get; init; } = new();
 
+    /// <summary>Gives the masters other ids than the seed alone would.</summary>
+    internal ulong MasterIdOffset { get; init; }
+
     /// <summary>Whether a task rule makes jobs: tasks that end within an hour.</summary>
     internal bool HasJobRule => TaskRules.Any(rule => rule.RunFor?.Sample(0).TotalHours < 1);
 

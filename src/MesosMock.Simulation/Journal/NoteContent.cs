@@ -86,6 +86,8 @@ internal sealed record AgentChange(string Text, string Summary, string PluralSum
     public static AgentChange LostResources(string resources) =>
         FromVerb("lost").WithObject(resources);
 
+    public static AgentChange ExecutorsGaveUp => FromState("down so long that its executors end");
+
     public static AgentChange LostEndOfTask(string taskId) =>
         FromState("down, and loses the end of task").WithObject(taskId);
 

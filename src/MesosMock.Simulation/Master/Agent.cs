@@ -101,7 +101,7 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     }
 
     /// <summary>Whether the agent is in another region than the master.</summary>
-    public bool IsRemote { get; init; }
+    public bool IsRemote { get; set; }
 
     /// <summary>The agent's flag <c>--http_command_executor</c>.</summary>
     public bool HasHttpCommandExecutor { get; set; }
@@ -279,6 +279,13 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// <summary>Whether its host has gone down, and the agent has not started since.</summary>
     public bool IsRebooting { get; set; }
 
+    /// <summary>What its <c>mesos-agent</c> process does; null unless it is a stand-in.</summary>
+    public StandInState? StandIn { get; set; }
+
+    /// <summary>Whether only its own process can bring it back, and no action or fault.</summary>
+    public bool AwaitsStandIn =>
+        StandIn is { } state && (state != StandInState.Running || !IsPresent);
+
     /// <summary>
     /// Whether the agent's process runs and can be reached by others than the master: not while it
     /// is down, nor after it was told to shut down.
@@ -312,7 +319,7 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// <summary>The id of the agent's process, as in log lines and operation errors.</summary>
     public string ProcessId => $"{WireNames.AgentProcess}@{Ip}:{Port}";
 
-    private bool IsStoppedByOutage => Outage is { Kind: not AgentOutageKind.Partitioned };
+    public bool IsStoppedByOutage => Outage is { Kind: not AgentOutageKind.Partitioned };
 
     public void Track(ClusterTask task)
     {

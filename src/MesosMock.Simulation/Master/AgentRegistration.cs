@@ -65,6 +65,7 @@ internal sealed class AgentRegistration(Simulator simulator)
         var added = ResourceSet.FromWire(info.Resources)
             .Subtract(ResourceSet.FromWire(agent.Info.Resources));
         agent.Info = info;
+        agent.IsRemote = AgentFactory.IsRemote(simulator, info.Domain);
         if (!added.IsEmpty)
         {
             simulator.Allocator.Grow(agent, added);
@@ -224,12 +225,12 @@ internal sealed class AgentRegistration(Simulator simulator)
     /// </summary>
     public void Return(Agent agent)
     {
-        if (agent.IsReplaced)
+        if (agent.IsReplaced || agent.AwaitsStandIn)
         {
             return;
         }
 
-        simulator.AgentOutages.FinishReboot(agent);
+        simulator.AgentOutages.FinishRestart(agent);
         var wasPartitioned = agent.IsPartitioned;
         agent.IsPartitioned = false;
         simulator.AgentOutages.Forget(agent);

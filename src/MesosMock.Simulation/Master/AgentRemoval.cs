@@ -15,15 +15,6 @@ internal sealed class AgentRemoval(Simulator simulator)
         agent.Status = AgentStatus.Disconnected;
         simulator.Note(agent, AgentChange.Disconnected);
         simulator.Offers.RescindAll(agent);
-        foreach (var task in agent.Tasks.Where(task => task.Place != TaskPlace.Tracked).ToArray())
-        {
-            if (!task.Framework.Info.Checkpoint)
-            {
-                simulator.TaskLifecycle.Discard(task);
-            }
-        }
-
-        agent.TasksLostByMaster.RemoveAll(task => !task.Framework.Info.Checkpoint);
         foreach (var task in TrackedTasks(agent))
         {
             simulator.StatusUpdateManager.Hold(task);
@@ -37,9 +28,25 @@ internal sealed class AgentRemoval(Simulator simulator)
             }
         }
 
+        DiscardWithoutCheckpoint(agent);
+        simulator.Operations.HoldAll(agent);
+    }
+
+    /// <summary>Without checkpoints, executors end with their agent's process. So do the tasks
+    /// that the master no longer tracks.</summary>
+    public void DiscardWithoutCheckpoint(Agent agent)
+    {
+        foreach (var task in agent.Tasks.Where(task => task.Place != TaskPlace.Tracked).ToArray())
+        {
+            if (!task.Framework.Info.Checkpoint)
+            {
+                simulator.TaskLifecycle.Discard(task);
+            }
+        }
+
+        agent.TasksLostByMaster.RemoveAll(task => !task.Framework.Info.Checkpoint);
         simulator.Executors.ForgetAll(
             agent.Executors.Where(executor => !executor.Framework.Info.Checkpoint));
-        simulator.Operations.HoldAll(agent);
     }
 
     /// <summary>
@@ -64,7 +71,7 @@ internal sealed class AgentRemoval(Simulator simulator)
                 task,
                 simulator.Statuses.Unreachable(task, state, message),
                 TaskPlace.Unreachable);
-            if (task.IsUndelivered)
+            if (task.IsUnknownToAgent)
             {
                 simulator.TaskLifecycle.Discard(task);
             }
@@ -86,7 +93,7 @@ internal sealed class AgentRemoval(Simulator simulator)
         {
             simulator.StatusUpdateManager.Hold(task);
             TaskTable.Forget(task);
-            if (task.IsUndelivered)
+            if (task.IsUnknownToAgent)
             {
                 simulator.Tasks.ReleaseResources(task);
                 simulator.TaskLifecycle.Discard(task);

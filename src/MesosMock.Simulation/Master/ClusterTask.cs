@@ -190,6 +190,11 @@ internal sealed class ClusterTask
     /// </summary>
     public bool IsUndelivered => Stage == TaskStage.Launched && !StageTimer.IsWaiting;
 
+    /// <summary>Whether a fault has dropped its launch between the master and the agent.</summary>
+    public bool IsLaunchLost { get; set; }
+
+    public bool IsUnknownToAgent => IsUndelivered || (IsLaunchLost && Stage == TaskStage.Staging);
+
     /// <summary>How long its process takes to exit after SIGTERM.</summary>
     public TimeSpan ExitAfterKill { get; set; }
 

@@ -197,7 +197,7 @@ internal sealed class MaintenancePlan(Simulator simulator)
             .Select(agents => agents.Last())
             .ToArray();
         _shutDown.RemoveAll(agent => up.Contains(MachineKey.Of(agent)));
-        foreach (var agent in newestAgentOfEachAddress)
+        foreach (var agent in newestAgentOfEachAddress.Where(agent => !agent.AwaitsStandIn))
         {
             simulator.Agents.Replace(agent);
         }

@@ -222,8 +222,8 @@ internal sealed class MasterProcess
 
     private MasterInfo Describe()
     {
-        var index = Number - 1;
-        var id = _simulator.Random.UuidText("master", (ulong)index, Restarts);
+        var subject = (ulong)(Number - 1) + _simulator.Options.MasterIdOffset;
+        var id = _simulator.Random.UuidText("master", subject, Restarts);
         return MasterInfos.Of(_simulator.Options, id, _port);
     }
 }

@@ -47,6 +47,23 @@ public sealed class StandInTests : IAsyncLifetime, IDisposable
     }
 
     [FactWith("bash", "setsid")]
+    public async Task Two_words_start_masters_that_differ_in_their_ids_despite_a_seed()
+    {
+        File.WriteAllText(_folder.PathOf("seed.toml"), "seed = 7");
+        await WriteAsync("--config", _folder.PathOf("seed.toml"));
+
+        Assert.NotEqual(await RegisterAsync(), await RegisterAsync());
+
+        async Task<string> RegisterAsync()
+        {
+            var line = await Start("mesos", "master", "--port=0").LineWithAsync("listening on");
+            var master = $"--master=127.0.0.1:{line.Split(':')[^1]}";
+            var agent = Start("mesos", "agent", master, "--port=0");
+            return (await agent.LineWithAsync("given agent ID")).Split(' ')[^1];
+        }
+    }
+
+    [FactWith("bash", "setsid")]
     public async Task Flags_and_variables_count_and_the_others_are_named_once()
     {
         await WriteAsync();

@@ -151,8 +151,11 @@ public sealed class MasterFlagsTests
     }
 
     [Theory]
-    [InlineData("", "agents restart all --down 1h", 600)]
-    [InlineData("agent_reregister_timeout = '20mins'", "agents restart all --down 1h", 1200)]
+    [InlineData("", "agents restart all --down 1h", 75)]
+    [InlineData(
+        "agent_reregister_timeout = '20mins'\nagent_ping_timeout = '5mins'",
+        "agents restart all --down 1h",
+        1200)]
     [InlineData("agent_ping_timeout = '4secs'", "agents partition all", 20)]
     [InlineData("max_agent_ping_timeouts = 2", "agents kill all", 30)]
     [InlineData(

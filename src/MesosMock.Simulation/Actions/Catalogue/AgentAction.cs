@@ -33,8 +33,10 @@ internal sealed class AgentAction(ActionInfo info)
                 : RefuseEnded(agent),
             Forecast = ForecastKill,
             Describe = (agents, _) => $"killed; {Affected(agents)}",
-            Act = (agent, context) =>
-                context.Simulator.AgentOutages.Kill(agent, AgentParameters.DetectionOf(context)),
+            Act = (agent, context) => context.Simulator.AgentOutages.Kill(
+                agent,
+                AgentParameters.DetectionOf(context),
+                isExact: context.Arguments.Given.Contains(AgentParameters.Detect.Name)),
             UndoneBy = _ => "agents heal",
         },
         new(new ActionInfo(
@@ -332,7 +334,7 @@ internal sealed class AgentAction(ActionInfo info)
 
     /// <summary>Whether an agent is away, and may come back with its id.</summary>
     public static bool CanReturn(Agent agent) =>
-        agent.IsPresent && !agent.IsReplaced && !agent.IsReachable;
+        agent.IsPresent && !agent.IsReplaced && !agent.IsReachable && !agent.AwaitsStandIn;
 
     protected override ActionFacts CollectFacts(IReadOnlyList<Agent> targets) => new()
     {
@@ -345,7 +347,9 @@ internal sealed class AgentAction(ActionInfo info)
 
     private static string? ForecastKill(IReadOnlyList<Agent> agents, ActionContext context)
     {
-        if (!agents.All(agent => agent.IsRegistered))
+        var timeout = context.Simulator.Options.AgentReregisterTimeout;
+        var mayBeEarlier = AgentParameters.DetectionIfCertain(context) > timeout;
+        if (mayBeEarlier || !agents.All(agent => agent.IsRegistered))
         {
             return null;
         }
@@ -395,14 +399,14 @@ internal sealed class AgentAction(ActionInfo info)
     private static string? ForecastRestart(IReadOnlyList<Agent> agents, ActionContext context)
     {
         var down = AgentParameters.DownOf(context);
-        var isBackInTime = down < context.Simulator.Options.AgentReregisterTimeout;
+        var isBackInTime = context.Simulator.AgentOutages.IsBackInTime(down);
         return isBackInTime ? $"restarts {Names(agents)}: {AgentForecast.OfRestart(agents)}" : null;
     }
 
     private static string? ForecastNewId(IReadOnlyList<Agent> agents, ActionContext context)
     {
         var down = AgentParameters.DownOf(context);
-        var isBackInTime = down < context.Simulator.Options.AgentReregisterTimeout;
+        var isBackInTime = context.Simulator.AgentOutages.IsBackInTime(down);
         if (!isBackInTime || !agents.All(agent => agent.IsRegistered))
         {
             return null;
@@ -483,7 +487,11 @@ internal sealed class AgentAction(ActionInfo info)
     public static string? RefuseStart(Agent agent, ActionContext context) =>
         context.Simulator.Maintenance.IsDown(MaintenancePlan.MachineOf(agent))
             ? $"the machine of agent {NameOf(agent)} is down for maintenance"
-            : RefuseEnded(agent);
+            : RefuseEnded(agent) ?? RefuseStandIn(agent);
+
+    private static string? RefuseStandIn(Agent agent) => agent.AwaitsStandIn
+        ? $"the mesos-agent process of agent {NameOf(agent)} does not run; start or resume it"
+        : null;
 
     /// <summary>The master may still list an agent whose host runs another one by now.</summary>
     private static string? RefuseEnded(Agent agent) => agent.IsPresent && agent.IsReplaced

@@ -94,7 +94,7 @@ internal static class ReconfigureAgents
         }
 
         var keepsIds = recoveries[0].KeepsId;
-        var isBackInTime = down < context.Simulator.Options.AgentReregisterTimeout;
+        var isBackInTime = context.Simulator.AgentOutages.IsBackInTime(down);
         var allStartAlike =
             recoveries.All(other => other.Refusal is null && other.KeepsId == keepsIds);
         if (!isBackInTime || !allStartAlike)

@@ -66,6 +66,7 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
             {
                 // This stage keeps an agent that re-registers from starting the lost task.
                 member.Stage = TaskStage.Staging;
+                member.IsLaunchLost = true;
                 _lost.Add(member, UnusedValue);
             }
         }

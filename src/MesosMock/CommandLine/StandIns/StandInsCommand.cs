@@ -14,6 +14,18 @@ internal sealed class StandInsCommand
     private const UnixFileMode ExecutableMode = (UnixFileMode)0b111_101_101; // rwxr-xr-x
     private const UnixFileMode PrivateMode = (UnixFileMode)0b111_000_000; // rwx------
 
+    // Runs mesos-NAME for "mesos NAME", as src/cli/mesos.cpp does.
+    private const string DispatcherName = "mesos";
+    private const string Dispatcher = """
+        name=${1:?usage: mesos master|agent [--NAME=VALUE...]}
+        shift
+        program=${0%/*}/mesos-$name
+        [ -x "$program" ] || program=mesos-$name
+        exec "$program" "$@"
+        """;
+
+    private static readonly string[] Scripts = [.. StandIn.Names, DispatcherName];
+
     // A suite expects Mesos. Flags and a configuration file may replace each of them.
     private static readonly (string Key, string Value)[] Defaults =
     [
@@ -23,7 +35,7 @@ internal sealed class StandInsCommand
 
     private readonly Argument<string> _folder = new("DIR")
     {
-        Description = "The folder for the three programs; it is made if it is missing.",
+        Description = "The folder for the scripts; it is made if it is missing.",
     };
 
     private readonly Option<string?> _config = new("--config", "-c")
@@ -91,6 +103,9 @@ internal sealed class StandInsCommand
         {
             ControlToken = settings.Server.ControlToken ?? MockAddress.Token,
             ReadAgentFlags = AgentFlagsReader.Read,
+
+            // Agents and frameworks keep ids of an earlier master, which may have had this seed.
+            Cluster = settings.Cluster with { MasterIdOffset = (ulong)Random.Shared.NextInt64() },
         };
         var problems = _realTasks.FindProblems(line, server).ToList();
         if (problems.Count > 0)
@@ -162,12 +177,20 @@ internal sealed class StandInsCommand
         }
 
         Directory.CreateDirectory(folder);
-        foreach (var name in StandIn.Names)
+        foreach (var name in Scripts)
         {
             var options = name == StandIn.MasterName ? optionsOfMaster : [];
             string[] words = [.. OwnProgram.Command, name, .. options, "--"];
-            var script = $"{Head}exec {string.Join(' ', words.Select(Quote))} \"$@\"\n";
+            var command = name == DispatcherName
+                ? Dispatcher
+                : $"exec {string.Join(' ', words.Select(Quote))} \"$@\"";
+            var script = $"{Head}{command}\n";
             var path = Path.Combine(folder, name);
+            if (IsForeign(path))
+            {
+                // A "mesos" of the user or of Mesos finds the other scripts, too.
+                continue;
+            }
 
             // A variable for tasks may be a secret.
             var isPrivate = options.Contains(RealTaskFlags.EnvironmentName);
@@ -188,6 +211,11 @@ internal sealed class StandInsCommand
         if (!Path.Exists(path))
         {
             return false;
+        }
+
+        if (Directory.Exists(path))
+        {
+            return true;
         }
 
         using var reader = File.OpenText(path);

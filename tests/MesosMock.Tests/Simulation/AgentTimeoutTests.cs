@@ -1,0 +1,137 @@
+using System.Text;
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Tests.Simulation;
+
+/// <summary>Each way to stop an agent, a second below and above each timeout.</summary>
+public sealed class AgentTimeoutTests
+{
+    private const string Pings = "health check timed out";
+    private const string Late = "agent did not reregister within 10mins after disconnecting";
+    private const string Restart = "agents restart all --down 1h";
+    private const string Reconfigure = "agents reconfigure all --down 1h";
+    private const string Reboot = "agents reconfigure all --reboot --down 1h";
+    private const string NewId = "agents new-id all --down 1h";
+    private const string Kill = "agents kill all";
+    private const string Partition = "agents partition all --return-after never";
+
+    /// <summary>The action, and whether tasks outlive 14:59 and 15:01 minutes of it.</summary>
+    public static TheoryData<string, bool, bool> Stops => new()
+    {
+        { Restart, true, false },
+        { Reconfigure, true, false },
+        { Reboot, false, false },
+        { NewId, true, false },
+        { Kill, true, false },
+        { Partition, true, true },
+    };
+
+    [Theory]
+    [MemberData(nameof(Stops))]
+    public void Each_stop_meets_each_timeout(string action, bool livesBelow, bool livesAbove)
+    {
+        AssertUnreachableAfter(action, "15s", 75, Pings);
+        AssertUnreachableAfter(action, "2s", 10, Pings);
+        AssertUnreachableAfter(action, "unset", action is Kill or Partition ? 1 : 75, Pings);
+        var (seconds, message) = action == Partition ? (750, Pings) : (600, Late);
+        AssertUnreachableAfter(action, "150s", seconds, message);
+
+        Assert.Equal((livesBelow, livesAbove), (Outlives(action, 899), Outlives(action, 901)));
+    }
+
+    [Fact]
+    public void A_second_stop_restarts_no_timeout()
+    {
+        var (cluster, framework) = Launch("15s");
+        cluster.Act(Restart);
+        cluster.Advance(70);
+        cluster.Act(Kill);
+        cluster.Advance(6);
+        Assert.Equal(TaskState.Unreachable, framework.Updates.Last().State);
+
+        cluster.Advance(825);
+        cluster.Act("agents heal all");
+
+        Assert.Equal(TaskState.Failed, framework.Updates.Last().State);
+    }
+
+    [Theory]
+    [InlineData("master failover")]
+    [InlineData("agents partition all --return-after 10s")]
+    public void An_agent_reports_no_task_that_it_never_got(string action)
+    {
+        var (cluster, _) = Launch("unset", "fault add launch.lost known_to_master=true");
+        Assert.Single(cluster.Cluster.View.Frameworks.SelectMany(one => one.Tasks));
+
+        cluster.Act(action);
+        cluster.Advance(60);
+
+        Assert.Empty(cluster.Cluster.View.Frameworks.SelectMany(one => one.Tasks));
+    }
+
+    [Fact]
+    public void One_long_step_gives_the_same_as_many_short_ones()
+    {
+        Assert.Equal(Play(steps: 100), Play(steps: 1));
+
+        static string Play(int steps)
+        {
+            var (cluster, framework) = Launch("15s");
+            framework.Decline(framework.Offers.Last(), refuseSeconds: 50_000.5);
+            for (var step = 0; step < steps; step++)
+            {
+                var span = TimeSpan.FromSeconds(100_000 / steps);
+                cluster.Cluster.AdvanceTo(cluster.Now + span);
+            }
+
+            var offer = cluster.Cluster.View.Frameworks[0].Offers.Single();
+            return $"{cluster.Simulator.Metrics.AllocationRuns} {offer.Id} {offer.MadeAt}";
+        }
+    }
+
+    private static void AssertUnreachableAfter(
+        string action, string ping, int seconds, string message)
+    {
+        var (cluster, framework) = Launch(ping);
+        cluster.Act(action);
+
+        cluster.Advance(seconds - 1);
+        Assert.Equal(TaskState.Running, framework.Updates.Last().State);
+        cluster.Advance(2);
+
+        var last = framework.Updates.Last();
+        Assert.Equal((TaskState.Unreachable, message), (last.State, last.Message));
+    }
+
+    private static bool Outlives(string action, int seconds)
+    {
+        var (cluster, framework) = Launch("15s");
+        cluster.Act(action);
+        cluster.Advance(seconds);
+        cluster.Act("agents heal all");
+        cluster.Advance(60);
+
+        var state = framework.Updates.Last().State;
+        Assert.True(state is TaskState.Running or TaskState.Failed, $"{state}");
+        return state == TaskState.Running;
+    }
+
+    private static (TestCluster, TestFramework) Launch(string ping, string? fault = null)
+    {
+        var text = "like_mesos = true\nseed = 1\nmesos.agent_count = 1\n"
+            + $"master.agent_ping_timeout = '{ping}'";
+        var loaded = ConfigurationLoader.Read("config.toml", Encoding.UTF8.GetBytes(text), []);
+        var cluster = new TestCluster(loaded.Settings!.Cluster);
+        var info = TestCluster.InfoOf("demo", null, FrameworkInfoCapabilityType.PartitionAware);
+        var framework = cluster.Subscribe(info with { Checkpoint = true });
+        framework.Acknowledges = true;
+        if (fault is not null)
+        {
+            cluster.Act(fault);
+        }
+
+        framework.Launch(framework.Offers.First(), "web");
+        cluster.Advance(10);
+        return (cluster, framework);
+    }
+}

@@ -1,0 +1,67 @@
+namespace MesosMock.Tests.Simulation;
+
+public sealed class StandInAgentTests
+{
+    private static readonly AgentEndPoint Address = new("127.0.0.1", 6000);
+
+    private readonly TestCluster _cluster =
+        new(TestCluster.Options() with { Agents = [], AgentPort = 6000 });
+
+    private IReadOnlyList<Agent> Agents => _cluster.Simulator.AgentTable.All;
+
+    [Theory]
+    [InlineData("agents heal all")]
+    [InlineData("heal")]
+    [InlineData("agents new-id all")]
+    [InlineData("agents reconfigure all --reboot")]
+    [InlineData("agents maintenance all --in 0s --for 5s")]
+    [InlineData("master failover")]
+    public void Only_a_new_process_brings_back_an_agent_whose_process_has_ended(string action)
+    {
+        Start(Address, new());
+        _cluster.Apply(new Command.SignalAgent(Address, AgentSignal.Exit));
+
+        _cluster.Apply(new Command.Act(action));
+        _cluster.Advance(60);
+        Assert.DoesNotContain(Agents, agent => agent.IsConnected);
+
+        Start(Address, new(), Agents[0].Id.Value);
+        Assert.Single(Agents, agent => agent.IsConnected);
+    }
+
+    [Theory]
+    [InlineData("b", "cpus:1;gpus:1", "domain")]
+    [InlineData("a", "cpus:1", "resources")]
+    public void Other_flags_need_a_new_id(string zone, string resources, string changed)
+    {
+        var first = new AgentGroupOptions { Region = "r", Zone = "a", Resources = "cpus:1;gpus:1" };
+        var second = first with { Zone = zone, Resources = resources };
+        Start(Address, first);
+        _cluster.Apply(new Command.SignalAgent(Address, AgentSignal.Exit));
+
+        var refusal = Start(Address, second, Agents[0].Id.Value).Body;
+        Start(Address, second);
+
+        Assert.Contains($"other {changed}; remove meta/slaves/latest", refusal);
+        Assert.Equal(zone, Agents[1].Info.Domain?.FaultDomain?.Zone.Name);
+    }
+
+    [Fact]
+    public void Agents_that_have_ended_do_not_count_against_the_limit()
+    {
+        for (var port = 6000; port < 7100; port++)
+        {
+            var address = Address with { Port = port };
+            Assert.True(Start(address, new()).IsSuccess);
+            _cluster.Apply(new Command.SignalAgent(address, AgentSignal.Shutdown));
+        }
+    }
+
+    private CallReply Start(AgentEndPoint address, AgentGroupOptions group, string? id = null)
+    {
+        var reply = _cluster.Apply(
+            new Command.StartAgent(address, new(group, IsAdditive: false), new(Exists: true, id)));
+        _cluster.Advance(0.1);
+        return reply;
+    }
+}
