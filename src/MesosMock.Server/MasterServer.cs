@@ -201,6 +201,8 @@ public sealed class MasterServer : IAsyncDisposable
     /// <summary>Ends all streams properly and closes all connections.</summary>
     public async Task StopAsync()
     {
+        EndJumps();
+
         // Findings are read before the streams end, for which frameworks are not to blame.
         var hasReadFindings = Findings.IsEnabled;
         if (_services.Loop.Lint is not null && !hasReadFindings && !Fault.IsCompleted)
@@ -247,6 +249,9 @@ public sealed class MasterServer : IAsyncDisposable
         _services.Journal.Dispose();
         _stopping.Dispose();
     }
+
+    /// <inheritdoc cref="ClusterLoop.EndJumps"/>
+    internal void EndJumps() => _services.Loop.EndJumps();
 
     /// <summary>Replaces an older record, since nothing can stop the start any more.</summary>
     internal void BeginRecord() => _log?.Begin();

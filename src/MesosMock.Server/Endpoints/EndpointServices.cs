@@ -62,6 +62,19 @@ internal sealed record EndpointServices
     public bool IsAtDeposed(HttpContext context) => Options.Cluster.FollowerPorts.Count > 0
         && context.Features.Get<MasterStatus>()?.State == MasterState.Deposed;
 
+    /// <summary>Posts a request's command. If its master has ended, the connection breaks instead.
+    /// </summary>
+    public async ValueTask<CallReply> PostAsync(HttpContext context, Command command)
+    {
+        var reply = await Loop.PostAsync(command, MasterLifetime.Of(context));
+        if (ReferenceEquals(reply.Content, MasterLifetime.NoAnswer.Content))
+        {
+            context.Abort();
+        }
+
+        return reply;
+    }
+
     /// <summary>A copy for a listener that has its own token.</summary>
     public EndpointServices WithControlToken(string? token)
     {

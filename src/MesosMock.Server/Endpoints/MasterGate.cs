@@ -20,9 +20,14 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
 
     public Task? Answer(ServedEndpoint endpoint, HttpContext context)
     {
+        var path = endpoint.Row.Path;
+        if (!IsMockPath(path))
+        {
+            context.Features.Set(services.Loop.Masters.LifetimeOf(services.Master));
+        }
+
         var self = services.OwnStatus;
         var faults = services.Loop.Masters.Faults;
-        var path = endpoint.Row.Path;
         var isAway = self.State == MasterState.Down || faults.PortOutages > 0;
         if (isAway && !IsMockPath(path))
         {

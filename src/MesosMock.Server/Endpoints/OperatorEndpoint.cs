@@ -128,7 +128,7 @@ internal sealed class OperatorEndpoint(EndpointServices services)
             await services.Loop.PrepareViewAsync();
         }
 
-        return await services.OperateAsync(call, Principal.Of(context));
+        return await services.OperateAsync(call, context);
     }
 
     private Task ReplyAsync(HttpContext context, Call call, CallReply reply, WireFormat format)

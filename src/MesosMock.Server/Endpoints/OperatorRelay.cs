@@ -18,7 +18,7 @@ internal delegate Call? BodyParser(string body, out string problem);
 internal sealed class OperatorRelay(EndpointServices services)
 {
     public ValueTask<CallReply> AskAsync(HttpContext context, Call call) =>
-        services.OperateAsync(call, Principal.Of(context));
+        services.OperateAsync(call, context);
 
     public bool IsWhitelisted(string role) =>
         RoleWhitelist.Contains(services.Options.Cluster, role);

@@ -52,7 +52,7 @@ internal sealed class ReadGuard(EndpointServices services)
         Command command = context.Features.Get<AgentConnection>() is { } agent
             ? new Command.AskAtAgent(endpoint, agent.AgentId)
             : new Command.Ask(endpoint);
-        var reply = await services.Loop.PostAsync(command);
+        var reply = await services.PostAsync(context, command);
         switch (reply.Content)
         {
             case ReplyContent.Spoilt spoilt when !reply.IsSuccess:

@@ -1,4 +1,5 @@
 using MesosMock.Protocol.V1.Master;
+using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Endpoints;
 
@@ -24,7 +25,7 @@ internal static class ReadOnlyGuard
     /// <summary>Passes an operator's call to the simulator, unless it is a forbidden change.
     /// </summary>
     public static async ValueTask<CallReply> OperateAsync(
-        this EndpointServices services, Call call, string? principal = null)
+        this EndpointServices services, Call call, HttpContext? context = null)
     {
         var isRead = call.Type is { } type
             && (type == CallType.Subscribe || ReadEndpoints.OfCall(type) is not null);
@@ -36,8 +37,15 @@ internal static class ReadOnlyGuard
         // What a deposed master changes is lost with it.
         var changesCluster = !isRead && call.Type != CallType.SetLoggingLevel;
         var isLost = services.OwnStatus.State == MasterState.Deposed && changesCluster;
-        return isLost
-            ? CallReply.Done
-            : await services.Loop.PostAsync(new Command.Operator(call) { Principal = principal });
+        if (isLost)
+        {
+            return CallReply.Done;
+        }
+
+        var principal = context is null ? null : Principal.Of(context);
+        var command = new Command.Operator(call) { Principal = principal };
+        return context is null
+            ? await services.Loop.PostAsync(command)
+            : await services.PostAsync(context, command);
     }
 }

@@ -88,7 +88,7 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
             return null;
         }
 
-        var reply = await services.Loop.PostAsync(new Command.Knock(call));
+        var reply = await services.PostAsync(context, new Command.Knock(call));
         return reply.Content is ReplyContent.Spoilt ? reply : null;
     }
 
@@ -110,7 +110,7 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
         Command command = services.IsAtDeposed(context)
             ? new Command.AtDeposed(services.Master, streamId, call)
             : new Command.Scheduler(streamId, call) { Principal = principal };
-        var reply = await services.Loop.PostAsync(command);
+        var reply = await services.Loop.PostAsync(command, MasterLifetime.Of(context));
         if (reply.Status == StatusCodes.Status307TemporaryRedirect)
         {
             // A fault asks for it, and only the server knows the address.

@@ -96,7 +96,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
         services.Hub.Add(stream);
         try
         {
-            await services.Loop.PostAsync(opening);
+            await services.PostAsync(context, opening);
             var end = await WaitForEndAsync(context, stream);
             await CloseAsync(context, stream, output, end);
         }

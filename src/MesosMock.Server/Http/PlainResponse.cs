@@ -143,15 +143,16 @@ internal static class CorruptedResponse
             return true;
         }
 
-        try
+        var delay = Task.Delay(span, time, context.RequestAborted);
+        var master = MasterLifetime.Of(context);
+        await Task.WhenAny(delay, master?.Ended ?? delay);
+        if (master is { IsOver: true })
         {
-            await Task.Delay(span, time, context.RequestAborted);
-            return true;
-        }
-        catch (OperationCanceledException)
-        {
+            context.Abort();
             return false;
         }
+
+        return delay.IsCompletedSuccessfully;
     }
 }
 

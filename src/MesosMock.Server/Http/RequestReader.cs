@@ -25,6 +25,12 @@ internal sealed class RequestBodyReader(long bytesMax, ILogger logger)
     public async ValueTask<RecordBuffer> ReadAsync(HttpContext context)
     {
         var body = await CollectAsync(context);
+        if (MasterLifetime.Of(context) is { IsOver: true })
+        {
+            body.Dispose();
+            context.Abort();
+            throw new IOException("The master has ended while the body arrived.");
+        }
 
         // 3rdparty/libprocess/src/decoder.hpp: only this one coding, spelled like this.
         if (context.Request.Headers.ContentEncoding != "gzip")

@@ -19,6 +19,9 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     // delay its own caller.
     private const int TurnsPerRunMax = 64;
 
+    // Shorter times go on passing after EndJumps, since the framework needs them to shut down.
+    private static readonly TimeSpan JumpMin = TimeSpan.FromHours(1);
+
     // A null entry is a tick of the clock, for which nobody awaits a reply.
     private readonly ConcurrentQueue<MailboxEntry?> _mailbox = new();
     private readonly List<Effect> _effects = [];
@@ -34,6 +37,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     // Posted and unfinished commands and ticks. The thread that raises it from 0 runs the loop.
     private int _unfinished;
     private bool _isBroken;
+    private volatile bool _endsJumps;
 
     // Why the host could not carry out the current action; null if nothing failed.
     private string? _hostFailure;
@@ -106,9 +110,12 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         _lagTotal.TotalSeconds);
 
     /// <summary>Posts a command to the simulator.</summary>
+    /// <param name="command">The command.</param>
+    /// <param name="master">The master that must still run in the command's turn; null for any.
+    /// </param>
     /// <returns>The reply; the command's effects have left the loop or are about to.</returns>
-    public ValueTask<CallReply> PostAsync(Command command) =>
-        EnterAsync(new MailboxEntry { Command = command });
+    public ValueTask<CallReply> PostAsync(Command command, MasterLifetime? master = null) =>
+        EnterAsync(new MailboxEntry { Command = command, Master = master });
 
     /// <summary>Reads the cluster in a turn of its own, after the timers that are due.</summary>
     /// <param name="read">Must be quick, change nothing and return an immutable value.</param>
@@ -157,6 +164,10 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
 
     /// <summary>Makes the simulator do what is due.</summary>
     public void Tick() => Enter(null);
+
+    /// <summary>Ends a long jump in time, such as <c>time step 365d</c>, because the mock stops.
+    /// </summary>
+    public void EndJumps() => _endsJumps = true;
 
     /// <summary>Continues a run that a posting thread handed over.</summary>
     void IThreadPoolWorkItem.Execute() => Run();
@@ -306,12 +317,13 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         return reply;
     }
 
-    /// <returns>The time that was reached; an earlier one if a breakpoint was hit.</returns>
+    /// <returns>The time that was reached; an earlier one after a breakpoint or EndJumps.</returns>
     private Instant AdvanceTo(Instant now)
     {
-        _cluster.AdvanceTo(now);
+        var isJump = now - _cluster.Now >= JumpMin;
+        _cluster.AdvanceTo(now, isJump ? () => _endsJumps : null);
         var stops = _cluster.Simulator.Breakpoints.Stops;
-        if (stops == _stopsSeen)
+        if (stops == _stopsSeen && _cluster.Now >= now)
         {
             return now;
         }
@@ -327,6 +339,13 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         {
             posted.Read?.Invoke(_cluster);
             return CallReply.Done;
+        }
+
+        // A timer of this very turn may have ended the master.
+        Masters.Update();
+        if (posted.Master is { IsOver: true })
+        {
+            return MasterLifetime.NoAnswer;
         }
 
         var reply = _log is null ? _cluster.Apply(command) : ApplyAndRecord(command, now, _log);
@@ -435,6 +454,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         : TaskCompletionSource<CallReply>(TaskCreationOptions.RunContinuationsAsynchronously)
     {
         public Command? Command { get; init; }
+
+        public MasterLifetime? Master { get; init; }
 
         public Action<Cluster>? Read { get; init; }
     }

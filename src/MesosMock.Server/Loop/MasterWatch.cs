@@ -7,6 +7,9 @@ namespace MesosMock.Server.Loop;
 internal sealed class MasterWatch(Cluster cluster)
 {
     private readonly Lock _gate = new();
+    private readonly MasterLifetime[] _lifetimes =
+        [.. cluster.Master.All.Select(_ => new MasterLifetime())];
+
     private volatile MasterView _master = cluster.Master;
     private volatile HttpFaults _faults = cluster.HttpFaults;
     private Action<IReadOnlyList<MasterStatus>, HttpFaults>? _listener;
@@ -14,6 +17,9 @@ internal sealed class MasterWatch(Cluster cluster)
     public IReadOnlyList<MasterStatus> All => _master.All;
 
     public HttpFaults Faults => _faults;
+
+    /// <summary>Read it before the master's state, which is then at least as new.</summary>
+    public MasterLifetime LifetimeOf(int number) => Volatile.Read(ref _lifetimes[number - 1]);
 
     /// <summary>Tells one listener how it is now, and then each change.</summary>
     /// <param name="listener">Called within a turn of the loop, so it must be quick.</param>
@@ -37,8 +43,19 @@ internal sealed class MasterWatch(Cluster cluster)
 
         lock (_gate)
         {
+            var earlier = All;
             _master = cluster.Master;
             _faults = cluster.HttpFaults;
+            foreach (var (before, now) in earlier.Zip(All))
+            {
+                var hasLostLead = now.State != before.State
+                    && now.State is MasterState.Down or MasterState.Deposed;
+                if (hasLostLead || now.Info.Id != before.Info.Id)
+                {
+                    Interlocked.Exchange(ref _lifetimes[now.Number - 1], new()).End();
+                }
+            }
+
             _listener?.Invoke(All, Faults);
         }
     }

@@ -198,6 +198,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        Server.EndJumps();
         await Checks.DisposeAsync();
 
         // A replay must not wait for a framework that ignores SIGTERM, as one in a debugger does.

@@ -20,6 +20,26 @@ public sealed class SeveralMastersTests : IAsyncLifetime
     public Task DisposeAsync() => _mock.DisposeAsync().AsTask();
 
     [Theory]
+    [InlineData("/api/v1/scheduler", """{"type":"REVIVE","framework_id":{"value":"f"}}""")]
+    [InlineData("/api/v1/scheduler", "malformed")]
+    [InlineData("/api/v1", GetVersion)]
+    [InlineData("/api/v1", """{"type":"SUBSCRIBE"}""")]
+    [InlineData("/teardown", "frameworkId=f")]
+    [InlineData("/maintenance/schedule", "{}")]
+    public async Task A_request_that_spans_a_failover_gets_no_answer(string path, string body)
+    {
+        using var connection = new RawConnection(Ports[0]);
+        connection.Send($"POST {path} HTTP/1.1\r\nHost: localhost\r\n{Subscriber.Json}\r\n"
+            + $"Expect: 100-continue\r\nContent-Length: {body.Length}\r\n\r\n");
+        Assert.Contains("100 Continue", await connection.ReadToAsync("\r\n\r\n"));
+
+        await _mock.Control.DoAsync("master failover --gap 0s --down 0s");
+        connection.Send(body);
+
+        Assert.Equal("", await connection.ReadToEndAsync());
+    }
+
+    [Theory]
     [InlineData("POST", "/api/v1/scheduler", "/master/api/v1/scheduler")]
     [InlineData("GET", "/api/v1/scheduler", "/master/api/v1/scheduler")]
     [InlineData("POST", "/master/api/v1", "/master/api/v1")]

@@ -1,0 +1,26 @@
+using Microsoft.AspNetCore.Http;
+
+namespace MesosMock.Server.Loop;
+
+/// <summary>
+/// One run of a master's process. A request belongs to the run that has got its headers, and no
+/// other answers it: a master that loses the lead exits (src/master/master.cpp, lostCandidacy).
+/// </summary>
+internal sealed class MasterLifetime
+{
+    private readonly TaskCompletionSource _ended =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>The reply to a command whose master has ended. It is never sent.</summary>
+    public static CallReply NoAnswer { get; } =
+        new(StatusCodes.Status503ServiceUnavailable, "", new ReplyContent.Spoilt(ReplySpoil.Reset));
+
+    public Task Ended => _ended.Task;
+
+    public bool IsOver => Ended.IsCompleted;
+
+    /// <returns>Null for a request to an agent or to the control API.</returns>
+    public static MasterLifetime? Of(HttpContext context) => context.Features.Get<MasterLifetime>();
+
+    public void End() => _ended.SetResult();
+}
