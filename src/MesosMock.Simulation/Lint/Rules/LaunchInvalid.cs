@@ -57,7 +57,8 @@ internal sealed class LaunchInvalid : FrameworkRule
 
         foreach (var (task, refusal) in seen.Invalid)
         {
-            var isExcused = isOutdated && refusal.Kind == RefusalKind.InsufficientResources;
+            var isExcused = isOutdated
+                && refusal.Kind is RefusalKind.InsufficientResources or RefusalKind.RoleNotOffered;
             if (isExcused || refusal.Kind == RefusalKind.TaskIdInUse)
             {
                 continue;
@@ -80,6 +81,8 @@ internal sealed class LaunchInvalid : FrameworkRule
         RefusalKind.InsufficientResources =>
             "Subtract each task and each new executor from the offer before you place the next. "
             + "Copy roles and reservations from the offer.",
+        RefusalKind.RoleNotOffered =>
+            "Copy role, reservations and allocation_info from a resource of the offer.",
         RefusalKind.WrongAgent => "Copy agent_id from the offer.",
         RefusalKind.NoResources => "Give the task at least cpus and mem.",
         RefusalKind.NeedsEitherCommandOrExecutor => "Set either command or executor.",

@@ -39,6 +39,7 @@ internal enum RefusalKind
     WrongAgent,
     NoResources,
     InsufficientResources,
+    RoleNotOffered,
     NeedsEitherCommandOrExecutor,
     ExecutorChanged,
 

@@ -190,6 +190,15 @@ internal sealed class NeededResources(ITaskValidationContext context)
         return this;
     }
 
+    /// <param name="message">Mesos's text, which hides a wrong role in two long lists.</param>
+    public MasterRefusal Refuse(string message)
+    {
+        var wrongRole = DescribeWrongRole();
+        return wrongRole is null
+            ? new(RefusalKind.InsufficientResources, message)
+            : new(RefusalKind.RoleNotOffered, message) { Summary = wrongRole };
+    }
+
     public override string ToString()
     {
         if (inOtherRoles.Count == 0)
@@ -204,6 +213,31 @@ internal sealed class NeededResources(ITaskValidationContext context)
         }
 
         return string.Join("; ", parts);
+    }
+
+    private string? DescribeWrongRole()
+    {
+        if (inOtherRoles.Count > 0)
+        {
+            return $"its allocation_info names the role '{inOtherRoles.Keys.First()}', "
+                + $"but the offer is for '{context.Role}'";
+        }
+
+        var offered = context.Available.Items.ToArray().Select(item => item.Key).ToArray();
+        var names = offered.Select(key => key.Name).ToHashSet();
+        var reservations = offered.Select(key => (key.Name, key.ReservationRole)).ToHashSet();
+        foreach (var item in inOfferRole.Items)
+        {
+            var name = item.Key.Name;
+            var role = item.Key.ReservationRole;
+            if (names.Contains(name) && !reservations.Contains((name, role)))
+            {
+                var wanted = role is null ? $"unreserved {name}" : $"{name} of the role '{role}'";
+                return $"it asks for {wanted}, and the offer has none left";
+            }
+        }
+
+        return null;
     }
 }
 

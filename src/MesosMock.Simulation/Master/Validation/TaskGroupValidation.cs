@@ -53,9 +53,9 @@ internal static class TaskGroupValidation
             return MasterRefusal.FromError(executorError);
         }
 
-        if (ValidateAvailable(group, executor, context) is { } resourceError)
+        if (ValidateAvailable(group, executor, context) is { } resourceRefusal)
         {
-            return new MasterRefusal(RefusalKind.InsufficientResources, resourceError);
+            return resourceRefusal;
         }
 
         var cgroupsError = ExecutorValidation.ValidateShareCgroups(executor)
@@ -154,7 +154,7 @@ internal static class TaskGroupValidation
             + $" and/or executor resources {executorResources.Print(role)}";
     }
 
-    private static string? ValidateAvailable(
+    private static MasterRefusal? ValidateAvailable(
         TaskGroupInfo group, ExecutorInfo executor, ITaskValidationContext context)
     {
         var needed = new NeededResources(context);
@@ -168,10 +168,14 @@ internal static class TaskGroupValidation
             needed.Add(executor.Resources);
         }
 
-        return needed.IsAvailable
-            ? null
-            : $"Total resources {needed} required by task group and its executor are more than"
-                + $" available {context.Available.Print(context.Role)}";
+        if (needed.IsAvailable)
+        {
+            return null;
+        }
+
+        return needed.Refuse(
+            $"Total resources {needed} required by task group and its executor are more than"
+                + $" available {context.Available.Print(context.Role)}");
     }
 
     private static string? ValidateShareCgroups(

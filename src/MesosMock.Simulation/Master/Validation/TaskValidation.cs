@@ -167,8 +167,7 @@ internal static class TaskValidation
             return null;
         }
 
-        return new MasterRefusal(
-            RefusalKind.InsufficientResources,
+        return needed.Refuse(
             $"Total resources {needed} required by task and its executor is more than available"
                 + $" {context.Available.Print(context.Role)}");
     }
