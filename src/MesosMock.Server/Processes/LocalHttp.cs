@@ -47,13 +47,17 @@ internal static class LocalHttp
                 .SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken)
                 .ConfigureAwait(false);
             var isRedirect = (int)response.StatusCode is >= 300 and < 400;
-            if (!isRedirect || response.Headers.Location is not { } location)
+            if (!isRedirect || !response.Headers.NonValidated.Contains("Location"))
             {
                 return response;
             }
 
+            var location = response.Headers.Location;
             response.Dispose();
-            url = new Uri(url, location);
+            if (location is null || !Uri.TryCreate(url, location, out url))
+            {
+                throw new HttpRequestException("it redirects to a malformed URL");
+            }
         }
 
         throw new HttpRequestException($"it redirects more than {RedirectsMax} times");

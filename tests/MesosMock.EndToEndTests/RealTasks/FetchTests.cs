@@ -198,6 +198,8 @@ public sealed class FetchTests : IDisposable
     [LinuxTheory(Linux.Processes)]
     [InlineData("200 OK\r\nContent-Length: 9\r\n\r\ncut")]
     [InlineData("302 Found\r\nLocation: /\r\n\r\n")]
+    [InlineData("302 Found\r\nLocation: http://\r\n\r\n")]
+    [InlineData("302 Found\r\nLocation: http://127.0.0.1:99999/\r\n\r\n")]
     public async Task An_HTTP_check_fails_where_curl_does(string response)
     {
         await using var server = new CannedServer(_ => response);
