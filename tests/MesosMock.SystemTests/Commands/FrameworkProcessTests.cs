@@ -17,6 +17,40 @@ public sealed class FrameworkProcessTests
         Assert.Contains("count=100", await mock.LineWithAsync("count=1"));
     }
 
+    [FactWith("bash", "setsid")]
+    public async Task The_framework_ignores_no_signal_even_if_the_mock_does()
+    {
+        using var folder = new TemporaryFolder();
+        const string Start =
+            "trap '' INT QUIT; exec \"$0\" --headless --port 0 -- grep SigIgn /proc/self/status";
+        await using var mock =
+            new BackgroundProgram(["bash", "-c", Start, MockProgram.Path], folder.Path, []);
+
+        var line = await mock.LineWithAsync("SigIgn:");
+
+        // The bits of SIGINT, SIGQUIT and SIGPIPE.
+        Assert.Equal(0, Convert.ToInt32(line.TrimEnd()[^4..], 16) & 0x1006);
+    }
+
+    [FactWith("bash", "setsid", "python3")]
+    public async Task The_mock_ends_with_an_owner_that_nobody_reaps()
+    {
+        const string Script = """
+            import subprocess, sys
+            owner = subprocess.Popen(["cat"], stdin=subprocess.PIPE)
+            command = [sys.argv[1], "--headless", "--port", "0", "--exit-with", str(owner.pid)]
+            mock = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+            mock.stdout.readline()
+            owner.stdin.close()
+            mock.communicate()
+            print(mock.returncode, open(f"/proc/{owner.pid}/stat").read().split()[2])
+            """;
+
+        var run = await Programs.RunAsync(new("python3", ["-c", Script, MockProgram.Path]));
+
+        Assert.Equal("0 Z", run.Output.Trim());
+    }
+
     [FactWith("sh", "ps")]
     public async Task Without_a_process_group_a_pause_reaches_the_framework_of_a_wrapper()
     {
