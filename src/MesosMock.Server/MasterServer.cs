@@ -417,7 +417,7 @@ public sealed class MasterServer : IAsyncDisposable
         if (options.Cluster.ZooKeeperRelayPort is { } port
             && ZooKeeperUrl.TryParse(options.ZooKeeper ?? "", out var url, out _))
         {
-            _relay = new(url, port);
+            _relay = new(url, port, _services.Logger);
             _relay.SetAway(_services.Loop.Masters.Faults.ZooKeeperOutages > 0);
         }
     }

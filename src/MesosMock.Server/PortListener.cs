@@ -11,22 +11,17 @@ namespace MesosMock.Server;
 /// <param name="bound">A socket from <see cref="Bind"/>, which it owns.</param>
 /// <param name="connections">Wraps accepted sockets; it owns that, too.</param>
 /// <param name="logger">Gets the errors of the socket.</param>
-internal sealed partial class PortListener(
+internal sealed class PortListener(
     Socket bound, SocketConnectionContextFactory connections, ILogger logger)
     : IConnectionListenerFactory, IConnectionListener
 {
     // As in Kestrel.
     private const int Backlog = 512;
 
-    // A child process that is starting holds the old socket for a moment, which is no error.
-    private const int QuietFailuresMax = 50;
-
-    private static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(20);
-
     private readonly Lock _lock = new();
     private readonly IPEndPoint _endPoint = (IPEndPoint)bound.LocalEndPoint!; // it is bound
+    private readonly SocketErrors _errors = new(bound.LocalEndPoint, logger);
     private Socket? _socket = bound;
-    private int _failures;
     private bool _isListening;
     private bool _isRefusing;
     private volatile bool _isUnbound;
@@ -83,14 +78,14 @@ internal sealed partial class PortListener(
         {
             if (TryListen() is not { } listener)
             {
-                await Task.Delay(RetryPause, cancellationToken).ConfigureAwait(false);
+                await Task.Delay(SocketErrors.RetryPause, cancellationToken).ConfigureAwait(false);
                 continue;
             }
 
             try
             {
                 var socket = await listener.AcceptAsync(cancellationToken).ConfigureAwait(false);
-                _failures = 0;
+                _errors.Clear();
                 socket.NoDelay = true;
                 return connections.Create(socket);
             }
@@ -98,8 +93,8 @@ internal sealed partial class PortListener(
                 is not (SocketError.OperationAborted or SocketError.ConnectionAborted))
             {
                 // As without file descriptors, when the next try would fail at once, too.
-                CountFailure(error);
-                await Task.Delay(RetryPause, cancellationToken).ConfigureAwait(false);
+                _errors.Add(error);
+                await Task.Delay(SocketErrors.RetryPause, cancellationToken).ConfigureAwait(false);
             }
             catch (Exception error) when (error is SocketException or ObjectDisposedException)
             {
@@ -137,7 +132,7 @@ internal sealed partial class PortListener(
         catch (SocketException error)
         {
             // The loop of AcceptAsync tries again.
-            CountFailure(error);
+            _errors.Add(error);
             return null;
         }
     }
@@ -178,19 +173,6 @@ internal sealed partial class PortListener(
         var value = BitConverter.GetBytes(isAllowed ? 1 : 0);
         socket.SetRawSocketOption(SocketLevel, ReuseAddress, value);
     }
-
-    private void CountFailure(SocketException error)
-    {
-        if (Interlocked.Increment(ref _failures) == QuietFailuresMax)
-        {
-            PortFailed(logger, _endPoint, error.Message);
-        }
-    }
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "{EndPoint} takes no connections: {Reason:l}; the mock keeps trying")]
-    private static partial void PortFailed(ILogger logger, IPEndPoint endPoint, string reason);
 
     private void Close()
     {

@@ -43,7 +43,8 @@ internal sealed class AgentListeners(ILogger logger)
 
         try
         {
-            _open[change.EndPoint] = new AgentListener(change, _connections, _accepted.Writer);
+            _open[change.EndPoint] =
+                new AgentListener(change, _connections, _accepted.Writer, logger);
         }
         catch (SocketException error)
         {
@@ -104,10 +105,9 @@ internal sealed class AgentListeners(ILogger logger)
 /// <summary>The socket of one agent, and its connections.</summary>
 internal sealed class AgentListener : IDisposable
 {
-    private static readonly TimeSpan PauseAfterError = TimeSpan.FromMilliseconds(100);
-
     private readonly ConcurrentDictionary<ConnectionContext, bool> _connections = new();
     private readonly Socket _socket;
+    private readonly SocketErrors _errors;
     private readonly AgentConnection _agent;
     private volatile bool _isClosed;
 
@@ -116,10 +116,12 @@ internal sealed class AgentListener : IDisposable
     public AgentListener(
         Effect.Listen agent,
         SocketConnectionContextFactory factory,
-        ChannelWriter<ConnectionContext> accepted)
+        ChannelWriter<ConnectionContext> accepted,
+        ILogger logger)
     {
         _agent = new(agent.AgentId);
         var endPoint = new IPEndPoint(IPAddress.Parse(agent.EndPoint.Ip), agent.EndPoint.Port);
+        _errors = new(endPoint, logger);
         _socket = new(endPoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
         try
         {
@@ -161,7 +163,6 @@ internal sealed class AgentListener : IDisposable
                     continue;
                 }
 
-                socket.NoDelay = true;
                 var connection = factory.Create(socket);
                 connection.Features.Set(_agent);
                 Track(connection);
@@ -180,12 +181,16 @@ internal sealed class AgentListener : IDisposable
     {
         try
         {
-            return await _socket.AcceptAsync().ConfigureAwait(false);
+            var socket = await _socket.AcceptAsync().ConfigureAwait(false);
+            socket.NoDelay = true;
+            _errors.Clear();
+            return socket;
         }
-        catch (SocketException) when (!_isClosed)
+        catch (SocketException error) when (!_isClosed)
         {
             // The client is gone already, or this process has too many open files.
-            await Task.Delay(PauseAfterError).ConfigureAwait(false);
+            _errors.Add(error);
+            await Task.Delay(SocketErrors.RetryPause).ConfigureAwait(false);
             return null;
         }
     }

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Server.ZooKeeper;
 
@@ -12,8 +13,6 @@ internal sealed class ZooKeeperRelay : IAsyncDisposable
     /// <summary>Open connections; further ones are closed at once.</summary>
     public const int ConnectionsMax = 1000;
 
-    private static readonly TimeSpan PauseAfterError = TimeSpan.FromMilliseconds(100);
-
     private readonly ZooKeeperUrl _url;
     private readonly TcpListener _listener;
     private readonly CancellationTokenSource _stopping = new();
@@ -23,7 +22,7 @@ internal sealed class ZooKeeperRelay : IAsyncDisposable
     private volatile CancellationTokenSource _outage = new();
 
     /// <exception cref="IOException">The port is not available.</exception>
-    public ZooKeeperRelay(ZooKeeperUrl url, int port)
+    public ZooKeeperRelay(ZooKeeperUrl url, int port, ILogger logger)
     {
         _url = url;
         _listener = new TcpListener(IPAddress.Loopback, port);
@@ -40,7 +39,7 @@ internal sealed class ZooKeeperRelay : IAsyncDisposable
         }
 
         Url = url.At((IPEndPoint)_listener.LocalEndpoint);
-        _accepting = AcceptAsync();
+        _accepting = AcceptAsync(new SocketErrors(_listener.LocalEndpoint, logger));
     }
 
     /// <summary>What a framework is given instead of ZooKeeper's own URL.</summary>
@@ -66,7 +65,7 @@ internal sealed class ZooKeeperRelay : IAsyncDisposable
         _listener.Dispose();
     }
 
-    private async Task AcceptAsync()
+    private async Task AcceptAsync(SocketErrors errors)
     {
         var connections = new List<Task>();
         for (var number = 0; !_stopping.IsCancellationRequested; number++)
@@ -75,6 +74,7 @@ internal sealed class ZooKeeperRelay : IAsyncDisposable
             {
                 var client = await _listener.AcceptSocketAsync(_stopping.Token)
                     .ConfigureAwait(false);
+                errors.Clear();
                 connections.RemoveAll(connection => connection.IsCompleted);
                 if (connections.Count < ConnectionsMax)
                 {
@@ -86,11 +86,15 @@ internal sealed class ZooKeeperRelay : IAsyncDisposable
                     client.Dispose();
                 }
             }
-            catch (Exception error) when (error is SocketException or OperationCanceledException)
+            catch (SocketException error)
             {
-                // The client is gone, this process has too many open files, or the mock stops.
-                await Task.Delay(PauseAfterError, _stopping.Token)
-                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                // The client is gone, or this process has too many open files.
+                errors.Add(error);
+                await Task.Delay(SocketErrors.RetryPause).ConfigureAwait(false);
+            }
+            catch (OperationCanceledException)
+            {
+                // The mock stops.
             }
         }
 

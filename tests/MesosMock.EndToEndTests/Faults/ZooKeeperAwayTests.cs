@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using MesosMock.Server.ZooKeeper;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.EndToEndTests.Faults;
 
@@ -14,7 +15,7 @@ public sealed class ZooKeeperAwayTests
         zooKeeper.Start();
         var url = $"zk://{zooKeeper.LocalEndpoint}/mesos";
         Assert.True(ZooKeeperUrl.TryParse(url, out var parsed, out _));
-        await using var relay = new ZooKeeperRelay(parsed, 0);
+        await using var relay = new ZooKeeperRelay(parsed, 0, NullLogger.Instance);
         var port = relay.Url.Hosts[0].Port;
         using var before = new RawConnection(port);
         using var first = await zooKeeper.AcceptSocketAsync();

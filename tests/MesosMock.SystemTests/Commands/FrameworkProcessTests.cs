@@ -51,6 +51,26 @@ public sealed class FrameworkProcessTests
         Assert.Equal("0 Z", run.Output.Trim());
     }
 
+    [FactWith("bash", "setsid", "python3")]
+    public async Task A_mock_without_file_descriptors_says_so()
+    {
+        const string Script = """
+            import re, resource, socket, subprocess, sys
+            command = [sys.argv[1], "--headless", "--port", "0"]
+            mock = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+            lines = (line.decode() for line in mock.stdout)
+            port = next(port for line in lines for port in re.findall(r"127.0.0.1:(\d+)", line))
+            resource.prlimit(mock.pid, resource.RLIMIT_NOFILE, (400, 400))
+            clients = [socket.create_connection(("127.0.0.1", int(port))) for _ in range(450)]
+            print(next(line for line in lines if "takes no connections" in line))
+            mock.kill()
+            """;
+
+        var run = await Programs.RunAsync(new("python3", ["-c", Script, MockProgram.Path]));
+
+        Assert.Contains("Too many open files", run.Output);
+    }
+
     [FactWith("sh", "ps")]
     public async Task Without_a_process_group_a_pause_reaches_the_framework_of_a_wrapper()
     {
