@@ -201,6 +201,31 @@ public sealed class MasterServer : IAsyncDisposable
     /// <summary>Ends all streams properly and closes all connections.</summary>
     public async Task StopAsync()
     {
+        await ReleasePortsAsync().ConfigureAwait(false);
+        await _web.StopAsync().ConfigureAwait(false);
+    }
+
+    /// <inheritdoc/>
+    public async ValueTask DisposeAsync()
+    {
+        if (_isDisposed)
+        {
+            return;
+        }
+
+        _isDisposed = true;
+        await StopAsync().ConfigureAwait(false);
+        _web.Dispose();
+        _services.Loop.Dispose();
+        _log?.Dispose();
+        _services.Journal.Dispose();
+        _stopping.Dispose();
+    }
+
+    /// <summary>Ends the cluster, so that another one can take its ports. An open request, such as
+    /// that for a replay, can be answered until <see cref="StopAsync"/>.</summary>
+    internal async Task ReleasePortsAsync()
+    {
         EndJumps();
 
         // Findings are read before the streams end, for which frameworks are not to blame.
@@ -225,29 +250,11 @@ public sealed class MasterServer : IAsyncDisposable
         // Streams end first, so that this does not use up the web servers' half second to stop.
         await _services.Hub.StopAsync().ConfigureAwait(false);
         await _stopping.CancelAsync().ConfigureAwait(false);
-        await _web.StopAsync().ConfigureAwait(false);
-    }
-
-    /// <inheritdoc/>
-    public async ValueTask DisposeAsync()
-    {
-        if (_isDisposed)
-        {
-            return;
-        }
-
-        _isDisposed = true;
-        await StopAsync().ConfigureAwait(false);
+        await _web.ReleasePortsAsync().ConfigureAwait(false);
         if (_relay is not null)
         {
             await _relay.DisposeAsync().ConfigureAwait(false);
         }
-
-        _web.Dispose();
-        _services.Loop.Dispose();
-        _log?.Dispose();
-        _services.Journal.Dispose();
-        _stopping.Dispose();
     }
 
     /// <inheritdoc cref="ClusterLoop.EndJumps"/>

@@ -15,6 +15,9 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
 
     private readonly List<KestrelServer> _servers = [];
     private readonly List<PortListener> _masters = [];
+    private readonly List<IConnectionListener> _listeners = [];
+    private readonly CancellationTokenSource _abort = new();
+    private Task? _stopped;
 
     /// <summary>The TLS layer of all web servers; null without TLS.</summary>
     public TlsServer? Tls { get; } = services.Options.Tls.IsEnabled
@@ -43,21 +46,38 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
     public void SetMastersRefusing(bool isRefusing) =>
         _masters.ForEach(listener => listener.SetRefusing(isRefusing));
 
+    /// <summary>Closes the ports and idle connections. Open requests may still be answered.
+    /// </summary>
+    public async Task ReleasePortsAsync()
+    {
+        _stopped ??= StopServersAsync();
+        foreach (var listener in _listeners)
+        {
+            await listener.UnbindAsync().ConfigureAwait(false);
+        }
+    }
+
     /// <summary>Closes all connections.</summary>
     public async Task StopAsync()
     {
-        using var abort = new CancellationTokenSource();
-        var stopped = Task.WhenAll(_servers.Select(server => server.StopAsync(abort.Token)));
-        for (var pauses = 0; pauses < StopPausesMax && !stopped.IsCompleted; pauses++)
+        _stopped ??= StopServersAsync();
+        for (var pauses = 0; pauses < StopPausesMax && !_stopped.IsCompleted; pauses++)
         {
-            await Task.WhenAny(stopped, Task.Delay(StopPause)).ConfigureAwait(false);
+            await Task.WhenAny(_stopped, Task.Delay(StopPause)).ConfigureAwait(false);
         }
 
-        await abort.CancelAsync().ConfigureAwait(false);
-        await stopped.ConfigureAwait(false);
+        await _abort.CancelAsync().ConfigureAwait(false);
+        await _stopped.ConfigureAwait(false);
     }
 
-    public void Dispose() => _servers.ForEach(server => server.Dispose());
+    public void Dispose()
+    {
+        _servers.ForEach(server => server.Dispose());
+        _abort.Dispose();
+    }
+
+    private Task StopServersAsync() =>
+        Task.WhenAll(_servers.Select(server => server.StopAsync(_abort.Token)));
 
     private Task ServeAsync<TListener>(
         TListener listener, MasterApplication application, TlsServer? tls)
@@ -65,6 +85,7 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
     {
         var server = KestrelFactory.Create(services.Options, listener, tls, loggers);
         _servers.Add(server);
+        _listeners.Add(listener);
         return server.StartAsync(application, CancellationToken.None);
     }
 }

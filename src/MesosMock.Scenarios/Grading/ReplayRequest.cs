@@ -1,16 +1,24 @@
 namespace MesosMock.Scenarios.Grading;
 
 /// <summary>Prepares the replay that ends a cluster of <c>mesosmock -- COMMAND</c>.</summary>
-internal sealed class ReplayRequest
+internal sealed class ReplayRequest : IReplayHost
 {
     private readonly TaskCompletionSource<PlayedScenario> _replay =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    private readonly TaskCompletionSource<string?> _freshCluster =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Completes when a scenario is to be played on a fresh cluster.</summary>
     public Task<PlayedScenario> Asked => _replay.Task;
 
+    public Task<string?>? FreshCluster => Asked.IsCompleted ? _freshCluster.Task : null;
+
     /// <summary>Whether that replay must not rely on the services that were seen so far.</summary>
     public bool LearnsAnew { get; private set; }
+
+    /// <param name="problem">Why the fresh cluster has not started; null if it runs.</param>
+    public void Answer(string? problem) => _freshCluster.TrySetResult(problem);
 
     public void ReplayAndLearn(PlayedScenario played)
     {

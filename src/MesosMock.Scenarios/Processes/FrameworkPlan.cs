@@ -34,8 +34,8 @@ internal sealed record FrameworkPlan
     /// <summary>A test's code in place of <c>--probe</c>; null for none.</summary>
     public ProbeRun? RunProbe { get; init; }
 
-    /// <summary>Does <see cref="ISchedulerHost.Replay"/>; null if the host cannot.</summary>
-    public Func<ClusterView, IClusterJournal, long?, string?>? Replay { get; init; }
+    /// <summary>Takes the request for a replay; null if the host cannot play one.</summary>
+    public IReplayHost? Replays { get; init; }
 
     /// <summary>Gets what the command writes, piece by piece; null for nobody.</summary>
     public Action<string>? OnOutput { get; init; }

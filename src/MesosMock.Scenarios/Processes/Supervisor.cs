@@ -144,12 +144,23 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
 
     public string? Replay(ClusterView view, IClusterJournal journal, long? story)
     {
-        if (_plan.Replay is { } replay)
+        if (_plan.Replays is { } replays)
         {
-            return replay(view, journal, story);
+            return replays.Replay(view, journal, story);
         }
 
         return Process is null ? SchedulerActions.NoProcess : SchedulerActions.NoReplay;
+    }
+
+    public async Task<string?> SettleAsync()
+    {
+        if (_plan.Replays?.FreshCluster is { } freshCluster)
+        {
+            return await freshCluster;
+        }
+
+        await (Process?.SettleAsync() ?? Task.CompletedTask);
+        return null;
     }
 
     /// <summary>Gives the framework its work.</summary>

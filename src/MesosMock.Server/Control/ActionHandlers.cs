@@ -31,7 +31,16 @@ internal sealed class ActionHandlers(EndpointServices services)
             return ControlAnswer.Refuse(StatusCodes.Status403Forbidden, forbidden);
         }
 
-        return AnswerOf(await RunAsync(line));
+        // The client's next request must see the effect.
+        var reply = await RunAsync(line);
+        if (reply.Content is ReplyContent.Action { Result.Facts.NeedsSupervisor: true }
+            && services.Options.Scheduler is { } supervisor
+            && await supervisor.SettleAsync().WaitAsync(context.RequestAborted) is { } failure)
+        {
+            return ControlAnswer.Refuse(StatusCodes.Status409Conflict, failure);
+        }
+
+        return AnswerOf(reply);
     }
 
     /// <summary>Runs a line that is not forbidden.</summary>

@@ -49,6 +49,9 @@ internal sealed record ActionFacts
     /// <summary>The number of the fault rule that it has added; null for none.</summary>
     public int? RuleAdded { get; init; }
 
+    /// <summary>Whether the framework's supervisor finishes the action after the turn.</summary>
+    public bool NeedsSupervisor { get; init; }
+
     /// <summary>The simulated time that it has skipped.</summary>
     public TimeSpan TimeJump { get; init; }
 

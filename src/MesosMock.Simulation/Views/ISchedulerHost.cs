@@ -24,4 +24,9 @@ internal interface ISchedulerHost
     /// <param name="story">The story to play; null for the one that failed.</param>
     /// <returns>Why that is not possible; null if a fresh cluster is about to start.</returns>
     string? Replay(ClusterView view, IClusterJournal journal, long? story);
+
+    /// <summary>Waits until the changes and the replay that have begun are made. Call it outside a
+    /// turn.</summary>
+    /// <returns>Why that has failed; null if it has not.</returns>
+    Task<string?> SettleAsync();
 }

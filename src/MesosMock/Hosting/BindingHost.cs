@@ -199,7 +199,7 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
             Checks = null,
             Tests = null,
         };
-        var run = new RunPlan { Framework = plan with { Replay = null } };
+        var run = new RunPlan { Framework = plan with { Replays = null } };
         return await ScenarioRunner.StartAsync(options, run, live.Time, cancellationToken);
     }
 

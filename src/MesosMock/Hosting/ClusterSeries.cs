@@ -42,12 +42,18 @@ internal sealed class ClusterSeries(
                 return null;
             }
 
+            await using var old = Current;
             await ReplaceClusterAsync(cancellationToken);
             Begin(await replayAsked);
+            old.ConfirmReplay();
         }
     }
 
-    public ValueTask DisposeAsync() => EndClusterAsync();
+    public ValueTask DisposeAsync()
+    {
+        EndDemo();
+        return Current.DisposeAsync();
+    }
 
     private void Begin(PlayedScenario? replay)
     {
@@ -72,16 +78,16 @@ internal sealed class ClusterSeries(
         var options = Current.OptionsOfSuccessor;
         var handover = await Current.HandOverAsync();
         console?.Detach();
-        await EndClusterAsync();
+        EndDemo();
+        await Current.MakeRoomAsync();
         Current = await HostedCluster.StartAsync(options, settings, loggers, cancellationToken);
         await Configuration.MoveToAsync(Current.Server);
         await Current.TakeOverAsync(handover);
     }
 
-    private ValueTask EndClusterAsync()
+    private void EndDemo()
     {
         _demo?.Dispose();
         _demo = null;
-        return Current.DisposeAsync();
     }
 }

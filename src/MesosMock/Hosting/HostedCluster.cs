@@ -96,7 +96,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
             Folder = settings.FrameworkFolder,
             Variables = settings.FrameworkVariables,
             CommandTimeMax = FrameworkPlan.CommandTimeUsual,
-            Replay = replays is null ? null : replays.Replay,
+            Replays = replays,
         };
         var cluster = await StartAsync(options, plan, replays, loggers, cancellationToken);
         cluster._tests.Scenario = (Scenario?)settings.Scenario;
@@ -196,7 +196,25 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         _testsReady.TrySetResult(_tests);
     }
 
+    /// <summary>Ends all but the connection that waits for the answer to its replay.</summary>
+    public async Task MakeRoomAsync()
+    {
+        await EndChecksAsync();
+        await Supervisor.DisposeAsync();
+        await Server.ReleasePortsAsync();
+    }
+
+    /// <summary>Tells the client that asked for a replay that the fresh cluster runs.</summary>
+    public void ConfirmReplay() => _replays?.Answer(problem: null);
+
     public async ValueTask DisposeAsync()
+    {
+        _replays?.Answer(IReplayHost.NotStarted);
+        await EndChecksAsync();
+        await _mock.DisposeAsync();
+    }
+
+    private async Task EndChecksAsync()
     {
         Server.EndJumps();
         await Checks.DisposeAsync();
@@ -206,8 +224,6 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         {
             _mock.Supervisor.Change(SchedulerChange.Kill);
         }
-
-        await _mock.DisposeAsync();
     }
 
     private void ShowFailure(long story) => Checks.ChangeFirst(run =>

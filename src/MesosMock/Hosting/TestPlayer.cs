@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using MesosMock.Scenarios.Processes;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Hosting;
@@ -10,16 +11,21 @@ namespace MesosMock.Hosting;
 /// <param name="console">Shows the current cluster.</param>
 /// <param name="loggers">Creates the loggers.</param>
 internal sealed class TestPlayer(
-    IConsoleTest test, RunPlan plan, ConsoleHost console, ILoggerFactory loggers) : IAsyncDisposable
+    IConsoleTest test, RunPlan plan, ConsoleHost console, ILoggerFactory loggers)
+    : IReplayHost, IAsyncDisposable
 {
     // A further request for a replay is refused while one waits.
     private readonly Channel<bool> _replays = Channel.CreateBounded<bool>(1);
     private TaskCompletionSource _cancelAsked = new();
     private volatile HostedCluster? _cluster;
+    private volatile TaskCompletionSource<string?>? _freshCluster;
     private Scenario? _shown;
 
     /// <summary>What plays before the test itself; null for nothing.</summary>
     public string? Note { get; set; }
+
+    public Task<string?>? FreshCluster =>
+        _freshCluster?.Task is { IsCompleted: false } pending ? pending : null;
 
     /// <summary>Plays the test, and again whenever the user asks, until the run ends.</summary>
     /// <param name="end">Completes when the user ends the run.</param>
@@ -58,6 +64,7 @@ internal sealed class TestPlayer(
                 var shown = _cluster ?? throw new IOException(problem);
                 shown.Checks.ChangeFirst(run => run with { Steps = [] });
                 console.Warn(problem);
+                _freshCluster?.TrySetResult(problem);
             }
         }
     }
@@ -68,15 +75,17 @@ internal sealed class TestPlayer(
         MasterServerOptions options, CancellationToken cancellationToken)
     {
         var handover = new Handover(Breakpoints: [], Replicas: null);
-        if (_cluster is { } old)
+        await using var old = _cluster;
+        if (old is not null)
         {
             options = WithPortsOf(old.OptionsOfSuccessor, options) with { IsSuccessor = true };
             handover = await old.HandOverAsync();
             console.Detach();
-            await DisposeAsync();
+            _cluster = null;
+            await old.MakeRoomAsync();
         }
 
-        var framework = plan.Framework with { Replay = AskForReplay };
+        var framework = plan.Framework with { Replays = this };
         var cluster = await HostedCluster.StartAsync(
             plan.Complete(options), framework, replays: null, loggers, cancellationToken);
         _cluster = cluster;
@@ -84,6 +93,7 @@ internal sealed class TestPlayer(
         await cluster.TakeOverAsync(handover);
         console.ShowSeed(options.Cluster.Seed);
         cluster.ShowIn(console);
+        _freshCluster?.TrySetResult(null);
         return cluster.Watched.CreateRunner(
             plan with { OnProgress = progress => Show(progress, cluster) });
     }
@@ -95,8 +105,25 @@ internal sealed class TestPlayer(
     public bool HasStatePerMock() =>
         _cluster?.Supervisor.HasStatePerMock() ?? plan.Framework.NamesStatePerMock;
 
+    public string? Replay(ClusterView view, IClusterJournal journal, long? story)
+    {
+        if (_cluster?.Checks.Runs is not [var first, ..] || FreshCluster is not null)
+        {
+            return "a fresh cluster is starting already";
+        }
+
+        if (story is { } number && !(first.IsOfCommand && first.Owns(number)))
+        {
+            return "--console plays only its own test again; export the story to play it";
+        }
+
+        _freshCluster = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        return _replays.Writer.TryWrite(true) ? null : "a fresh cluster is starting already";
+    }
+
     public async ValueTask DisposeAsync()
     {
+        _freshCluster?.TrySetResult(IReplayHost.NotStarted);
         if (_cluster is { } cluster)
         {
             _cluster = null;
@@ -164,21 +191,6 @@ internal sealed class TestPlayer(
         var (verdict, sentence) =
             LiveReplay.Weigh((outcome.Verdict, outcome.Sentence), played, changes);
         return new TestOutcome(verdict, sentence, played);
-    }
-
-    private string? AskForReplay(ClusterView view, IClusterJournal journal, long? story)
-    {
-        if (_cluster?.Checks.Runs is not [var first, ..])
-        {
-            return "a fresh cluster is starting already";
-        }
-
-        if (story is { } number && !(first.IsOfCommand && first.Owns(number)))
-        {
-            return "--console plays only its own test again; export the story to play it";
-        }
-
-        return _replays.Writer.TryWrite(true) ? null : "a fresh cluster is starting already";
     }
 
     private void Show(ScenarioProgress progress, HostedCluster cluster)

@@ -137,6 +137,50 @@ public sealed class HostedFrameworkTests
     }
 
     [LinuxFact(Linux.Processes)]
+    public async Task The_line_after_a_replay_reaches_the_fresh_cluster()
+    {
+        await using var mock = await MockProcess.StartAsync("--", "sleep", "600");
+
+        for (var round = 0; round < 3; round++)
+        {
+            await mock.Control.DoAsync("agents kill agent(S0)", "scheduler replay");
+            var (status, _) = await mock.Control.PostAsync(
+                "wait", """{"expr":"count(agent(S0, state=registered)) == 1"}""");
+
+            Assert.Equal(200, status);
+        }
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_replay_whose_cluster_cannot_start_is_refused()
+    {
+        using var folder = new TemporaryFolder();
+        await using var mock = await MockProcess.StartAsync(
+            "--reset", $"mkdir '{folder.Path}/once'", "--", "sleep", "600");
+        await UntilLoggedAsync(mock, "scheduler started");
+
+        var (status, body) = await mock.Control.ActAsync("scheduler replay");
+
+        Assert.Equal(409, status);
+        Assert.Contains("has not started", body.GetProperty("error").GetString());
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task Each_action_on_the_process_is_done_when_it_is_answered()
+    {
+        await using var mock = await MockProcess.StartAsync("--", "sleep", "600");
+        string[] verbs = ["restart", "pause", "resume", "kill", "restart", "pause", "kill"];
+
+        // Each of these is refused unless the one before it is done.
+        foreach (var verb in verbs)
+        {
+            var (status, _) = await mock.Control.ActAsync($"scheduler {verb}");
+
+            Assert.Equal((verb, 200), (verb, status));
+        }
+    }
+
+    [LinuxFact(Linux.Processes)]
     public async Task A_record_has_the_answers_of_the_process()
     {
         using var folder = new TemporaryFolder();

@@ -93,15 +93,18 @@ internal static class SchedulerActions
             return refusal;
         }
 
-        return ActionOutcome.Done($"scheduler {participle}") with { UndoAction = undo };
+        return Begun($"scheduler {participle}") with { UndoAction = undo };
     }
 
     private static ActionOutcome ReplayStory(ActionContext context)
     {
         long? story = context.Arguments.Has(Story) ? context.Arguments.Integer(Story) : null;
         var refusal = context.Simulator.AskHost(new Effect.ReplayStory(story));
-        return refusal ?? ActionOutcome.Done("a fresh cluster starts");
+        return refusal ?? Begun("a fresh cluster starts");
     }
+
+    private static ActionOutcome Begun(string effect) =>
+        ActionOutcome.Done(effect) with { Facts = new ActionFacts { NeedsSupervisor = true } };
 }
 
 internal enum SchedulerChange

@@ -148,7 +148,11 @@ internal sealed class UndoAction : ClusterAction
         past.IsDone = true;
         return ActionOutcome.Done($"undid {past.Result.Line}: {outcome.Effect}") with
         {
-            Facts = new ActionFacts { UndoneLine = past.Result.Line },
+            Facts = new ActionFacts
+            {
+                UndoneLine = past.Result.Line,
+                NeedsSupervisor = outcome.Facts.NeedsSupervisor,
+            },
             Touched = outcome.Touched,
         };
     }

@@ -1,0 +1,14 @@
+namespace MesosMock.Scenarios.Processes;
+
+/// <summary>Replaces the cluster for <c>scheduler replay</c>.</summary>
+internal interface IReplayHost
+{
+    const string NotStarted = "the fresh cluster has not started; the mock prints the cause";
+
+    /// <summary>Completes with null when the fresh cluster takes requests, or with why it has not
+    /// started. Null if no replay is under way.</summary>
+    Task<string?>? FreshCluster { get; }
+
+    /// <inheritdoc cref="ISchedulerHost.Replay"/>
+    string? Replay(ClusterView view, IClusterJournal journal, long? story);
+}
