@@ -14,6 +14,8 @@ public sealed class AgentTimeoutTests
     private const string NewId = "agents new-id all --down 1h";
     private const string Kill = "agents kill all";
     private const string Partition = "agents partition all --return-after never";
+    private const string RestartFault = "fault add agent.restart mode=all down=1h";
+    private const string NewIdFault = "fault add agent.return-new-id mode=all return_after=1h";
 
     /// <summary>The action, and whether tasks outlive 14:59 and 15:01 minutes of it.</summary>
     public static TheoryData<string, bool, bool> Stops => new()
@@ -22,6 +24,8 @@ public sealed class AgentTimeoutTests
         { Reconfigure, true, false },
         { Reboot, false, false },
         { NewId, true, false },
+        { RestartFault, true, false },
+        { NewIdFault, true, false },
         { Kill, true, false },
         { Partition, true, true },
     };
@@ -35,8 +39,30 @@ public sealed class AgentTimeoutTests
         AssertUnreachableAfter(action, "unset", action is Kill or Partition ? 1 : 75, Pings);
         var (seconds, message) = action == Partition ? (750, Pings) : (600, Late);
         AssertUnreachableAfter(action, "150s", seconds, message);
+        AssertNewMasterWaits(action, seconds: 600);
 
         Assert.Equal((livesBelow, livesAbove), (Outlives(action, 899), Outlives(action, 901)));
+    }
+
+    [Theory]
+    [InlineData(Restart, 59, TaskState.Running)]
+    [InlineData(Restart, 61, TaskState.Failed)]
+    [InlineData(Partition, 59, TaskState.Running)]
+    [InlineData(Partition, 61, TaskState.Failed)]
+    [InlineData(Reboot, 59, TaskState.Failed)]
+    public void A_simulated_pull_keeps_its_registration_timeout(
+        string action, int pullSeconds, TaskState expected)
+    {
+        var rule =
+            $"executor_rule = [{{ match = 'task(web)', register_after = '{pullSeconds}s' }}]";
+        var (cluster, framework) = Launch("15s", moreKeys: rule);
+
+        cluster.Act(action);
+        cluster.Advance(20);
+        cluster.Act("agents heal all");
+        cluster.Advance(60);
+
+        Assert.Equal(expected, framework.Updates.Last().State);
     }
 
     [Fact]
@@ -103,6 +129,22 @@ public sealed class AgentTimeoutTests
         Assert.Equal((TaskState.Unreachable, message), (last.State, last.Message));
     }
 
+    /// <summary>A new master sends no pings to an agent that it has not seen.</summary>
+    private static void AssertNewMasterWaits(string action, int seconds)
+    {
+        var (cluster, _) = Launch("15s");
+        var agent = cluster.Simulator.AgentTable.All[0];
+        cluster.Act(action);
+        cluster.Advance(30);
+        cluster.Act("master failover --gap 0s");
+
+        cluster.Advance(seconds - 1);
+        Assert.Equal(AgentStatus.Awaited, agent.Status);
+        cluster.Advance(2);
+
+        Assert.Equal(AgentStatus.Unreachable, agent.Status);
+    }
+
     private static bool Outlives(string action, int seconds)
     {
         var (cluster, framework) = Launch("15s");
@@ -116,10 +158,11 @@ public sealed class AgentTimeoutTests
         return state == TaskState.Running;
     }
 
-    private static (TestCluster, TestFramework) Launch(string ping, string? fault = null)
+    private static (TestCluster, TestFramework) Launch(
+        string ping, string? fault = null, string moreKeys = "")
     {
         var text = "like_mesos = true\nseed = 1\nmesos.agent_count = 1\n"
-            + $"master.agent_ping_timeout = '{ping}'";
+            + $"master.agent_ping_timeout = '{ping}'\n{moreKeys}";
         var loaded = ConfigurationLoader.Read("config.toml", Encoding.UTF8.GetBytes(text), []);
         var cluster = new TestCluster(loaded.Settings!.Cluster);
         var info = TestCluster.InfoOf("demo", null, FrameworkInfoCapabilityType.PartitionAware);
