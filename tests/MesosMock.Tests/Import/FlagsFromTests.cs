@@ -295,6 +295,9 @@ public sealed class FlagsFromTests
     [InlineData("--master=zk://a/b --port=5051", "these are the flags of an agent")]
     [InlineData("\n--offer_timeout=soon", "FILE:2: offer_timeout: \"soon\" is not a duration")]
     [InlineData("--domain={}", "FILE:1: domain: is not JSON with")]
+    [InlineData(
+        """--domain='{"fault_domain":{"region":{"name":"r"},"zone":{"name":""}}}'""",
+        "FILE:1: domain: is not JSON with")]
     [InlineData("--quorum=0", "FILE:1: quorum: 0 is below 1")]
     public async Task A_mistake_is_one_line_without_secrets(string text, string words)
     {

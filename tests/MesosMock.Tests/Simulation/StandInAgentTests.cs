@@ -59,6 +59,7 @@ public sealed class StandInAgentTests
 
     private CallReply Start(AgentEndPoint address, AgentGroupOptions group, string? id = null)
     {
+        group = group with { Hostname = "localhost" };
         var reply = _cluster.Apply(
             new Command.StartAgent(address, new(group, IsAdditive: false), new(Exists: true, id)));
         _cluster.Advance(0.1);

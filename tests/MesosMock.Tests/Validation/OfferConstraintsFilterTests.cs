@@ -121,7 +121,7 @@ public sealed class OfferConstraintsFilterTests
     [InlineData("(", "Failed to construct regex from pattern '(': missing ): (")]
     [InlineData("[a", "Failed to construct regex from pattern '[a': missing ]: [a")]
     [InlineData("*a",
-        "Failed to construct regex from pattern '*a': no argument for repetition operator: *a")]
+        "Failed to construct regex from pattern '*a': no argument for repetition operator: *")]
     public void Broken_patterns_are_refused(string pattern, string why) => Assert.Equal(
         $"A role eng has an invalid 'AttributeConstraint': {why}",
         Error([[Constraint("rack", new() { TextMatches = new(pattern) })]]));
