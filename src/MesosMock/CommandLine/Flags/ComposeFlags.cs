@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using YamlDotNet.Core;
+using YamlDotNet.Core.Events;
 using YamlDotNet.RepresentationModel;
 
 namespace MesosMock.CommandLine;
@@ -8,6 +9,7 @@ namespace MesosMock.CommandLine;
 internal static partial class ComposeFlags
 {
     private const int DepthMax = 50;
+    private const int ExpandedLengthMax = 10_000_000;
 
     private static readonly string[] CommandKeys = ["entrypoint", "command"];
 
@@ -53,18 +55,7 @@ internal static partial class ComposeFlags
     {
         try
         {
-            // The library loads nested nodes by recursion, so the depth is checked first.
-            var parser = new Parser(new StringReader(text));
-            var depth = 0;
-            while (parser.MoveNext())
-            {
-                depth += parser.Current?.NestingIncrease ?? 0;
-                if (depth > DepthMax)
-                {
-                    throw new FormatException($"it is nested more than {DepthMax} deep");
-                }
-            }
-
+            CheckSize(text);
             var stream = new YamlStream();
             stream.Load(new StringReader(text));
             return stream;
@@ -72,6 +63,50 @@ internal static partial class ComposeFlags
         catch (YamlException error)
         {
             throw new FormatException($"line {error.Start.Line} is not YAML", error);
+        }
+    }
+
+    /// <summary>The library loads nested nodes by recursion, and an alias is read as often as it is
+    /// used. So depth and length are checked first.</summary>
+    private static void CheckSize(string text)
+    {
+        var parser = new Parser(new StringReader(text));
+        var open = new Stack<(AnchorName Anchor, long Start)>();
+        var lengths = new Dictionary<AnchorName, long>();
+        var length = 0L;
+        while (parser.MoveNext())
+        {
+            if (parser.Current is NodeEvent node)
+            {
+                open.Push((node.Anchor, length));
+                lengths.Remove(node.Anchor);
+            }
+
+            // An alias within its own node, or before it, may stand for any length.
+            length += parser.Current switch
+            {
+                AnchorAlias alias => lengths.TryGetValue(alias.Value, out var known)
+                    ? known
+                    : throw new FormatException($"line {alias.Start.Line} has an unknown alias"),
+                Scalar scalar => scalar.Value.Length + 1,
+                _ => 1,
+            };
+            if (parser.Current is Scalar or MappingEnd or SequenceEnd)
+            {
+                var (anchor, start) = open.Pop();
+                lengths[anchor] = length - start;
+            }
+
+            if (open.Count > DepthMax)
+            {
+                throw new FormatException($"it is nested more than {DepthMax} deep");
+            }
+
+            if (length > ExpandedLengthMax)
+            {
+                throw new FormatException(
+                    $"with its aliases, it has more than {ExpandedLengthMax} characters");
+            }
         }
     }
 

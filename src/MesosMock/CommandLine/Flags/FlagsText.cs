@@ -165,7 +165,7 @@ internal static partial class FlagsText
                 continue;
             }
 
-            var missed = mentions.FirstOrDefault(mention => !foundLines.Contains(mention.Line));
+            var missed = mentions.ExceptBy(foundLines, mention => mention.Line).FirstOrDefault();
             if (missed is not null)
             {
                 yield return missed;

@@ -35,7 +35,7 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
 
     // What stands before a value.
     private const string OptionalQuote = """(?<quote>["'])?""";
-    private const string VariableName = @"(?<name>(MESOS|LIBPROCESS_SSL|SSL)_\w+)";
+    private const string VariableName = @"(?<name>(MESOS|LIBPROCESS_SSL|SSL)_(?>\w+))";
     private const string BlanksAfterEnvName = @"(?<=ENV[ \t]+\w+)[ \t]+";
 
     // All other options of docker run take a value.
@@ -58,6 +58,9 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
 
     // A quote around a whole command, as in sh -c "…"; null for none.
     private char? _outerQuote;
+
+    // The end that each pattern found last. A quote may cut many values before the same one.
+    private readonly Dictionary<Regex, int> _nextEnds = [];
 
     private enum Place
     {
@@ -277,17 +280,27 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
         // The output of env has no quotes around JSON of several lines, either.
         var end = IsAmongDockerOptions ? WordEnd() : ValueEnd();
         var length = FindJsonLength() ?? LengthBefore(end);
-        var value = text.Substring(_position, length);
-        if (_outerQuote is { } outerQuote)
+        var value = text.AsSpan(_position, length);
+        if (_outerQuote is { } outerQuote && value.IndexOf(outerQuote) is >= 0 and var quoteAt)
         {
-            value = value.Split(outerQuote, 2)[0];
+            value = value[..quoteAt];
         }
 
         _position += value.Length;
-        return value;
+        return value.ToString();
     }
 
-    private int LengthBefore(Regex end) => end.Match(text, _position).Index - _position;
+    private int LengthBefore(Regex end)
+    {
+        if (!_nextEnds.TryGetValue(end, out var next) || next < _position)
+        {
+            var match = end.Match(text, _position);
+            next = match.Success ? match.Index : text.Length;
+            _nextEnds[end] = next;
+        }
+
+        return next - _position;
+    }
 
     /// <summary>Reads up to the closing quote, and skips that.</summary>
     private string ReadQuoted(char quote)
@@ -324,13 +337,19 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
             return null;
         }
 
-        var bytes = Encoding.UTF8.GetBytes(text[_position..]);
         try
         {
-            var json = new Utf8JsonReader(bytes);
-            json.Read();
-            json.Skip();
-            return Encoding.UTF8.GetCharCount(bytes, 0, (int)json.BytesConsumed);
+            // Encoding all the rest for each value would take quadratic time.
+            var rest = text.Length - _position;
+            for (var length = 1; ; length = Math.Min(rest, 2 * length))
+            {
+                var bytes = Encoding.UTF8.GetBytes(text, _position, length);
+                var json = new Utf8JsonReader(bytes, isFinalBlock: length == rest, state: default);
+                if (json.Read() && json.TrySkip())
+                {
+                    return Encoding.UTF8.GetCharCount(bytes, 0, (int)json.BytesConsumed);
+                }
+            }
         }
         catch (JsonException)
         {
