@@ -160,7 +160,7 @@ internal static partial class SavedAnswer
             : string.Create(CultureInfo.InvariantCulture, $"{line.AsSpan(0, ShownMax)}…");
     }
 
-    [GeneratedRegex("<title[^>]*>([^<]*)", RegexOptions.IgnoreCase)]
+    [GeneratedRegex("<title[^<>]*>([^<]*)", RegexOptions.IgnoreCase)]
     private static partial Regex Title();
 
     [GeneratedRegex(@"^Location:\s*(\S+)", RegexOptions.IgnoreCase | RegexOptions.Multiline)]

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace MesosMock.Configuration.Keys;
 
 /// <summary>Reads the groups of agents.</summary>
-internal static class AgentGroupReader
+internal static partial class AgentGroupReader
 {
     /// <summary>Keys of <c>[mesos]</c> that have no effect if there are groups.</summary>
     public static readonly IReadOnlyList<string> SingleKeys =
@@ -341,9 +341,10 @@ internal static class AgentGroupReader
     /// </summary>
     private static string ValueOf(string text, string flag)
     {
-        // Matches a prefix such as "--resources=", "--resources " or "MESOS_RESOURCES=".
-        var named = Regex.Match(text, $@"^\s*(?:--{flag}[=\s]|MESOS_{flag.ToUpperInvariant()}=)");
-        var value = named.Success ? text[named.Length..].Trim() : text;
+        var named = FlagPrefix().Match(text);
+        var isOwnName = named.Groups["flag"].Value == flag
+            || named.Groups["variable"].Value.Equals(flag, StringComparison.OrdinalIgnoreCase);
+        var value = isOwnName ? text[named.Length..].Trim() : text;
         var trimmed = value.Trim();
         var isQuoted = trimmed is ['"', .., '"'] or ['\'', .., '\''];
         return isQuoted ? trimmed[1..^1] : value;
@@ -369,4 +370,8 @@ internal static class AgentGroupReader
             }
         }
     }
+
+    // Matches a prefix such as "--resources=", "--resources " or "MESOS_RESOURCES=".
+    [GeneratedRegex(@"^\s*(--(?<flag>[a-z]+)[=\s]|MESOS_(?<variable>[A-Z]+)=)")]
+    private static partial Regex FlagPrefix();
 }

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace MesosMock.Configuration.Toml;
 
 /// <summary>Changes single values in a TOML text.</summary>
-internal static class TomlEditor
+internal static partial class TomlEditor
 {
     /// <summary>Finds a value by its path.</summary>
     /// <returns>The value; null if there is none.</returns>
@@ -137,10 +137,9 @@ internal static class TomlEditor
         var nextHeader = document.Text.IndexOf("\n[", start, StringComparison.Ordinal);
         var end = nextHeader < 0 ? document.Text.Length : nextHeader;
 
-        // Matches the start of a line such as "# port = 5050".
-        var commentedKey = new Regex($@"\n[ \t]*#[ \t]*{Regex.Escape(key)}[ \t]*=");
-        var comment = commentedKey.Match(document.Text, start, end - start);
-        if (!comment.Success)
+        var comment = CommentedKey().Matches(document.Text[..end], start)
+            .FirstOrDefault(match => match.Groups["key"].Value == key);
+        if (comment is null)
         {
             return null;
         }
@@ -248,4 +247,8 @@ internal static class TomlEditor
     {
         return text.Contains("\r\n", StringComparison.Ordinal) ? "\r\n" : "\n";
     }
+
+    // Matches the start of a line such as "# port = 5050".
+    [GeneratedRegex(@"\n[ \t]*#[ \t]*(?<key>[^\s=]+)[ \t]*=")]
+    private static partial Regex CommentedKey();
 }

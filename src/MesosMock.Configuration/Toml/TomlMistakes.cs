@@ -5,7 +5,7 @@ using Tomlyn.Syntax;
 namespace MesosMock.Configuration.Toml;
 
 /// <summary>Describes syntax errors in plain words, at most one per line.</summary>
-internal static class TomlMistakes
+internal static partial class TomlMistakes
 {
     private const string UseToml = "write TOML: lines such as port = 5050";
 
@@ -24,11 +24,7 @@ internal static class TomlMistakes
             return new(start, $"this is JSON; {UseToml}");
         }
 
-        // YAML has "key:" in the first line that is not blank, a comment or "---".
-        const string SkippedLine = @"[ \t\r]*(?:#.*|---.*)?\n";
-        const string SkippedLines = $@"^\uFEFF?(?:{SkippedLine})*";
-        const string KeyWithColon = @"([\w.-]+):(?:\s|$)";
-        var yaml = Regex.Match(text, SkippedLines + KeyWithColon);
+        var yaml = YamlStart().Match(text);
         return yaml.Success ? new(yaml.Groups[1].Index, $"this is YAML; {UseToml}") : null;
     }
 
@@ -196,11 +192,7 @@ internal static class TomlMistakes
     private static TomlMistake Describe(string message, string text, int offset)
     {
         var (start, line) = LineAt(text, offset);
-
-        // Matches a key such as token = or "secret":.
-        const string NameOfSecret = @"(?i)(token|\bzk|credentials?|secret\w*)";
-        const string EndOfKey = """["']?\s*[=:]""";
-        if (Regex.IsMatch(line, NameOfSecret + EndOfKey))
+        if (KeyOfSecret().IsMatch(line))
         {
             // The message may go into a log.
             return new(
@@ -234,7 +226,7 @@ internal static class TomlMistakes
     private static TomlMistake? FindInvalidEscape(string message, string text, int offset)
     {
         var (start, line) = LineAt(text, offset);
-        if (line.Length == 0 || !Regex.IsMatch(message, "escape|hex", RegexOptions.IgnoreCase))
+        if (line.Length == 0 || !AboutEscape().IsMatch(message))
         {
             return null;
         }
@@ -280,14 +272,14 @@ internal static class TomlMistakes
             return new(valueStart, problem);
         }
 
-        if (Regex.IsMatch(value, @"\s//"))
+        if (SlashComment().IsMatch(value))
         {
             var slashes = line.IndexOf("//", column, StringComparison.Ordinal);
             return new(start + slashes, "a comment begins with #");
         }
 
         // An example is the value in: port = 5050, seed = 1
-        var hasSecondKey = Regex.IsMatch(value, @"[;,\s]\s*[\w-]+\s*=");
+        var hasSecondKey = SecondKey().IsMatch(value);
         if (hasSecondKey)
         {
             return new(offset, "a line has one key; begin a new one");
@@ -329,18 +321,18 @@ internal static class TomlMistakes
         }
 
         // Before three digits, a comma may separate thousands or decimals.
-        if (Regex.IsMatch(value, @"^\d+,\d{3}$"))
+        if (CommaBeforeThreeDigits().IsMatch(value))
         {
             return $"{value} is not a number; "
                 + $"did you mean {value.Replace(",", "")}, or {value.Replace(',', '.')}?";
         }
 
-        if (Regex.IsMatch(value, @"^\d+,\d+$"))
+        if (DecimalComma().IsMatch(value))
         {
             return $"{value} is not a number; did you mean {value.Replace(',', '.')}?";
         }
 
-        var hasUnit = Regex.IsMatch(value, @"^\d+ ?[KMGkmg][Bb]?$");
+        var hasUnit = NumberWithUnit().IsMatch(value);
         return hasUnit ? $"{value} is not a number; it has no unit" : null;
     }
 
@@ -402,4 +394,31 @@ internal static class TomlMistakes
 
     private static bool IsWordCharacter(char character) =>
         char.IsLetterOrDigit(character) || character is '-' or '_';
+
+    // YAML has "key:" in the first line that is not blank, a comment or "---".
+    [GeneratedRegex(@"^\uFEFF?(?:[ \t\r]*(?:#.*|---.*)?\n)*([\w.-]+):(?:\s|$)")]
+    private static partial Regex YamlStart();
+
+    // Matches a key such as token = or "secret":.
+    [GeneratedRegex(
+        """(token|\bzk|credentials?|secret((?!secret)\w)*)["']?\s*[=:]""", RegexOptions.IgnoreCase)]
+    private static partial Regex KeyOfSecret();
+
+    [GeneratedRegex("escape|hex", RegexOptions.IgnoreCase)]
+    private static partial Regex AboutEscape();
+
+    [GeneratedRegex(@"\s//")]
+    private static partial Regex SlashComment();
+
+    [GeneratedRegex(@"[;,\s][\w-]+\s*=")]
+    private static partial Regex SecondKey();
+
+    [GeneratedRegex(@"^\d+,\d{3}$")]
+    private static partial Regex CommaBeforeThreeDigits();
+
+    [GeneratedRegex(@"^\d+,\d+$")]
+    private static partial Regex DecimalComma();
+
+    [GeneratedRegex(@"^\d+ ?[KMGkmg][Bb]?$")]
+    private static partial Regex NumberWithUnit();
 }

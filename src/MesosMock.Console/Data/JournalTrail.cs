@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace MesosMock.Console.Data;
 
 /// <summary>Why a task, an agent or a framework is in its state.</summary>
@@ -158,9 +156,20 @@ internal static class JournalTrail
     /// </summary>
     private static bool Mentions(string line, string id)
     {
-        const string NoIdCharacterBefore = @"(?<![\w.-])";
-        const string NoIdCharacterAfter = @"(?![\w.-])";
-        return Regex.IsMatch(line, NoIdCharacterBefore + Regex.Escape(id) + NoIdCharacterAfter);
+        for (var start = 0; start + id.Length <= line.Length; start++)
+        {
+            var isWholeWord = !IsOfId(start - 1) && !IsOfId(start + id.Length);
+            if (isWholeWord && line.AsSpan(start).StartsWith(id))
+            {
+                return true;
+            }
+        }
+
+        return false;
+
+        bool IsOfId(int at) => at >= 0
+            && at < line.Length
+            && (char.IsLetterOrDigit(line[at]) || line[at] is '_' or '.' or '-');
     }
 
     /// <summary>False for a refused action. Its result is in a note that follows before any other

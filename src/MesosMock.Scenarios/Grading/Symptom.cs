@@ -48,6 +48,6 @@ internal sealed partial record Symptom(Verdict Verdict, Damage? Damage, WeakReas
     }
 
     // Matches ids, counts, times and states, such as web-3, 12:04:59 or TASK_LOST.
-    [GeneratedRegex(@"\S*(\d|TASK_)\S*")]
+    [GeneratedRegex(@"(?<!\S)\S*(\d|TASK_)\S*")]
     private static partial Regex VaryingWord();
 }

@@ -60,7 +60,7 @@ internal static partial class ProgramStart
     }
 
     // Matches a place such as {url}, "$(", ")", or a quote with the backslashes before it.
-    [GeneratedRegex("""\{[a-z_]+\}|\$\(|\)|\\*['"]""")]
+    [GeneratedRegex("""\{[a-z_]+\}|\$\(|\)|(?<!\\)\\*['"]""")]
     private static partial Regex Token();
 
     [GeneratedRegex(@"^[A-Za-z0-9_./:,=@+-]*\z")]

@@ -7,7 +7,7 @@ namespace MesosMock.Server.Endpoints;
 /// Files and directories under virtual paths (src/files/files.cpp). Only attached paths and paths
 /// below them exist; the parents of an attached path do not.
 /// </summary>
-internal sealed class VirtualFiles : IFiles
+internal sealed partial class VirtualFiles : IFiles
 {
     public const string MasterLog = "/master/log";
 
@@ -141,15 +141,15 @@ internal sealed class VirtualFiles : IFiles
             return null;
         }
 
-        // The pattern matches names such as mock20260131_001.log.
-        var stem = Regex.Escape(Path.GetFileNameWithoutExtension(path));
-        var extension = Regex.Escape(Path.GetExtension(path));
-        const string Date = @"\d{8}";
-        const string OptionalNumber = @"(_\d+)?";
-        var pattern = $@"\A{stem}{Date}{OptionalNumber}{extension}\z";
+        var stem = Path.GetFileNameWithoutExtension(path);
+        var extension = Path.GetExtension(path);
         return Directory.EnumerateFiles(directory)
-            .Where(file => Regex.IsMatch(Path.GetFileName(file), pattern))
+            .Where(file => IsDated(Path.GetFileName(file)))
             .Max(StringComparer.Ordinal);
+
+        bool IsDated(ReadOnlySpan<char> name) => name.StartsWith(stem)
+            && name[stem.Length..].EndsWith(extension)
+            && DateAndNumber().IsMatch(name[stem.Length..^extension.Length]);
     }
 
     private static FileEntry Describe(string parent, FileSystemInfo info)
@@ -178,6 +178,10 @@ internal sealed class VirtualFiles : IFiles
 
         return new string(letters);
     }
+
+    // Matches the middle of a name such as mock20260131_001.log.
+    [GeneratedRegex(@"\A\d{8}(_\d+)?\z")]
+    private static partial Regex DateAndNumber();
 }
 
 /// <summary>Files under virtual paths.</summary>

@@ -140,11 +140,11 @@ internal static partial class PropertyNames
     /// <returns>For example <c>task ends</c>; empty if there is no property.</returns>
     public static string Of(string expression)
     {
-        var property = AfterSource().Match(expression).Value;
+        var property = AfterSource().Match(expression).Groups[1].Value;
         return JsonNamingPolicy.SnakeCaseLower.ConvertName(property).Replace('_', ' ');
     }
 
     // Matches the first word after "source": Id in "source?.Id.Value".
-    [GeneratedRegex("(?<=source[^A-Za-z]*)[A-Za-z]+")]
+    [GeneratedRegex("source[^A-Za-z]*([A-Za-z]+)")]
     private static partial Regex AfterSource();
 }

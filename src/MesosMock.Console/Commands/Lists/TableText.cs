@@ -8,7 +8,7 @@ namespace MesosMock.Console.Commands;
 
 /// <summary>Rows of a list as text: for the clipboard, or for a file in CSV or with one JSON object
 /// per line.</summary>
-internal sealed class TableText<TRow>(
+internal sealed partial class TableText<TRow>(
     IReadOnlyList<TableColumn<TRow>> columns,
     IReadOnlyList<TRow> rows,
     Func<TRow, string> idOf,
@@ -88,12 +88,7 @@ internal sealed class TableText<TRow>(
     }
 
     /// <summary>Escapes the signs of Markdown: <c>a|b</c> becomes <c>a\|b</c>.</summary>
-    private static string Escape(string text)
-    {
-        // The signs are: | \ < * ` [
-        const string MarkdownSign = @"[|\\<*`[]";
-        return Regex.Replace(text, MarkdownSign, sign => @"\" + sign.Value);
-    }
+    private static string Escape(string text) => MarkdownSign().Replace(text, @"\$0");
 
     private static string Lines(IEnumerable<string> lines) => string.Join('\n', lines);
 
@@ -193,4 +188,8 @@ internal sealed class TableText<TRow>(
         var withDoubledQuotes = cell.Replace("\"", "\"\"");
         return $"\"{withDoubledQuotes}\"";
     }
+
+    // The signs are: | \ < * ` [
+    [GeneratedRegex(@"[|\\<*`[]")]
+    private static partial Regex MarkdownSign();
 }

@@ -1,0 +1,98 @@
+using System.Reflection;
+using System.Text.RegularExpressions;
+
+namespace MesosMock.Tests.LargeInputs;
+
+/// <summary>The steps of each regular expression in src grow linearly with the text.</summary>
+public sealed class OwnRegexTests
+{
+    private const int TextsPerPattern = 200;
+    private const int StepsMax = 5_000_000;
+
+    // The counting matcher recurses for each character.
+    private const int StackBytes = 64 << 20;
+
+    private const BindingFlags AllMembers = BindingFlags.Public | BindingFlags.NonPublic
+        | BindingFlags.Static | BindingFlags.Instance | BindingFlags.DeclaredOnly;
+
+    // The generator reads only our schema, during the build.
+    private static IEnumerable<string> SourceLines => SourceTree.Files
+        .Where(file => Regex.IsMatch(file.Path, @"^src/(?!MesosMock\.Protocol\.Generator/)"))
+        .SelectMany(file => file.Lines);
+
+    [Fact]
+    public void Every_regular_expression_is_generated_so_that_these_tests_find_it()
+    {
+        var builtAtRunTime = new Regex(@"new Regex\(|\bRegex\.[A-Z]\w+\(|\bRegex\?? \w+ =>? new");
+        var declared = SourceLines.Count(
+            line => line.Contains("[GeneratedRegex(", StringComparison.Ordinal));
+
+        Assert.DoesNotContain(SourceLines, line => builtAtRunTime.IsMatch(line));
+        Assert.Equal(declared, FindAll().Count());
+    }
+
+    [Fact]
+    [Trait(Tier.Name, Tier.Fuzz)]
+    public Task No_regular_expression_backtracks_without_a_bound() => Growth.AssertNoneAsync(
+        from regex in FindAll()
+        let text = FindCostlyText(regex.Pattern, regex.Options)
+        where text is not null
+        select $"{regex.Pattern}: {text}");
+
+    [Theory]
+    [InlineData(@"\A(HTTP/[0-9.]+ .*\n(.*\S.*\n)*\r?\n)+")]
+    [InlineData("^(a+)+$")]
+    [InlineData("<title[^>]*>")]
+    [InlineData(@"[;,\s]\s*[\w-]+\s*=")]
+    [InlineData(@"secret\w*\s*[=:]")]
+    [InlineData(@"\GSSL_\w+(=|(?<=ENV +\w+) +)")]
+    public void Quadratic_and_exponential_patterns_are_found(string pattern) =>
+        Assert.NotNull(FindCostlyText(pattern, RegexOptions.None));
+
+    [Fact]
+    public void The_counting_matcher_agrees_with_the_real_one() => Assert.All(FindAll(), own =>
+    {
+        var random = new Random(1);
+        var counting = new CountingRegex(own.Pattern, own.Options, random);
+        var real = new Regex(own.Pattern, own.Options);
+        for (var i = 0; i < 20; i++)
+        {
+            var text = GrowingText.From(counting.NextExample(), 5, random).Of(random.Next(3));
+            Assert.True(real.IsMatch(text) == counting.Search(text, StepsMax).IsMatch, text);
+        }
+    });
+
+    private static IEnumerable<GeneratedRegexAttribute> FindAll() =>
+        from file in Directory.EnumerateFiles(AppContext.BaseDirectory, "*.dll")
+        let name = Path.GetFileNameWithoutExtension(file)
+        where name == "mesosmock" || Directory.Exists(Path.Combine(Checkout.Root, "src", name))
+        from type in Assembly.Load(name).GetTypes()
+        from member in type.GetMembers(AllMembers)
+        from attribute in member.GetCustomAttributes<GeneratedRegexAttribute>()
+        select attribute;
+
+    private static GrowingText? FindCostlyText(string pattern, RegexOptions options)
+    {
+        var random = new Random(1);
+        var regex = new CountingRegex(pattern, options, random);
+        var texts = Enumerable.Range(0, TextsPerPattern)
+            .Select(_ => GrowingText.From(regex.NextExample(), middleMax: 12, random))
+            .Distinct();
+        GrowingText? found = null;
+        var thread = new Thread(Search, StackBytes);
+        thread.Start();
+        thread.Join();
+        return found;
+
+        // The larger size is beyond counts such as {1,255}, below which the steps may grow faster.
+        void Search() => found = texts.FirstOrDefault(
+            text => GrowsBy(2.3, text, count: 30) && GrowsBy(3, text, count: 400));
+
+        bool GrowsBy(double factor, GrowingText text, int count)
+        {
+            var small = regex.Search(text.Of(count), StepsMax).Steps;
+            var large = regex.Search(text.Of(2 * count), StepsMax).Steps;
+            return large >= Math.Min(StepsMax, small * factor);
+        }
+    }
+}
