@@ -168,7 +168,7 @@ internal static class SettingsReader
     private static string? FindIgnoredRuleProblem(string ruleAtFramework)
     {
         var rule = ruleAtFramework.Split('@')[0];
-        return LintCatalogue.FindProblem(rule);
+        return Glob.FindProblem(ruleAtFramework) ?? LintCatalogue.FindProblem(rule);
     }
 
     private static string? FindTokenProblem(string token)

@@ -16,6 +16,9 @@ internal class FileProblems(string? fileName, TomlDocument? document, bool hasCo
 
     public string? FileName => fileName;
 
+    /// <summary>Whether it has as many problems as it shows, so that advice is wasted.</summary>
+    public bool IsFull => _problems.Count >= ProblemsMax;
+
     /// <summary>The problems, one line each, in the order of the file.</summary>
     public virtual IReadOnlyList<string> Problems => Describe(others: [], othersCount: 0);
 

@@ -169,12 +169,9 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
     public void Finish()
     {
         _sections.ForEach(reader => reader.Finish());
-        foreach (var entry in Entries)
+        foreach (var entry in Entries.ExceptBy(_knownKeys, entry => entry.Key))
         {
-            if (!_knownKeys.Contains(entry.Key))
-            {
-                report.Unknown(entry.KeySpan, section, entry.Key, _knownKeys);
-            }
+            report.Unknown(entry.KeySpan, section, entry.Key, _knownKeys);
         }
     }
 

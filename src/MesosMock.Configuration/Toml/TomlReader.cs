@@ -35,6 +35,10 @@ internal sealed class TomlReader(string text)
     // Current nesting by headers, dots and braces.
     private int _depth;
 
+    // A damaged line may have thousands of keys, so its start is searched only once.
+    private int _searchedUpTo;
+    private int _lineStart;
+
     /// <summary>Parses a text as far as possible.</summary>
     public static (TomlTable Root, IReadOnlyList<TomlMistake> Mistakes) Read(string text)
     {
@@ -366,9 +370,20 @@ internal sealed class TomlReader(string text)
     }
 
     private string IndentationOf(int start) =>
-        text[StartOfLine(start)..start].TrimStart(TextFile.ByteOrderMark);
+        text[(text.AsSpan(0, start).LastIndexOfAnyExcept(' ', '\t') + 1)..start];
 
-    private int StartOfLine(int offset) => text.AsSpan(0, offset).LastIndexOf('\n') + 1;
+    /// <param name="offset">Not less than in the call before.</param>
+    private int StartOfLine(int offset)
+    {
+        var newline = text.AsSpan(_searchedUpTo..offset).LastIndexOf('\n');
+        if (newline >= 0)
+        {
+            _lineStart = _searchedUpTo + newline + 1;
+        }
+
+        _searchedUpTo = offset;
+        return _lineStart;
+    }
 
     private int StartOf(SyntaxNode node) => node.Span.Start.Offset + _markLength;
 

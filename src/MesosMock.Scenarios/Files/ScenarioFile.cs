@@ -11,6 +11,9 @@ internal sealed class ScenarioFile(string path, TomlDocument document)
     /// <summary>The names that steps have given so far, with <c>id</c> or <c>let</c>.</summary>
     public HashSet<string> Names { get; } = [];
 
+    public IEnumerable<string> FindNamesWithoutValue(string text) =>
+        Template.NamesIn(text).Where(name => !Variables.ContainsKey(name));
+
     /// <summary>Why a new name is not allowed; null if it is.</summary>
     public string? FindNameProblem(string name)
     {
@@ -80,14 +83,14 @@ internal sealed class ScenarioTable(ScenarioFile file, TomlTable table, string p
     public string? Fill(string key, TomlString text, bool isOfRun)
     {
         var isValid = true;
-        foreach (var name in Template.NamesIn(text.Value).Except(_file.Variables.Keys))
+        foreach (var name in _file.FindNamesWithoutValue(text.Value))
         {
             var isKnown = Template.BuiltIn.Contains(name) || _file.Names.Contains(name);
             if (!isKnown)
             {
                 isValid = false;
-                var suggestion = NearestName.Suggest(
-                    name, [.. _file.Variables.Keys, .. _file.Names, .. Template.BuiltIn]);
+                var known = _file.Variables.Keys.Concat(_file.Names).Concat(Template.BuiltIn);
+                var suggestion = _file.IsFull ? "" : NearestName.Suggest(name, known);
                 var advice = Template.IsName(name) ? "" : "; write {{ and }} for braces in a text";
                 Report(text.Span, $"{{{name}}} is no variable{advice}{suggestion}");
             }

@@ -49,8 +49,10 @@ internal sealed partial class StepReader(
         OptionTypes.Choice(("fail", Verdict.Fail), ("weak", Verdict.Weak));
 
     private readonly HashSet<ScenarioTable> _awaitingExit = [];
-    private readonly HashSet<string> _ids = [];
-    private readonly List<(ScenarioTable Table, string Id)> _openUntils = [];
+
+    // For each id, how many of the untils stand before it.
+    private readonly Dictionary<string, int> _ids = [];
+    private readonly List<(ScenarioTable Table, string Id)> _untils = [];
     private bool _isDisturbed;
     private bool _isLearned = isLearned;
 
@@ -60,9 +62,11 @@ internal sealed partial class StepReader(
     public IReadOnlyList<Step> ReadAll(ScenarioTable root)
     {
         var steps = ReadSteps(root, "");
-        foreach (var (table, id) in _openUntils)
+        var open = _untils.Where((until, index) => index >= _ids.GetValueOrDefault(until.Id));
+        foreach (var (table, id) in open)
         {
-            var suggestion = _ids.Contains(id) ? "" : NearestName.Suggest(id, _ids);
+            var needsAdvice = !_ids.ContainsKey(id) && !file.IsFull;
+            var suggestion = needsAdvice ? NearestName.Suggest(id, _ids.Keys) : "";
             table.Report("until", $"until: no later step has the id \"{id}\"{suggestion}");
         }
 
@@ -212,13 +216,12 @@ internal sealed partial class StepReader(
         if (table.TryRead("id", Word, out var id))
         {
             AddName(table, "id", id);
-            _ids.Add(id);
-            _openUntils.RemoveAll(open => open.Id == id);
+            _ids[id] = _untils.Count;
         }
 
         if (step.Until is { } until)
         {
-            _openUntils.Add((table, until));
+            _untils.Add((table, until));
         }
 
         return id;
@@ -458,7 +461,8 @@ internal sealed partial class StepReader(
         }
 
         var problem = check(filled);
-        var builtIn = Template.NamesIn(text.Value).Except(file.Variables.Keys).Except(file.Names);
+        var builtIn = file.FindNamesWithoutValue(text.Value)
+            .Where(name => !file.Names.Contains(name));
         if (problem is null && builtIn.FirstOrDefault(Template.IsReplicas) is { } replicas)
         {
             problem = LearnAndFindProblem($"{{{replicas}}}");

@@ -182,6 +182,6 @@ internal sealed class JournalHandlers(EndpointServices services)
         }
 
         query = new(kinds, given["match"]);
-        return null;
+        return Glob.FindProblem(given["match"] ?? "");
     }
 }

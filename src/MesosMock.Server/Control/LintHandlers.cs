@@ -76,7 +76,7 @@ internal sealed class LintHandlers(EndpointServices services)
             && finding.LastEntry >= after
             && rule.Matches(finding.Rule, ignoreCase: true)
             && framework.Matches(finding.Framework);
-        return null;
+        return Glob.FindProblem(framework.Text);
     }
 
     private void Write(Finding finding, Utf8JsonWriter json)

@@ -5,6 +5,9 @@ namespace MesosMock.Simulation.Words;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Glob(string Text)
 {
+    // A match may try the part after a star at each character of the text.
+    private const int StarredLengthMax = 1000;
+
     private readonly bool _mayBeShortName = ShortNames.MayBeWholeName(Text);
 
     /// <summary>Whether the glob has wildcards, so that it may match more than one text.</summary>
@@ -33,9 +36,13 @@ public sealed record Glob(string Text)
     /// <inheritdoc/>
     public override string ToString() => Text;
 
-    /// <summary>
-    /// On a mismatch, the last star takes one more character. Linear unless there are many stars.
-    /// </summary>
+    /// <summary>Why a pattern is refused; null if it is not.</summary>
+    internal static string? FindProblem(string text) =>
+        text.Length > StarredLengthMax && text.AsSpan().TrimEnd('*').Contains('*')
+            ? $"a pattern with * has {text.Length} characters; allowed: up to {StarredLengthMax}"
+            : null;
+
+    /// <summary>On a mismatch, the last star takes one more character.</summary>
     private static bool MatchesWildcards(
         ReadOnlySpan<char> pattern, ReadOnlySpan<char> text, bool ignoreCase)
     {

@@ -4,6 +4,9 @@ namespace MesosMock.Simulation.Words;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class NearestName
 {
+    // A comparison takes the product of both lengths in time and memory.
+    private const int LengthMax = 256;
+
     /// <summary>Finds the nearest name.</summary>
     /// <param name="given">The name as written.</param>
     /// <param name="known">The valid names.</param>
@@ -78,7 +81,7 @@ public static class NearestName
     /// </summary>
     private static int Distance(string given, string name, int tooFar)
     {
-        if (Math.Abs(given.Length - name.Length) >= tooFar)
+        if (given.Length > LengthMax || Math.Abs(given.Length - name.Length) >= tooFar)
         {
             return tooFar;
         }

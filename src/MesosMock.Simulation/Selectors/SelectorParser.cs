@@ -108,6 +108,11 @@ internal static class SelectorParser
                     $"\"{text}\" has an empty match or an open quote; {Form}");
             }
 
+            if (Glob.FindProblem(value) is { } tooLong)
+            {
+                return ActionRefusal.Bad(tooLong);
+            }
+
             if (name is null)
             {
                 names.Add(new Glob(value));

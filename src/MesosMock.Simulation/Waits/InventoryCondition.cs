@@ -107,6 +107,11 @@ internal sealed class InventoryCondition(
                 + NearestName.Suggest(field, known);
         }
 
+        if (Glob.FindProblem(glob.Text) is { } tooLong)
+        {
+            return tooLong;
+        }
+
         var values = field switch
         {
             "used" => Booleans,

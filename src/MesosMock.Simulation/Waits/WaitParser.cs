@@ -279,6 +279,11 @@ internal sealed class WaitParser(string text, bool isOfScenario)
 
             var written = pair[1].ToUpperInvariant();
             var glob = new Glob(Unquote(pair[1]));
+            if (Glob.FindProblem(glob.Text) is { } tooLong)
+            {
+                return Fail(tooLong);
+            }
+
             if (field == EntryCondition.State
                 && !TaskStates.Any(state => EntryCondition.IsState(state, glob)))
             {

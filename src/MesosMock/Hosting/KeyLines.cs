@@ -3,6 +3,9 @@ namespace MesosMock.Hosting;
 /// <summary>Checks the lines of <c>[keys]</c>.</summary>
 internal static class KeyLines
 {
+    // More are not useful, and each searches for a suggestion.
+    private const int WarningsMax = 100;
+
     // Commands of the console itself, and panes with a filter.
     private static readonly string[] ConsoleWords =
         ["quit", "q", "log", "demo", "theme", "readonly", "pane", "scenario"];
@@ -29,7 +32,7 @@ internal static class KeyLines
             where row.Section == "keys" && lines.ContainsKey(row.Key)
             from warning in WarningsOf(row.Key, lines[row.Key], spellings)
             select $"{row.Place}: {row.Path}: {warning}";
-        return loaded with { Warnings = [.. loaded.Warnings, .. warnings] };
+        return loaded with { Warnings = [.. loaded.Warnings, .. warnings.Take(WarningsMax)] };
     }
 
     private static IEnumerable<string> WarningsOf(

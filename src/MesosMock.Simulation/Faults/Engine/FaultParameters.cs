@@ -73,7 +73,7 @@ internal static class Parameter
     public static TypedParameter<Glob?> Pattern(string name, string help)
     {
         const string Allowed = "a name with * and ?";
-        var pattern = TextTypes.Text($"\"\" for any, or {Allowed}", check: _ => null)
+        var pattern = TextTypes.Text($"\"\" for any, or {Allowed}", check: Glob.FindProblem)
             .To(text => text.Length > 0 ? new Glob(text) : null);
         return new(name, "pattern", "", pattern, help) { ValuesOnPage = Allowed };
     }

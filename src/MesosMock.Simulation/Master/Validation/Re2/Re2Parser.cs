@@ -9,6 +9,7 @@ namespace MesosMock.Simulation.Master;
 internal sealed partial class Re2Parser(string pattern)
 {
     private const int CountMax = 1000;
+    private const int FewMembers = 16;
 
     // A deeper pattern could overflow the stack.
     private const int DepthMax = 200;
@@ -267,7 +268,26 @@ internal sealed partial class Re2Parser(string pattern)
         }
         while (!TrySkip("]"));
 
-        return character => members.Exists(includes => includes(character)) != isNegated;
+        return members.Count > FewMembers ? Remember(Accepts) : Accepts;
+
+        bool Accepts(Rune character) =>
+            members.Exists(includes => includes(character)) != isNegated;
+    }
+
+    /// <summary>A class counts as one instruction, so a long one must not cost more.</summary>
+    private static Predicate<Rune> Remember(Predicate<Rune> accepts)
+    {
+        Dictionary<Rune, bool> answers = [];
+        return character =>
+        {
+            if (!answers.TryGetValue(character, out var answer))
+            {
+                answer = accepts(character);
+                answers.Add(character, answer);
+            }
+
+            return answer;
+        };
     }
 
     private Predicate<Rune> ReadRange()
