@@ -50,6 +50,7 @@ internal sealed class SupervisedMock : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        Server.EndJumps();
         try
         {
             // The processes end before the mock does, so that the framework can unsubscribe.

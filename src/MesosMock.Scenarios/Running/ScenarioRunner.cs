@@ -118,6 +118,9 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         _isInterrupted = cancellationToken.IsCancellationRequested;
         _interpreter = new ScenarioInterpreter(scenario, this, _server.Journal, _subject);
         using var ticks = new PeriodicTimer(TickInterval, _time);
+
+        // Only a turn ends the scenario, and none comes during a long step; a shared mock goes on.
+        await using var ending = cancellationToken.Register(() => OwnMock?.Server.EndJumps());
         while (_result is null && !_server.Fault.IsCompleted)
         {
             if (Process?.Loop is { IsFaulted: true } failed)

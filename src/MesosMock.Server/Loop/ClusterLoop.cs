@@ -19,8 +19,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     // delay its own caller.
     private const int TurnsPerRunMax = 64;
 
-    // Shorter times go on passing after EndJumps, since the framework needs them to shut down.
-    private static readonly TimeSpan JumpMin = TimeSpan.FromHours(1);
+    // Quicker steps go on after EndJumps, since the framework needs time to pass to shut down.
+    private static readonly TimeSpan StepTimeMax = TimeSpan.FromSeconds(1);
 
     // A null entry is a tick of the clock, for which nobody awaits a reply.
     private readonly ConcurrentQueue<MailboxEntry?> _mailbox = new();
@@ -38,6 +38,10 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     private int _unfinished;
     private bool _isBroken;
     private volatile bool _endsJumps;
+    private Func<bool>? _isStepOverdue;
+
+    // The real time at which the current step first saw EndJumps; null before that.
+    private long? _stepWarnedAt;
 
     // Why the host could not carry out the current action; null if nothing failed.
     private string? _hostFailure;
@@ -320,8 +324,9 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     /// <returns>The time that was reached; an earlier one after a breakpoint or EndJumps.</returns>
     private Instant AdvanceTo(Instant now)
     {
-        var isJump = now - _cluster.Now >= JumpMin;
-        _cluster.AdvanceTo(now, isJump ? () => _endsJumps : null);
+        _stepWarnedAt = null;
+        _isStepOverdue ??= IsStepOverdue;
+        _cluster.AdvanceTo(now, _isStepOverdue);
         var stops = _cluster.Simulator.Breakpoints.Stops;
         if (stops == _stopsSeen && _cluster.Now >= now)
         {
@@ -331,6 +336,17 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         _stopsSeen = stops;
         _clock.StopAt(_cluster.Now);
         return _cluster.Now;
+    }
+
+    private bool IsStepOverdue()
+    {
+        if (!_endsJumps)
+        {
+            return false;
+        }
+
+        _stepWarnedAt ??= _clock.RealTime.GetTimestamp();
+        return _clock.RealTime.GetElapsedTime(_stepWarnedAt.Value) >= StepTimeMax;
     }
 
     private CallReply CarryOut(MailboxEntry posted, Instant now)

@@ -16,6 +16,8 @@ internal sealed class SimulationClock(TimeProvider time, Instant start, double s
 
     public Instant Now => NowBy(_reading);
 
+    public TimeProvider RealTime => time;
+
     /// <summary>Changes the speed, or pauses. Called by one thread at a time.</summary>
     public void Set(ClockState state) =>
         _reading = new(NowBy(_reading), time.GetTimestamp(), state);

@@ -253,7 +253,8 @@ internal sealed class PrintVersionAction : SynchronousCommandLineAction
 }
 
 /// <summary>
-/// Cancels a token on the first SIGINT or SIGTERM. A later signal ends the process at once.
+/// Cancels a token on the first SIGINT or SIGTERM. A later signal ends the process at once, and so
+/// does a deadline, for work that does not look at the token.
 /// </summary>
 internal sealed class ShutdownSignals : IDisposable
 {
@@ -262,6 +263,10 @@ internal sealed class ShutdownSignals : IDisposable
     // timeout(1) signals the process and then its group; both count as one signal.
     private static readonly TimeSpan SameSignalTime = TimeSpan.FromMilliseconds(500);
 
+    // Twice the time that a framework gets to end.
+    private static readonly TimeSpan ShutdownTimeMax = TimeSpan.FromSeconds(20);
+
+    private readonly ITimer _deadline;
     private readonly CancellationTokenSource _source = new();
     private readonly PosixSignalRegistration[] _registrations;
     private readonly TimeProvider _time;
@@ -270,6 +275,8 @@ internal sealed class ShutdownSignals : IDisposable
     public ShutdownSignals(TimeProvider time)
     {
         _time = time;
+        var never = Timeout.InfiniteTimeSpan;
+        _deadline = time.CreateTimer(_ => Exit(ExitCodes.Interrupted), null, never, never);
         _registrations =
         [
             PosixSignalRegistration.Create(PosixSignal.SIGINT, Handle),
@@ -280,6 +287,9 @@ internal sealed class ShutdownSignals : IDisposable
     /// <summary>Cancelled by the first signal.</summary>
     public CancellationToken Token => _source.Token;
 
+    /// <summary>Ends the process with an exit code.</summary>
+    public Action<int> Exit { get; init; } = Environment.Exit;
+
     public void Dispose()
     {
         foreach (var registration in _registrations)
@@ -287,6 +297,7 @@ internal sealed class ShutdownSignals : IDisposable
             registration.Dispose();
         }
 
+        _deadline.Dispose();
         _source.Dispose();
     }
 
@@ -298,6 +309,7 @@ internal sealed class ShutdownSignals : IDisposable
         var sinceFirstSignal = _time.GetElapsedTime(_firstSignalTimestamp, now);
         var countsAsFirstSignal = sinceFirstSignal < SameSignalTime;
         context.Cancel = countsAsFirstSignal;
+        _deadline.Change(ShutdownTimeMax, Timeout.InfiniteTimeSpan);
         _source.Cancel();
     }
 }

@@ -23,4 +23,20 @@ public sealed class ShutdownSignalsTests
         Assert.True(first.Cancel && signals.Token.IsCancellationRequested);
         Assert.Equal(endsProcess, !second.Cancel);
     }
+
+    [Fact]
+    public void Work_that_ignores_the_signal_ends_after_twenty_seconds()
+    {
+        var time = new FakeTimeProvider();
+        List<int> exits = [];
+        using var signals = new ShutdownSignals(time) { Exit = exits.Add };
+        time.Advance(TimeSpan.FromHours(1));
+
+        signals.Handle(new(PosixSignal.SIGTERM));
+        time.Advance(TimeSpan.FromSeconds(19));
+        Assert.Empty(exits);
+        time.Advance(TimeSpan.FromSeconds(1));
+
+        Assert.Equal([ExitCodes.Interrupted], exits);
+    }
 }
