@@ -67,18 +67,7 @@ internal sealed class ResourceLimits
     public static ResourceLimits Of(IEnumerable<ResourceQuantity> limits) =>
         new([.. limits.OrderBy(limit => limit.Name, StringComparer.Ordinal)]);
 
-    public long? Find(string name)
-    {
-        foreach (var item in _items)
-        {
-            if (item.Name == name)
-            {
-                return item.Thousandths;
-            }
-        }
-
-        return null;
-    }
+    public long? Find(string name) => ResourceQuantities.Find(_items, name);
 
     public bool Contains(ResourceQuantities amounts) =>
         amounts.Items.All(amount => amount.Thousandths <= (Find(amount.Name) ?? long.MaxValue));

@@ -10,6 +10,9 @@ internal sealed class ResourceQuantities : IEquatable<ResourceQuantities>
 {
     public static readonly ResourceQuantities None = new([]);
 
+    // More names than this are searched by halves.
+    private const int FewNames = 8;
+
     private readonly ResourceQuantity[] items;
 
     private ResourceQuantities(ResourceQuantity[] items) => this.items = items;
@@ -20,20 +23,27 @@ internal sealed class ResourceQuantities : IEquatable<ResourceQuantities>
     public bool IsEmpty => items.Length == 0;
 
     /// <summary>The amount in thousandths; 0 if the name is missing.</summary>
-    public long this[string name]
-    {
-        get
-        {
-            foreach (var item in items)
-            {
-                if (item.Name == name)
-                {
-                    return item.Thousandths;
-                }
-            }
+    public long this[string name] => Find(items, name) ?? 0;
 
-            return 0;
+    /// <summary>The amount of a name in a sorted list; null if it is missing.</summary>
+    public static long? Find(ReadOnlySpan<ResourceQuantity> sorted, string name)
+    {
+        while (sorted.Length > FewNames)
+        {
+            var half = sorted.Length / 2;
+            var isInFirstHalf = string.CompareOrdinal(name, sorted[half].Name) < 0;
+            sorted = isInFirstHalf ? sorted[..half] : sorted[half..];
         }
+
+        foreach (var item in sorted)
+        {
+            if (item.Name == name)
+            {
+                return item.Thousandths;
+            }
+        }
+
+        return null;
     }
 
     /// <summary>Adds up amounts of the same name; drops zero and negative sums.</summary>

@@ -15,19 +15,21 @@ internal sealed class QuotaAllocation
         _grants = [];
 
     // What guarantees still need, and what is left for them.
-    private ResourceQuantities _requiredHeadroom = ResourceQuantities.None;
+    private ResourceQuantities _requiredHeadroom;
     private ResourceQuantities _availableHeadroom = ResourceQuantities.None;
 
     public QuotaAllocation(Simulator simulator, DrfSorter shares)
     {
         _simulator = simulator;
         _shares = shares;
+        List<ResourceQuantity> missing = [];
         foreach (var (role, quota) in simulator.Roles.Quotas.Where(entry => !entry.Value.IsDefault))
         {
             _consumed[role] = SumConsumption(role);
-            _requiredHeadroom = _requiredHeadroom.Add(quota.Guarantees.Subtract(_consumed[role]));
+            missing.AddRange(quota.Guarantees.Subtract(_consumed[role]).Items);
         }
 
+        _requiredHeadroom = ResourceQuantities.Of(missing);
         foreach (var agent in simulator.AgentTable.All.Where(agent => agent.IsRegistered))
         {
             var free = simulator.ResourcePressure.LeftOf(agent);

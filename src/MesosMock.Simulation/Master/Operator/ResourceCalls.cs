@@ -128,8 +128,8 @@ internal static class ResourceCalls
     /// </summary>
     private static void Rescind(OfferOperation operation, Agent agent, Simulator simulator)
     {
-        var required = ResourceConversions.Of(operation)
-            .Aggregate(ResourceSet.Empty, (sum, conversion) => sum.Add(conversion.Consumed));
+        var required = ResourceSet.Sum(
+            ResourceConversions.Of(operation).Select(conversion => conversion.Consumed));
         var recovered = ResourceSet.Empty;
         foreach (var offer in agent.Offers.ToArray())
         {

@@ -65,7 +65,9 @@ public static class CallValidation
 
     private static string? ValidateBody(Call call) => call.Type switch
     {
-        CallType.Accept => Require(call.Accept, "accept"),
+        CallType.Accept => call.Accept is { } accept
+            ? CallLimits.Validate(accept.Operations)
+            : Missing("accept"),
         CallType.Decline => Require(call.Decline, "decline"),
         CallType.AcceptInverseOffers =>
             Require(call.AcceptInverseOffers, "accept_inverse_offers"),

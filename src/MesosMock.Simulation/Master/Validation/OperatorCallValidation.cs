@@ -23,7 +23,7 @@ public static class OperatorCallValidation
     public static string? Validate(Call call)
     {
         ArgumentNullException.ThrowIfNull(call);
-        return call.Type switch
+        return CallLimits.Validate(call) ?? call.Type switch
         {
             null => Missing("type"),
             CallType.ReserveResources => call.ReserveResources is { } reserve

@@ -98,11 +98,12 @@ internal static class QuotaValidation
     public static (ResourceQuantities Guarantees, ResourceQuantities Capacity)? FindOvercommit(
         Simulator simulator, Dictionary<string, Quota> changed)
     {
-        var guarantees = simulator.Roles.Quotas
+        var amounts = simulator.Roles.Quotas
             .Where(entry => !changed.ContainsKey(entry.Key))
             .Select(entry => entry.Value)
             .Concat(changed.Values)
-            .Aggregate(ResourceQuantities.None, (sum, quota) => sum.Add(quota.Guarantees));
+            .SelectMany(quota => quota.Guarantees.Items);
+        var guarantees = ResourceQuantities.Of(amounts);
         var capacity = simulator.AgentTable.All
             .Where(agent => agent.IsRegistered)
             .Aggregate(

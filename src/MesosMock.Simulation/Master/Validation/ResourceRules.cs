@@ -115,14 +115,7 @@ internal static class ResourceRules
             return null;
         }
 
-        var mixedNames = new List<string>();
-        foreach (ref readonly var item in revocable.Items)
-        {
-            if (!resources.NonRevocable.Named(item.Key.Name).IsEmpty)
-            {
-                mixedNames.Add(item.Key.Name);
-            }
-        }
+        var mixedNames = NamesOf(revocable).Intersect(NamesOf(resources.NonRevocable));
 
         // Mesos reports the mixed name that comes first in the alphabet.
         var mixed = mixedNames.Order(StringComparer.Ordinal).FirstOrDefault();
@@ -194,7 +187,7 @@ internal static class ResourceRules
     /// </summary>
     public static bool HaveOverlap(IReadOnlyList<ResourceSet> sets)
     {
-        var together = sets.Aggregate(ResourceSet.Empty, (sum, set) => sum.Add(set));
+        var together = ResourceSet.Sum(sets);
         var countedSeparately = sets.Aggregate(0L, (sum, set) => FixedPoint.Add(sum, Count(set)));
         return countedSeparately != Count(together);
     }
@@ -256,4 +249,7 @@ internal static class ResourceRules
         resource.Key.IsDynamicallyReserved && resource.Key.Details.IsRevocable
             ? $"Dynamically reserved resource {resource} cannot be created from revocable resources"
             : null;
+
+    private static IEnumerable<string> NamesOf(ResourceSet resources) =>
+        resources.Items.ToArray().Select(item => item.Key.Name);
 }

@@ -91,7 +91,9 @@ internal static class TaskGroupValidation
 
     private static string? ValidateSameExecutor(TaskInfo task, ExecutorInfo executor)
     {
-        if (task.Executor is null || ExecutorEquality.AreSame(task.Executor, executor))
+        if (task.Executor is null
+            || ReferenceEquals(task.Executor, executor)
+            || ExecutorEquality.AreSame(task.Executor, executor))
         {
             return null;
         }
@@ -136,7 +138,7 @@ internal static class TaskGroupValidation
     {
         var tasks = group.Tasks.Select(task => ResourceSet.FromWire(task.Resources)).ToList();
         var executorResources = ResourceSet.FromWire(executor.Resources);
-        var total = tasks.Aggregate(executorResources, (sum, set) => sum.Add(set));
+        var total = ResourceSet.Sum(tasks.Prepend(executorResources));
         if (ResourceRules.ValidateTotal(total, "Task group and executor") is { } problem)
         {
             return problem;
@@ -158,9 +160,13 @@ internal static class TaskGroupValidation
         TaskGroupInfo group, ExecutorInfo executor, ITaskValidationContext context)
     {
         var needed = new NeededResources(context);
-        foreach (var task in group.Tasks)
+
+        // Each addition copies the sum so far, so the tasks of a role are added at once.
+        var tasksByRole = group.Tasks.Where(task => !task.Resources.IsEmpty)
+            .GroupBy(task => task.Resources[0].AllocationInfo?.Role ?? context.Role);
+        foreach (var tasks in tasksByRole)
         {
-            needed.Add(task.Resources);
+            needed.Add([.. tasks.SelectMany(task => task.Resources)]);
         }
 
         if (context.FindExecutor(executor.ExecutorId) is null)
