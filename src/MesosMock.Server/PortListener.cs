@@ -85,9 +85,11 @@ internal sealed class PortListener(
             try
             {
                 var socket = await listener.AcceptAsync(cancellationToken).ConfigureAwait(false);
-                _errors.Clear();
-                socket.NoDelay = true;
-                return connections.Create(socket);
+                if (_errors.TryKeep(socket))
+                {
+                    socket.NoDelay = true;
+                    return connections.Create(socket);
+                }
             }
             catch (SocketException error) when (error.SocketErrorCode
                 is not (SocketError.OperationAborted or SocketError.ConnectionAborted))

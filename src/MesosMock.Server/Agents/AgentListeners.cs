@@ -183,8 +183,7 @@ internal sealed class AgentListener : IDisposable
         {
             var socket = await _socket.AcceptAsync().ConfigureAwait(false);
             socket.NoDelay = true;
-            _errors.Clear();
-            return socket;
+            return _errors.TryKeep(socket) ? socket : null;
         }
         catch (SocketException error) when (!_isClosed)
         {

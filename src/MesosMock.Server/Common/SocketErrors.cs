@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Runtime.InteropServices;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Server.Common;
@@ -14,7 +15,12 @@ internal sealed partial class SocketErrors(EndPoint? endPoint, ILogger logger)
     // moment. Neither is an error.
     private const int QuietErrorsMax = 50;
 
+    private const int SpareDescriptorsMax = 256;
+
+    private static readonly long DescriptorMax = FindDescriptorMax();
+
     private int _count;
+    private bool _hasRefused;
 
     public void Add(SocketException error)
     {
@@ -24,8 +30,44 @@ internal sealed partial class SocketErrors(EndPoint? endPoint, ILogger logger)
         }
     }
 
-    /// <summary>Notes that a connection was accepted.</summary>
-    public void Clear() => _count = 0;
+    /// <summary>Closes an accepted connection if it took one of the last file descriptors. The
+    /// shared runtime needs some for each new thread, and ends the process without them.</summary>
+    /// <returns>Whether the connection stays open.</returns>
+    public bool TryKeep(Socket accepted)
+    {
+        _count = 0;
+
+        // A new descriptor has the lowest free number.
+        if (accepted.SafeHandle.DangerousGetHandle() <= DescriptorMax)
+        {
+            return true;
+        }
+
+        accepted.Dispose();
+        if (!_hasRefused)
+        {
+            _hasRefused = true;
+            PortFailed(logger, endPoint, "too many open files (ulimit -n)");
+        }
+
+        return false;
+    }
+
+    private static long FindDescriptorMax()
+    {
+        var openFiles = OperatingSystem.IsLinux() ? 7 : 8; // RLIMIT_NOFILE
+        Span<nuint> limits = stackalloc nuint[2];
+        if (OperatingSystem.IsWindows() || ReadLimit(openFiles, limits) != 0)
+        {
+            return long.MaxValue;
+        }
+
+        var limit = long.CreateSaturating(limits[0]);
+        return limit - Math.Min(SpareDescriptorsMax, limit / 4);
+    }
+
+    [LibraryImport("libc", EntryPoint = "getrlimit")]
+    private static partial int ReadLimit(int resource, Span<nuint> softAndHard);
 
     [LoggerMessage(
         Level = LogLevel.Warning,

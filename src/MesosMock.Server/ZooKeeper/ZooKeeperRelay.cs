@@ -74,9 +74,8 @@ internal sealed class ZooKeeperRelay : IAsyncDisposable
             {
                 var client = await _listener.AcceptSocketAsync(_stopping.Token)
                     .ConfigureAwait(false);
-                errors.Clear();
                 connections.RemoveAll(connection => connection.IsCompleted);
-                if (connections.Count < ConnectionsMax)
+                if (errors.TryKeep(client) && connections.Count < ConnectionsMax)
                 {
                     // A client whose server is down comes again, and then gets the next one.
                     connections.Add(PassOnAsync(client, _url.Hosts[number % _url.Hosts.Count]));

@@ -52,23 +52,25 @@ public sealed class FrameworkProcessTests
     }
 
     [FactWith("bash", "setsid", "python3")]
-    public async Task A_mock_without_file_descriptors_says_so()
+    public async Task A_mock_without_file_descriptors_says_so_and_runs_on()
     {
         const string Script = """
-            import re, resource, socket, subprocess, sys
-            command = [sys.argv[1], "--headless", "--port", "0"]
+            import re, socket, subprocess, sys
+            command = ["sh", "-c", 'ulimit -n 400; exec "$0" --headless --port 0', sys.argv[1]]
             mock = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
             lines = (line.decode() for line in mock.stdout)
             port = next(port for line in lines for port in re.findall(r"127.0.0.1:(\d+)", line))
-            resource.prlimit(mock.pid, resource.RLIMIT_NOFILE, (400, 400))
             clients = [socket.create_connection(("127.0.0.1", int(port))) for _ in range(450)]
             print(next(line for line in lines if "takes no connections" in line))
+            clients[0].sendall(b"GET /health HTTP/1.0\r\n\r\n")
+            print(clients[0].recv(100))
             mock.kill()
             """;
 
         var run = await Programs.RunAsync(new("python3", ["-c", Script, MockProgram.Path]));
 
-        Assert.Contains("Too many open files", run.Output);
+        Assert.Contains("too many open files", run.Output);
+        Assert.Contains("200 OK", run.Output);
     }
 
     [FactWith("sh", "ps")]
