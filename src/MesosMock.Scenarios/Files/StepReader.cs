@@ -196,10 +196,10 @@ internal sealed partial class StepReader(
 
     private Step ReadLinks(ScenarioTable table, Step step)
     {
-        if (table.TryRead("since", Word, out var since) && !_ids.Contains(since))
+        if (table.TryRead("since", Word, out var since) && !_ids.ContainsKey(since))
         {
             table.Report("since", $"since: no earlier step has the id \"{since}\""
-                + NearestName.Suggest(since, _ids));
+                + NearestName.Suggest(since, file.IsFull ? [] : _ids.Keys));
         }
 
         return step with
