@@ -7,7 +7,7 @@ namespace MesosMock.Tests.LargeInputs;
 public sealed class OwnRegexTests
 {
     private const int TextsPerPattern = 200;
-    private const int StepsMax = 5_000_000;
+    private const int StepsMax = 1_000_000;
 
     // The counting matcher recurses for each character.
     private const int StackBytes = 64 << 20;
@@ -40,6 +40,7 @@ public sealed class OwnRegexTests
         select $"{regex.Pattern}: {text}");
 
     [Theory]
+    [Trait(Tier.Name, Tier.Fuzz)]
     [InlineData(@"\A(HTTP/[0-9.]+ .*\n(.*\S.*\n)*\r?\n)+")]
     [InlineData("^(a+)+$")]
     [InlineData("<title[^>]*>")]

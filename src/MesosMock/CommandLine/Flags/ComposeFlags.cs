@@ -64,6 +64,11 @@ internal static partial class ComposeFlags
         {
             throw new FormatException($"line {error.Start.Line} is not YAML", error);
         }
+        catch (InvalidOperationException error)
+        {
+            // The library throws this for some damaged texts, without a position.
+            throw new FormatException("it is not YAML", error);
+        }
     }
 
     /// <summary>The library loads nested nodes by recursion, and an alias is read as often as it is
