@@ -138,6 +138,11 @@ internal sealed class SubscriptionHandler(EndpointServices services)
             case StreamEnd.ByFault:
                 await BreakOffAsync(context, stream, output);
                 break;
+            case StreamEnd.ByMaster
+                when stream is OperatorStream && MasterLifetime.Of(context) is { IsOver: true }:
+                // A master that has failed sends no last chunk.
+                await BrokenConnection.CloseAsync(context, services.Streams.Time);
+                break;
             default:
                 await output.EndAsync();
                 break;

@@ -39,6 +39,20 @@ public sealed class SeveralMastersTests : IAsyncLifetime
         Assert.Equal("", await connection.ReadToEndAsync());
     }
 
+    [Fact]
+    public async Task A_failover_closes_an_operator_stream_without_a_last_chunk()
+    {
+        const string Body = """{"type":"SUBSCRIBE"}""";
+        using var connection = new RawConnection(Ports[0]);
+        connection.Send($"POST /api/v1 HTTP/1.1\r\nHost: localhost\r\n{Subscriber.Json}\r\n"
+            + $"Content-Length: {Body.Length}\r\n\r\n{Body}");
+        await connection.ReadToAsync("SUBSCRIBED");
+
+        await _mock.Control.DoAsync("master failover --gap 0s");
+
+        Assert.DoesNotContain("\r\n0\r\n\r\n", await connection.ReadToEndAsync());
+    }
+
     [Theory]
     [InlineData("POST", "/api/v1/scheduler", "/master/api/v1/scheduler")]
     [InlineData("GET", "/api/v1/scheduler", "/master/api/v1/scheduler")]
