@@ -9,6 +9,11 @@ internal sealed class StandInAgents(Simulator simulator)
     /// <summary>The status of a start while no master leads. The agent tries again.</summary>
     public const int NoLeaderStatus = 503;
 
+    private const string RecoveryFailed = "Failed to perform recovery: ";
+
+    private const string NewIdAdvice =
+        $"remove meta/{WireNames.Agents}/latest in the work directory to get a new id";
+
     /// <summary>The newest agent at an address; null if none has ever listened there.</summary>
     public Agent? FindAt(AgentEndPoint listener) =>
         simulator.AgentTable.All.LastOrDefault(agent => agent.Listener == listener);
@@ -28,6 +33,13 @@ internal sealed class StandInAgents(Simulator simulator)
 
         var former = FindAt(command.Listener);
         var saved = command.Saved;
+        if (HasMovedPort(command))
+        {
+            // Both policies compare the port (src/slave/compatibility.cpp).
+            return CallReply.Conflict(
+                $"{RecoveryFailed}Incompatible agent info detected: other port; {NewIdAdvice}");
+        }
+
         var hasOtherId = saved.Id is not null && saved.Id != former?.Id.Value;
         if (former is null || !saved.Exists || hasOtherId)
         {
@@ -76,6 +88,11 @@ internal sealed class StandInAgents(Simulator simulator)
         }
     }
 
+    private bool HasMovedPort(Command.StartAgent command) => simulator.AgentTable.All.Any(agent =>
+        agent.IsPresent
+        && agent.Id.Value == command.Saved.Id
+        && agent.Listener?.Port != command.Listener.Port);
+
     /// <returns>Why the agent does not start; null if it does.</returns>
     private string? Recover(Agent former, Command.StartAgent command)
     {
@@ -97,9 +114,9 @@ internal sealed class StandInAgents(Simulator simulator)
             var withoutId = start with { ForgetsId = true };
             var anew = AgentRecovery.Of(former, withoutId, simulator.Allocator);
             var remedy = anew.Refusal is null
-                ? $"remove meta/{WireNames.Agents}/latest in the work directory to get a new id"
+                ? NewIdAdvice
                 : "restore the resources, or empty the work directory, which loses its volumes";
-            return $"Failed to perform recovery: {refusal}; {remedy}";
+            return $"{RecoveryFailed}{refusal}; {remedy}";
         }
 
         former.StandIn = StandInState.Running;

@@ -47,6 +47,17 @@ public sealed class StandInAgentTests
     }
 
     [Fact]
+    public void Another_port_needs_a_new_id()
+    {
+        Start(Address, new());
+        _cluster.Apply(new Command.SignalAgent(Address, AgentSignal.Exit));
+
+        var reply = Start(Address with { Port = 6001 }, new(), Agents[0].Id.Value);
+
+        Assert.Contains("other port; remove meta/slaves/latest", reply.Body);
+    }
+
+    [Fact]
     public void Agents_that_have_ended_do_not_count_against_the_limit()
     {
         for (var port = 6000; port < 7100; port++)
