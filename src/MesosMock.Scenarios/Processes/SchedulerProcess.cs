@@ -25,6 +25,7 @@ internal sealed class SchedulerProcess(
     private readonly Lock _lock = new();
     private readonly OutputLog _output = new();
     private readonly long _origin = time.GetTimestamp();
+    private readonly TaskCompletionSource _firstStart = CreateSignal();
     private volatile SchedulerView _view = new(commandLine) { State = SchedulerState.Killed };
     private volatile bool _isDisposed;
     private TaskCompletionSource _wakeUp = CreateSignal();
@@ -42,6 +43,8 @@ internal sealed class SchedulerProcess(
 
     /// <summary>Fails if a start or a stop has thrown, as the code of a test may.</summary>
     public Task Loop { get; private set; } = Task.CompletedTask;
+
+    public Task FirstStart => _firstStart.Task;
 
     public bool IsDisposed => _isDisposed;
 
@@ -308,6 +311,8 @@ internal sealed class SchedulerProcess(
                 child.TrySuspend(isSuspended: true);
             }
         }
+
+        _firstStart.TrySetResult();
     }
 
     private async Task NoticeExitAsync()

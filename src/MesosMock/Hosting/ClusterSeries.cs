@@ -45,6 +45,10 @@ internal sealed class ClusterSeries(
             await using var old = Current;
             await ReplaceClusterAsync(cancellationToken);
             Begin(await replayAsked);
+
+            // The line after a replay may be an action on the process.
+            var start = Current.Supervisor.Process?.FirstStart ?? Task.CompletedTask;
+            await Task.WhenAny(start, Current.Checks.Playing, end);
             old.ConfirmReplay();
         }
     }

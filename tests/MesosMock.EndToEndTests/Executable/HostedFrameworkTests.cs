@@ -169,7 +169,8 @@ public sealed class HostedFrameworkTests
     public async Task Each_action_on_the_process_is_done_when_it_is_answered()
     {
         await using var mock = await MockProcess.StartAsync("--", "sleep", "600");
-        string[] verbs = ["restart", "pause", "resume", "kill", "restart", "pause", "kill"];
+        string[] verbs =
+            ["restart", "pause", "resume", "kill", "replay", "pause", "replay", "kill"];
 
         // Each of these is refused unless the one before it is done.
         foreach (var verb in verbs)
