@@ -81,14 +81,14 @@ public sealed class ReaderGrowthTests
     public void Very_long_names_get_no_suggestion() =>
         Assert.Null(NearestName.Find(new string('a', 5000), [new string('a', 5001)]));
 
-    internal static IEnumerable<GrowingText> Vary(string sample)
+    private static IEnumerable<GrowingText> Vary(string sample)
     {
         var random = new Random(Seed);
         return Enumerable.Range(0, TextsPerSample)
             .Select(_ => GrowingText.From(sample, middleMax: 12, random));
     }
 
-    internal static object? Read(string reader, string text) => reader switch
+    private static object? Read(string reader, string text) => reader switch
     {
         "flags" => CountFlags(text),
         "acls" => AclsText.ToJson(text),

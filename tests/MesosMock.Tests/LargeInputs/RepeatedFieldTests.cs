@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.LargeInputs;
@@ -63,6 +64,27 @@ public sealed class RepeatedFieldTests
         Assert.Contains(Refusal, reply.Body);
         target.Play(Find($"{Operations} groups").Write(1));
         Assert.Contains(target.Framework.Updates, update => update.State == TaskState.Running);
+    }
+
+    [Theory]
+    [InlineData(".launch.task_infos names", "M-O0")]
+    [InlineData(".launch_group.task_group.tasks names", "M-O0")]
+    [InlineData(".launch.task_infos names", null)]
+    public void Many_refused_tasks_do_not_each_get_a_long_text(string name, string? offer)
+    {
+        var json = Find(Operations + name).Write(1_000);
+        var reserve = JsonNode.Parse(Find($"{Operations}.reserve.resources reserve").Write(1_000));
+        var first = reserve?["accept"]?["operations"]?[0];
+        var target = new CallTarget("scheduler");
+
+        target.Send(json
+            .Replace("\"operations\":[", $"\"operations\":[{first},")
+            .Replace("M-O0", offer ?? new string('x', 50_000)));
+
+        var messages = target.Framework.Updates.Select(update => update.Message ?? "").ToList();
+        Assert.Equal(1_000, messages.Count);
+        Assert.EndsWith("(cut by the mock)", messages[^1]);
+        Assert.InRange(messages.Sum(message => message.Length), 0, 11_000_000);
     }
 
     [Theory]

@@ -140,7 +140,7 @@ public sealed class OfferConstraintsFilterTests
     {
         var broken = Constraint("rack", new() { TextMatches = new("(") });
 
-        Assert.StartsWith("The mock's limit", Error([[.. Enumerable.Repeat(broken, 50_001)]]));
+        Assert.StartsWith("The mock's limit", Error([[.. Enumerable.Repeat(broken, 20_001)]]));
     }
 
     [Fact]

@@ -105,6 +105,7 @@ internal static class AcceptHandler
         OfferOperation operation, string malformed, OfferedResources grant, Simulator simulator)
     {
         var tasks = LaunchedTasks.Of(operation);
+        malformed = CallLimits.Cut(malformed, copies: tasks.Count);
         TaskErrors.NoteInvalid(tasks.AsSpan(), MasterRefusal.FromError(malformed), simulator);
         if (operation.Type is OfferOperationType.Launch or OfferOperationType.LaunchGroup)
         {
@@ -284,6 +285,7 @@ internal sealed class OfferedResources(Offer offer, ResourceSet offered, Allocat
     // Results of operations that this call may not use.
     private ResourceSet _forLater = ResourceSet.Empty;
     private ResourceSet _shared = offered.Shared;
+    private long _printedLength;
 
     public required OfferUse Result { get; init; }
 
@@ -315,6 +317,16 @@ internal sealed class OfferedResources(Offer offer, ResourceSet offered, Allocat
     public IReadOnlyList<OfferOperation> Applied => _applied;
 
     private ResourceSet Unused => Remaining.Add(_forLater);
+
+    /// <summary>Differs from Mesos after very much text, which would use up the memory.</summary>
+    public string PrintForRefusal(ResourceSet available)
+    {
+        var text = _printedLength < CallLimits.RepeatedTextMax
+            ? available.Print(Role)
+            : "... (cut by the mock)";
+        _printedLength += text.Length;
+        return text;
+    }
 
     public void Use(ResourceSet used)
     {
@@ -362,6 +374,8 @@ internal static class InvalidOffers
         simulator.Warn(
             $"ACCEPT call of framework {framework.Id.Value} used invalid offers: {invalid}");
         Discard(call, simulator);
+        var tasks = call.Operations.Sum(operation => LaunchedTasks.Of(operation).Count);
+        invalid = CallLimits.Cut(invalid, copies: tasks + call.Operations.Count);
         foreach (var operation in call.Operations)
         {
             Answer(operation, invalid, framework, simulator);

@@ -110,6 +110,12 @@ internal static class LaunchGroupOperation
 
         var context = new LaunchContext(grant, isGroup: true);
         var invalid = TaskGroupValidation.FindRefusal(group.TaskGroup, group.Executor, context);
+        if (invalid is not null)
+        {
+            var message = CallLimits.Cut(invalid.Message, copies: group.TaskGroup.Tasks.Count);
+            invalid = invalid with { Message = message };
+        }
+
         TaskErrors.NoteInvalid(group.TaskGroup.Tasks.AsSpan(), invalid, simulator);
         var refusal = invalid?.Message
             ?? RefuseByFault(group, grant.Framework, simulator)
@@ -230,6 +236,8 @@ internal sealed class LaunchContext(OfferedResources grant, bool isGroup) : ITas
     public string Role => grant.Role;
 
     public ResourceSet Available => isGroup ? grant.Remaining : grant.RemainingForTask;
+
+    public string PrintAvailable() => grant.PrintForRefusal(Available);
 
     public bool HasTask(TaskId taskId) => grant.Framework.Tasks.Contains(taskId);
 

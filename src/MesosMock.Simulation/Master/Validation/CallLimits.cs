@@ -6,10 +6,14 @@ namespace MesosMock.Simulation.Master;
 /// <summary>
 /// Limits of the lists whose cost grows faster than their length: each task or conversion copies
 /// what is left of an agent's resources, and each task of a group looks at the others. Differs from
-/// Mesos, which has no such limits. A method returns an error text, or null.
+/// Mesos, which has no such limits. Validation returns an error text, or null.
 /// </summary>
 internal static class CallLimits
 {
+    /// <summary>The characters that the refusals of one call may repeat.</summary>
+    public const int RepeatedTextMax = 10_000_000;
+
+    private const int CutLengthMin = 500;
     private const int ConvertedMax = 2_000;
     private const int GroupTasksMax = 2_000;
     private const int LaunchResourcesMax = 50_000;
@@ -37,6 +41,19 @@ internal static class CallLimits
         size.AddConverted(call.CreateVolumes?.Volumes);
         size.AddConverted(call.DestroyVolumes?.Volumes);
         return size.Validate();
+    }
+
+    /// <summary>Cuts a long message that many tasks get.</summary>
+    public static string Cut(string message, int copies)
+    {
+        var lengthMax = Math.Max(CutLengthMin, RepeatedTextMax / Math.Max(copies, 1));
+        if (message.Length <= lengthMax)
+        {
+            return message;
+        }
+
+        var end = char.IsLowSurrogate(message[lengthMax]) ? lengthMax - 1 : lengthMax;
+        return $"{message[..end]}... (cut by the mock)";
     }
 
     private struct Size

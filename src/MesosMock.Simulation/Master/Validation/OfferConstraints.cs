@@ -10,7 +10,7 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal sealed class OfferConstraintsFilter
 {
-    private const int PatternsMax = 50_000;
+    private const int PatternsMax = 20_000;
     private const int PatternCharactersMax = 1_000_000;
 
     // A role's groups are alternatives; all constraints of one group have to hold.

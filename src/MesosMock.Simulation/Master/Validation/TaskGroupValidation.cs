@@ -181,7 +181,7 @@ internal static class TaskGroupValidation
 
         return needed.Refuse(
             $"Total resources {needed} required by task group and its executor are more than"
-                + $" available {context.Available.Print(context.Role)}");
+                + $" available {context.PrintAvailable()}");
     }
 
     private static string? ValidateShareCgroups(

@@ -169,7 +169,7 @@ internal static class TaskValidation
 
         return needed.Refuse(
             $"Total resources {needed} required by task and its executor is more than available"
-                + $" {context.Available.Print(context.Role)}");
+                + $" {context.PrintAvailable()}");
     }
 }
 
@@ -263,6 +263,8 @@ internal interface ITaskValidationContext
 
     /// <summary>The unused rest of the accepted offers.</summary>
     ResourceSet Available { get; }
+
+    string PrintAvailable() => Available.Print(Role);
 
     /// <summary>
     /// True if the framework has a task with this id on a registered agent, including terminal ones
