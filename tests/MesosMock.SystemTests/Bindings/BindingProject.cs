@@ -9,6 +9,11 @@ internal sealed class BindingProject(Binding binding) : IDisposable
         "as cp curl cut gcc go grep gzip java javac ld ln ls mkdir node npm rm setsid sh sleep tar "
         + "touch tr uname";
 
+    // Over all languages and test classes. More would miss their own timeouts on two cores.
+    private const int SamplesAtOnceMax = 6;
+
+    private static readonly SemaphoreSlim SamplePlaces = new(SamplesAtOnceMax);
+
     private readonly TemporaryFolder _folder = new();
 
     // Failed tests leave their journals here.
@@ -43,14 +48,16 @@ internal sealed class BindingProject(Binding binding) : IDisposable
         var path = $"PATH='{_folder.PathOf("bin")}'";
         if (played.Steps is not { } steps)
         {
-            return RunAsync($"{path}\n{binding.RunFirstTest}", folder);
+            return RunInTurnAsync($"{path}\n{binding.RunFirstTest}", folder);
         }
 
         var lines = string.Join('\n', steps.Select(words => string.Join('\t', words)));
         var command = binding.RunSample.Replace(' ', '\t');
         var token = played.HasToken ? "export MESOSMOCK_TOKEN=secret" : "";
         var script = $"{path}\n{token}\n{binding.RunSteps}";
-        return RunAsync(script, folder, lines.Replace("{sample}", command));
+        return played.RunsSample
+            ? RunInTurnAsync(script, folder, lines.Replace("{sample}", command))
+            : RunAsync(script, folder, lines);
     }
 
     /// <summary>Runs a script beside the sample and the files of <c>runners</c>.</summary>
@@ -59,7 +66,8 @@ internal sealed class BindingProject(Binding binding) : IDisposable
     {
         WriteSample(played, folder);
         var tests = Path.Combine(binding.Root, "bindings", binding.Name, "runners");
-        return RunAsync($"PATH='{_folder.PathOf("bin")}'\ncp '{tests}'/*.* .\n{script}", folder);
+        return RunInTurnAsync(
+            $"PATH='{_folder.PathOf("bin")}'\ncp '{tests}'/*.* .\n{script}", folder);
     }
 
     public void Dispose()
@@ -77,6 +85,20 @@ internal sealed class BindingProject(Binding binding) : IDisposable
         }
 
         File.WriteAllText(Path.Combine(folder, Path.GetFileName(binding.Sample)), sample);
+    }
+
+    private async Task<(int ExitCode, string Output)> RunInTurnAsync(
+        string script, string folder, string steps = "")
+    {
+        await SamplePlaces.WaitAsync();
+        try
+        {
+            return await RunAsync(script, folder, steps);
+        }
+        finally
+        {
+            SamplePlaces.Release();
+        }
     }
 
     private async Task<(int ExitCode, string Output)> RunAsync(

@@ -98,9 +98,7 @@ public sealed class BindingTests
         await project.InstallAsync();
         cases = Array.FindAll(cases, one => !one.Except.Contains(binding.Name));
 
-        // More samples at once would miss their own timeouts on two cores.
-        using var places = new SemaphoreSlim(4);
-        var longCases = Task.WhenAll(cases.Where(one => one.RunsSample).Select(PlayInTurnAsync));
+        var longCases = Task.WhenAll(cases.Where(one => one.RunsSample).Select(PlayAsync));
         var problems = new List<string?>();
         foreach (var one in cases.Where(one => !one.RunsSample))
         {
@@ -108,19 +106,6 @@ public sealed class BindingTests
         }
 
         return [.. await longCases, .. problems];
-
-        async Task<string?> PlayInTurnAsync(BindingCase one)
-        {
-            await places.WaitAsync();
-            try
-            {
-                return await PlayAsync(one);
-            }
-            finally
-            {
-                places.Release();
-            }
-        }
 
         async Task<string?> PlayAsync(BindingCase one)
         {
