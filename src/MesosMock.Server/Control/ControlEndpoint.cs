@@ -42,6 +42,7 @@ internal sealed class ControlEndpoint(EndpointServices services)
         new("/scenario", HttpMethods.Post, services => new TestHandlers(services).RunScenarioAsync),
         new(EvidencePath, HttpMethods.Post,
             services => new TestHandlers(services).SaveEvidenceAsync),
+        new("/stop", HttpMethods.Post, services => new TestHandlers(services).StopAsync),
         new("/openapi.json", HttpMethods.Get, _ => OpenApiDocument.SendAsync),
     ];
 

@@ -2,8 +2,8 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Control;
 
-/// <summary><c>checks/run</c>, <c>scenario</c>, <c>wait/exit</c> and <c>evidence</c>: each is one
-/// call of a test.</summary>
+/// <summary><c>checks/run</c>, <c>scenario</c>, <c>wait/exit</c>, <c>evidence</c> and <c>stop</c>:
+/// each is one call of a test.</summary>
 internal sealed class TestHandlers(EndpointServices services)
 {
     private const int OutputLinesMax = 200;
@@ -118,6 +118,32 @@ internal sealed class TestHandlers(EndpointServices services)
         lines.Add($"journal (seed {services.Options.Cluster.Seed}): {file}");
         var text = string.Join('\n', lines.Select(FailureText.Printable));
         return ControlAnswer.Create(json => json.WriteString("text"u8, text));
+    }
+
+    /// <summary>Does what SIGTERM does, which Windows does not have.</summary>
+    public async Task<ControlAnswer?> StopAsync(HttpContext context)
+    {
+        var (_, unreadable) = await ControlBody.ReadAsync(context, services.Bodies);
+        if (unreadable is not null)
+        {
+            return unreadable;
+        }
+
+        if (services.Options.IsControlReadOnly)
+        {
+            return ControlAnswer.Refuse(StatusCodes.Status403Forbidden, ReadOnlyGuard.Refusal);
+        }
+
+        if (services.Options.RequestStop is not { } requestStop)
+        {
+            return NotOfTest;
+        }
+
+        // The answer must leave before the listeners close.
+        await ControlAnswer.Create(_ => { }).SendAsync(context);
+        await context.Response.CompleteAsync();
+        requestStop();
+        return null;
     }
 
     private IEnumerable<string> DescribeOutput(SchedulerView process)

@@ -115,6 +115,9 @@ public sealed record MasterServerOptions
     /// its journal after a failure, and has no TLS at <see cref="SpareControlPort"/>.</summary>
     internal bool IsDrivenByTest { get; init; }
 
+    /// <summary>Asks the host to end the run; null if no test may do that.</summary>
+    internal Action? RequestStop { get; init; }
+
     /// <summary>Runs the framework's process and its probe; null for a bare server.</summary>
     internal ISchedulerHost? Scheduler { get; init; }
 

@@ -111,7 +111,11 @@ internal static class RunCommand
         var ratios = settings.File is { } path ? new RatioFile(path) : null;
         var start = time.GetTimestamp();
         using var folder = new PrivateFolder();
-        var options = OptionsOf(settings, ratios, production, folder, loggers);
+        var asked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var options = OptionsOf(settings, ratios, production, folder, loggers) with
+        {
+            RequestStop = settings.Server.IsDrivenByTest ? () => asked.TrySetResult() : null,
+        };
         var first = await HostedCluster.StartAsync(options, settings, loggers, stop.Token);
         await using var clusters = new ClusterSeries(first, settings, console, loggers);
         var server = first.Server;
@@ -132,7 +136,7 @@ internal static class RunCommand
         var quit = console is null ? null : ConsoleSession.WaitForQuitAsync(console, GoOnHeadless);
         var stopped = Task.Delay(Timeout.InfiniteTimeSpan, stop.Token);
         var ownerEnd = owner is null ? null : ProcessTable.WaitForEndAsync(owner, stop.Token);
-        Task?[] ends = [stopped, quit, ownerEnd];
+        Task?[] ends = [stopped, quit, ownerEnd, asked.Task];
         if (await clusters.ServeAsync(Task.WhenAny(ends.OfType<Task>()), stop.Token) is { } fault)
         {
             return (ExitCodes.Internal, DescribeInternalError(fault));

@@ -58,11 +58,25 @@ internal sealed class DrivenMock(Process process, JsonNode started) : IAsyncDisp
         Assert.True(report.Sequence is not null, expression);
     }
 
+    public async Task<int> WaitForExitAsync()
+    {
+        await process.WaitForExitAsync().WaitAsync(Patience.Max);
+        return process.ExitCode;
+    }
+
     public async ValueTask DisposeAsync()
     {
         Control.Dispose();
-        _ = NativeTerminal.Kill(process.Id, SignalTerminate);
-        await process.WaitForExitAsync().WaitAsync(Patience.Max);
+        if (OperatingSystem.IsWindows())
+        {
+            process.Kill();
+        }
+        else if (!process.HasExited)
+        {
+            _ = NativeTerminal.Kill(process.Id, SignalTerminate);
+        }
+
+        await WaitForExitAsync();
         process.Dispose();
         Folder.Dispose();
     }

@@ -19,6 +19,7 @@ public sealed class OpenApiTests : IDisposable
     private const string RunCheck = "POST checks/run";
     private const string RunScenario = "POST scenario";
     private const string Evidence = "POST evidence";
+    private const string Stop = "POST stop";
     private const string Json = "application/json";
 
     private readonly HttpClient _http = new();
@@ -31,7 +32,7 @@ public sealed class OpenApiTests : IDisposable
 
         var state = JsonNode.Parse(await AskAsync(api, "GET state", 200))!.AsObject();
         string[] testedBelow =
-            [Output, Play, Cancel, Recovery, Calls, Exit, RunCheck, RunScenario, Evidence];
+            [Output, Play, Cancel, Recovery, Calls, Exit, RunCheck, RunScenario, Evidence, Stop];
         foreach (var (name, operation) in api.Operations.ExceptBy(testedBelow, one => one.Key))
         {
             var example = operation["requestBody"]?["content"]?[Json]?["example"];
@@ -103,6 +104,7 @@ public sealed class OpenApiTests : IDisposable
         await AskAsync(api, Calls, 200);
         await AskAsync(api, Exit, 408, """{"timeout":0}""");
         await AskAsync(api, Evidence, 200, "{}");
+        await AskAsync(api, Stop, 200, "{}");
         await AskAsync(await DescribeAsync(job.ControlUrl.Port), Exit, 200, "{}");
     }
 
@@ -114,6 +116,7 @@ public sealed class OpenApiTests : IDisposable
     [InlineData(Exit, 409, "{}")]
     [InlineData(RunScenario, 409, "{}")]
     [InlineData(Evidence, 409, "{}")]
+    [InlineData(Stop, 409, "{}")]
     [InlineData(Output, 400, null)]
     [InlineData($"{Output}?task=none", 404, null)]
     [InlineData("GET state?only=agnts", 400, null)]
@@ -178,6 +181,7 @@ public sealed class OpenApiTests : IDisposable
         await AskAsync(api, Play, 403, """{"check":"peace","framework":"demo"}""");
         await AskAsync(api, RunCheck, 403, """{"check":"peace"}""");
         await AskAsync(api, RunScenario, 403, "{}");
+        await AskAsync(api, Stop, 403, "{}");
         await AskAsync(api, Cancel, 403, """{"number":1}""");
     }
 

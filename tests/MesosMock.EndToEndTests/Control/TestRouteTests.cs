@@ -175,6 +175,18 @@ public sealed class TestRouteTests
         Assert.Contains("| 42", $"{second["text"]}");
     }
 
+    [Fact]
+    public async Task A_request_stops_the_mock_with_exit_code_0()
+    {
+        await using var mock = await StartDemoAsync();
+        await mock.WaitAsync("event(SUBSCRIBED)");
+
+        var answer = await mock.AskAsync("stop", []);
+
+        Assert.Empty(answer.AsObject());
+        Assert.Equal(0, await mock.WaitForExitAsync());
+    }
+
     private static Task<DrivenMock> StartDemoAsync() =>
         DrivenMock.StartAsync(Stated, ["--like-mesos", "--config", "-", .. DrivenMock.Demo]);
 }

@@ -11,7 +11,7 @@ public sealed class ControlClientTests
     private static readonly string[] OnlyForBindings =
     [
         "GET /tasks", "GET /calls", "POST /wait/exit", "POST /checks/run", "POST /scenario",
-        "POST /evidence",
+        "POST /evidence", "POST /stop",
     ];
 
     [Fact]
