@@ -72,6 +72,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     private readonly bool _hasProc;
     private readonly Process? _process;
     private readonly Process? _guard;
+    private readonly JobObject? _job;
     private readonly Task _reading = Task.CompletedTask;
     private readonly TimeProvider _time;
     private readonly Action<string, bool>? _onOutput;
@@ -123,6 +124,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         try
         {
             _process = Process.Start(start)!; // a program that cannot be started throws
+            _job = JobObject.Enclose(_process);
             _guard = _hasGroup ? StartGuard(_process.Id) : null;
             _reading = Task.WhenAll(
                 ReadAsync(_process.StandardOutput, isError: false),
@@ -297,6 +299,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         }
 
         Send(process, SignalKill);
+        _job?.Dispose();
     }
 
     private bool IsAnyAlive(Process process) => Send(process, SignalNone);
