@@ -124,6 +124,19 @@ internal sealed class ConsoleHost : IDisposable
     /// console.</summary>
     public Task Ended => _ended.Task;
 
+    /// <summary>The library's driver for a system; null for its default.</summary>
+    public static string? ChooseDriver(Func<string, bool> isSystem)
+    {
+        if (isSystem("Windows"))
+        {
+            return null;
+        }
+
+        // Terminal.Gui 2.5.0, UnixRawModeHelper: the ANSI driver gives tcgetattr 56 bytes, and
+        // macOS writes 72. The other driver leaves termios to .NET.
+        return isSystem("Linux") ? DriverRegistry.Names.ANSI : DriverRegistry.Names.DOTNET;
+    }
+
     /// <summary>Opens the console, even before the server runs.</summary>
     public void Start() => _thread.Start();
 
@@ -258,8 +271,7 @@ internal sealed class ConsoleHost : IDisposable
         try
         {
             _terminal.Take();
-            using var gui = Application.Create()
-                .Init(OperatingSystem.IsWindows() ? null : DriverRegistry.Names.ANSI);
+            using var gui = Application.Create().Init(ChooseDriver(OperatingSystem.IsOSPlatform));
             using var screen = new ConsoleScreen(
                 gui, _app, _look, WriteFrameTimes, new TerminalOutput(_options.Colors, _terminal));
             _gui = gui;

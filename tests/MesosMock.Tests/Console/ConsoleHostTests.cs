@@ -3,6 +3,14 @@ namespace MesosMock.Tests.Console;
 /// <summary>The thread of the console, with the library's own screen.</summary>
 public sealed class ConsoleHostTests
 {
+    [Theory]
+    [InlineData("Linux", "ansi")]
+    [InlineData("macOS", "dotnet")]
+    [InlineData("FreeBSD", "dotnet")]
+    [InlineData("Windows", null)]
+    public void Only_Linux_gets_the_driver_that_assumes_its_termios(string os, string? driver) =>
+        Assert.Equal(driver, ConsoleHost.ChooseDriver(name => name == os));
+
     [Fact]
     public async Task A_console_that_breaks_gives_the_terminal_back_and_tells_why()
     {
