@@ -285,7 +285,7 @@ public sealed class MasterServer : IAsyncDisposable
     /// <summary>Tells the cluster what only its host knows.</summary>
     private static ClusterOptions Complete(MasterServerOptions options, IPEndPoint[] endPoints)
     {
-        var addressed = options.Cluster with
+        var addressed = LoopbackNames.Complete(options.Cluster) with
         {
             Port = endPoints[0].Port,
             FollowerPorts = [.. endPoints.Skip(1).Select(endPoint => endPoint.Port)],

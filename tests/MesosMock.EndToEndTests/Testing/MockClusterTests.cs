@@ -15,7 +15,7 @@ public sealed class MockClusterTests
         UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
     };
 
-    [Fact]
+    [LinuxFact(Linux.Addresses)]
     public async Task A_realistic_cluster_has_host_names_that_resolve()
     {
         await using var cluster = await MockCluster.StartAsync(new() { Realistic = true });

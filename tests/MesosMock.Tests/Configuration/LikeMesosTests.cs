@@ -26,6 +26,27 @@ public sealed class LikeMesosTests
     }
 
     [Theory]
+    [InlineData("127.1.0.1 mesos-agent-0.localhost", "127.1.0.1 127.1.0.2 own")]
+    [InlineData("mesos-agent-0.localhost", "mesos-agent-0.localhost mesos-agent-1.localhost own")]
+    [InlineData("", "127.1.0.1 127.1.0.2 own")]
+    public void Its_host_names_are_those_that_lead_to_the_computer(string local, string expected)
+    {
+        var configured = new ClusterOptions
+        {
+            Agents =
+            [
+                new() { Count = 2, Hostname = "{loopback}" },
+                new() { Count = 1, Hostname = "own" },
+            ],
+        };
+
+        var options = MesosMock.Server.LoopbackNames.Complete(configured, local.Contains);
+
+        var names = new TestCluster(options).Cluster.View.Agents.Select(agent => agent.Hostname);
+        Assert.Equal(expected, string.Join(' ', names));
+    }
+
+    [Theory]
     [InlineData("run")]
     [InlineData("demo")]
     public async Task Its_host_names_reach_the_demo_and_an_exported_scenario(string command)
