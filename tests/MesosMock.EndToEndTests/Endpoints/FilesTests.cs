@@ -77,7 +77,8 @@ public sealed class FilesTests : IAsyncLifetime, IDisposable
         Assert.Equal(
             "attachment; filename=mock20240102.log", download.Header("Content-Disposition"));
         Assert.Equal("cb([])", browse.Body);
-        Assert.Equal($$"""{"/master/log":"{{_folder.Path}}/mock.log"}""", debug.Body);
+        var path = _folder.PathOf("mock.log").Replace(@"\", @"\\", StringComparison.Ordinal);
+        Assert.Equal($$"""{"/master/log":"{{path}}"}""", debug.Body);
     }
 
     [Fact]

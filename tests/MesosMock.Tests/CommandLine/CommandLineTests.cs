@@ -247,7 +247,7 @@ public sealed class CommandLineTests
     [Fact]
     public async Task A_fault_of_ours_has_its_own_exit_code()
     {
-        await using var error = new StringWriter();
+        await using var error = new StringWriter { NewLine = "\n" };
         var context = new CommandContext(
             () => Stream.Null,
             TextWriter.Null,

@@ -10,7 +10,7 @@ public sealed class CtlTableTests
     [InlineData($"{Next}-0000", $"{Next}-0000")]
     public void Ids_are_shortened_only_if_they_still_differ(string id, string expected)
     {
-        using var output = new StringWriter();
+        using var output = new StringWriter { NewLine = "\n" };
         var context = new CommandContext(() => Stream.Null, output, output, null!); // runs no mock
         var json = $$"""{"frameworks":[{"id":"{{Master}}-0000"},{"id":"{{id}}"}]}""";
 

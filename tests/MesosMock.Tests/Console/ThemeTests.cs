@@ -158,7 +158,8 @@ public sealed class ThemeTests
             _ => null,
         });
 
-        Assert.Equal(expected, depth);
+        var ignoresTerm = OperatingSystem.IsWindows() && string.IsNullOrEmpty(noColor);
+        Assert.Equal(ignoresTerm ? ColorDepth.TrueColor : expected, depth);
     }
 
     [Theory]

@@ -71,7 +71,7 @@ public sealed class LoggerFactoryBuilderTests
         }
 
         var file = Assert.Single(Directory.GetFiles(folder.PathOf("sub")));
-        Assert.EndsWith(" WARN Machine: dropped\n", File.ReadAllText(file));
+        Assert.EndsWith($" WARN Machine: dropped{Environment.NewLine}", File.ReadAllText(file));
     }
 
     [LinuxFact(Linux.Files)]

@@ -27,11 +27,11 @@ public sealed class ReportTests
         _result = stage.Result! with { Output = [Name + new string('y', 500)] };
     }
 
-    [Fact]
+    [LinuxFact(Linux.Shell)]
     public void The_line_that_repeats_a_run_keeps_a_line_break() => Assert.Contains(
         @"again: sh -c $'a\u000ab\''", TextReport.End(_result, ["sh", "-c", "a\nb'"]));
 
-    [Fact]
+    [LinuxFact(Linux.Shell)]
     public void The_terminal_gets_eighty_columns_without_control_characters()
     {
         string[] lines = [.. TextReport.End(_result, Again)];

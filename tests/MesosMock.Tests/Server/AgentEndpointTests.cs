@@ -10,7 +10,8 @@ public sealed class AgentEndpointTests
     private const string Runs =
         "/var/lib/mesos/agent/slaves/M-S0/frameworks/M-0000/executors/web/runs";
 
-    private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
+    private static readonly JsonSerializerOptions Indented =
+        new() { WriteIndented = true, NewLine = "\n" };
 
     [Theory]
     [Trait("Fact", "P-084 to P-087, P-091 to P-093")]

@@ -107,9 +107,7 @@ public sealed class CommandLogTests
         var reply = loop.PostAsync(new Command.Act("fault add kill.lost"));
 
         Assert.True(reply.IsCompletedSuccessfully);
-        using var file = new FileStream(
-            path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite, 1,
-            FileOptions.DeleteOnClose);
+        using var file = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
         using var reader = new StreamReader(file);
         var lines = reader.ReadToEnd().Split('\n');
         Assert.Equal(3, lines.Length);

@@ -134,9 +134,7 @@ public sealed class JournalStoreTests
         using var journal = new JournalStore(10, path, TimeProvider.System);
         Fill(journal, 1_000);
 
-        using var file = new FileStream(
-            path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite, 1,
-            FileOptions.DeleteOnClose);
+        using var file = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
         using var reader = new StreamReader(file);
         var text = reader.ReadToEnd();
 

@@ -7,7 +7,8 @@ namespace MesosMock.Tests.Server;
 /// <summary>The cluster as a master's endpoints show it.</summary>
 public sealed class StateEndpointTests
 {
-    private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
+    private static readonly JsonSerializerOptions Indented =
+        new() { WriteIndented = true, NewLine = "\n" };
 
     private static readonly string[] AgentLists = ["slaves", "recovered_slaves"];
 

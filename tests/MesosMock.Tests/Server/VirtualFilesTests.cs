@@ -31,7 +31,8 @@ public sealed class VirtualFilesTests : IDisposable
 
         Assert.Equal(["/sandbox/below", "/sandbox/out.txt"], entries.Select(entry => entry.Path));
         Assert.StartsWith("d", entries[0].Mode, StringComparison.Ordinal);
-        Assert.Equal(("-rw-r--r--", 3L), (entries[1].Mode, entries[1].Size));
+        var mode = OperatingSystem.IsWindows() ? "-rw-------" : "-rw-r--r--";
+        Assert.Equal((mode, 3L), (entries[1].Mode, entries[1].Size));
     }
 
     [Theory]
