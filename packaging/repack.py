@@ -1,8 +1,10 @@
-"""repack.py VERSION ARCHIVE...: makes a wheel and an npm package beside each native archive.
+"""repack.py FOLDER: makes the wheels and the npm packages, on any system.
 
+One of each has no program, and one of each is made from each native archive in the folder.
 Nothing is compiled, so the standard library is enough. The same archive gives the same bytes.
 """
 
+import argparse
 import base64
 import gzip
 import hashlib
@@ -10,12 +12,14 @@ import io
 import json
 import re
 import stat
-import sys
 import tarfile
 import zipfile
 from pathlib import Path
+from xml.etree import ElementTree
 
-BINDINGS = Path(__file__).resolve().parent.parent / "bindings"
+ROOT = Path(__file__).resolve().parent.parent
+BINDINGS = ROOT / "bindings"
+LAUNCHER = "mesosmock-launcher.js"
 MACHINES = {"x64": "x86_64", "arm64": "aarch64"}
 COMPRESSION = 4
 
@@ -29,19 +33,26 @@ Files = dict[str, bytes]
 
 
 def main() -> None:
-    version, *archives = sys.argv[1:]
-    for archive in map(Path, archives):
-        name = archive.name.removesuffix(".tar.gz")
-        cpu = name.rpartition("-")[2]
+    parser = argparse.ArgumentParser(usage=__doc__)
+    parser.add_argument("folder", type=Path)
+    folder = parser.parse_args().folder
+    folder.mkdir(parents=True, exist_ok=True)
+    version = ElementTree.parse(ROOT / "Directory.Build.props").findtext("*/Version", "")
+
+    def write(platform: str, cpu: str, program: bytes, licences: Files) -> None:
+        tag = f"py3-none-{platform}"
+        wheel = wheel_files(version, tag, program, licences)
+        write_zip(folder / f"mesosmock-{version}-{tag}.whl", wheel)
+        package = npm_files(version, program) | licences
+        write_npm(folder / f"mesosmock-{version}-npm-{cpu}.tgz", package)
+
+    write("any", "any", b"", {"LICENSE": (ROOT / "LICENSE").read_bytes()})
+    for archive in folder.glob(f"mesosmock-{version}-linux-*.tar.gz"):
+        cpu = archive.name.removesuffix(".tar.gz").rpartition("-")[2]
         licences = read_archive(archive)
         program = licences.pop("mesosmock")
         del licences["config.example.toml"]
-
-        tag = f"py3-none-manylinux_2_{glibc_minor(program)}_{MACHINES[cpu]}"
-        wheel = wheel_files(version, tag, program, licences)
-        write_zip(archive.with_name(f"mesosmock-{version}-{tag}.whl"), wheel)
-        package = npm_files(version, cpu, program) | licences
-        write_npm(archive.with_name(f"mesosmock-{version}-npm-{cpu}.tgz"), package)
+        write(f"manylinux_2_{glibc_minor(program)}_{MACHINES[cpu]}", cpu, program, licences)
 
 
 def read_archive(path: Path) -> Files:
@@ -63,7 +74,8 @@ def wheel_files(version: str, tag: str, program: bytes, licences: Files) -> File
     info = f"mesosmock-{version}.dist-info"
     sources = sorted((BINDINGS / "python" / "mesosmock").glob("*.*"))
     files = {f"mesosmock/{path.name}": path.read_bytes() for path in sources}
-    files[f"mesosmock-{version}.data/scripts/mesosmock"] = program
+    if program:
+        files[f"mesosmock-{version}.data/scripts/mesosmock"] = program
     files |= {f"{info}/licenses/{name}": text for name, text in licences.items()}
     files[f"{info}/METADATA"] = lines(
         "Metadata-Version: 2.1",
@@ -74,8 +86,9 @@ def wheel_files(version: str, tag: str, program: bytes, licences: Files) -> File
         "Classifier: Framework :: Pytest",
         "Requires-Python: >=3.9",
     )
+    is_pure = "false" if program else "true"
     files[f"{info}/WHEEL"] = lines(
-        "Wheel-Version: 1.0", "Generator: mesosmock", "Root-Is-Purelib: false", f"Tag: {tag}"
+        "Wheel-Version: 1.0", "Generator: mesosmock", f"Root-Is-Purelib: {is_pure}", f"Tag: {tag}"
     )
     files[f"{info}/entry_points.txt"] = lines("[pytest11]", "mesosmock = mesosmock.pytest_plugin")
     records = [f"{name},sha256={digest(data)},{len(data)}" for name, data in files.items()]
@@ -83,15 +96,17 @@ def wheel_files(version: str, tag: str, program: bytes, licences: Files) -> File
     return files
 
 
-def npm_files(version: str, cpu: str, program: bytes) -> Files:
+def npm_files(version: str, program: bytes) -> Files:
+    """The manifest names no system, since npm would refuse the whole project on any other."""
     folder = BINDINGS / "node"
     manifest = json.loads((folder / "package.json").read_bytes())
-    manifest.update(version=version, os=["linux"], cpu=[cpu], libc=["glibc"])
-    manifest["bin"] = {"mesosmock": "bin/mesosmock"}
-    files = {
-        name: (folder / name).read_bytes() for name in ("index.js", "runners.js", "types.d.ts")
-    }
-    return files | {"package.json": lines(json.dumps(manifest, indent=2)), "bin/mesosmock": program}
+    manifest.update(version=version, bin={"mesosmock": LAUNCHER})
+    names = ["index.js", "program.js", "runners.js", "types.d.ts", LAUNCHER]
+    files = {name: (folder / name).read_bytes() for name in names}
+    files["package.json"] = lines(json.dumps(manifest, indent=2))
+    if program:
+        files["bin/mesosmock"] = program
+    return files
 
 
 def write_zip(path: Path, files: Files) -> None:
@@ -116,7 +131,7 @@ def write_npm(path: Path, files: Files) -> None:
 
 
 def mode_of(name: str) -> int:
-    return 0o755 if name.endswith("/mesosmock") else 0o644
+    return 0o755 if name.endswith(("/mesosmock", LAUNCHER)) else 0o644
 
 
 def digest(data: bytes) -> str:
