@@ -34,7 +34,7 @@ public sealed class ZooKeeperAwayTests
         Assert.StartsWith("again", await after.ReadToAsync("."));
     }
 
-    [Fact]
+    [LinuxFact(Linux.Processes)]
     [Trait(Tier.Name, Tier.Native)]
     public async Task The_mock_announces_its_relay_and_an_action_cuts_it()
     {
