@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text;
 using Terminal.Gui.App;
-using Terminal.Gui.Drivers;
 
 namespace MesosMock.Console.Shell;
 
@@ -123,19 +122,6 @@ internal sealed class ConsoleHost : IDisposable
     /// <summary>Completes when the user quits or the terminal is gone; fails on an error in the
     /// console.</summary>
     public Task Ended => _ended.Task;
-
-    /// <summary>The library's driver for a system; null for its default.</summary>
-    public static string? ChooseDriver(Func<string, bool> isSystem)
-    {
-        if (isSystem("Windows"))
-        {
-            return null;
-        }
-
-        // Terminal.Gui 2.5.0, UnixRawModeHelper: the ANSI driver gives tcgetattr 56 bytes, and
-        // macOS writes 72. The other driver leaves termios to .NET.
-        return isSystem("Linux") ? DriverRegistry.Names.ANSI : DriverRegistry.Names.DOTNET;
-    }
 
     /// <summary>Opens the console, even before the server runs.</summary>
     public void Start() => _thread.Start();
@@ -271,7 +257,8 @@ internal sealed class ConsoleHost : IDisposable
         try
         {
             _terminal.Take();
-            using var gui = Application.Create().Init(ChooseDriver(OperatingSystem.IsOSPlatform));
+            using var gui = Application.Create()
+                .Init(ConsoleDriver.Choose(OperatingSystem.IsOSPlatform));
             using var screen = new ConsoleScreen(
                 gui, _app, _look, WriteFrameTimes, new TerminalOutput(_options.Colors, _terminal));
             _gui = gui;

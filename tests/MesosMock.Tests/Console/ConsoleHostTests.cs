@@ -9,7 +9,7 @@ public sealed class ConsoleHostTests
     [InlineData("FreeBSD", "dotnet")]
     [InlineData("Windows", null)]
     public void Only_Linux_gets_the_driver_that_assumes_its_termios(string os, string? driver) =>
-        Assert.Equal(driver, ConsoleHost.ChooseDriver(name => name == os));
+        Assert.Equal(driver, ConsoleDriver.Choose(name => name == os));
 
     [Fact]
     public async Task A_console_that_breaks_gives_the_terminal_back_and_tells_why()

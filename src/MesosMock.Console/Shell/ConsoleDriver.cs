@@ -1,0 +1,20 @@
+using Terminal.Gui.Drivers;
+
+namespace MesosMock.Console.Shell;
+
+/// <summary>How the UI library reaches the terminal.</summary>
+internal static class ConsoleDriver
+{
+    /// <summary>The library's driver for a system; null for its default.</summary>
+    public static string? Choose(Func<string, bool> isSystem)
+    {
+        if (isSystem("Windows"))
+        {
+            return null;
+        }
+
+        // Terminal.Gui 2.5.0, UnixRawModeHelper: the ANSI driver gives tcgetattr 56 bytes, and
+        // macOS writes 72. The other driver leaves termios to .NET.
+        return isSystem("Linux") ? DriverRegistry.Names.ANSI : DriverRegistry.Names.DOTNET;
+    }
+}
