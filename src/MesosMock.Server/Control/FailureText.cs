@@ -124,7 +124,7 @@ internal static partial class FailureText
         var text = new StringBuilder();
         text.Append(CultureInfo.InvariantCulture, $"Expectation not met {failed.Time} ");
         text.Append(CultureInfo.InvariantCulture, $"(cluster {state.Address}, ");
-        text.AppendLine(CultureInfo.InvariantCulture, $"seed {state.Seed})");
+        text.Append(CultureInfo.InvariantCulture, $"seed {state.Seed})").Append('\n');
         var expected = failed.After is > 0
             ? $"{failed.Expression} (calls and events after {failed.After})"
             : failed.Expression;
@@ -259,7 +259,7 @@ internal static partial class FailureText
             text.Append(CultureInfo.InvariantCulture, $"    {entry.Sequence,6}  ");
             text.Append(CultureInfo.InvariantCulture, $"{entry.Time:HH:mm:ss.fff}  ");
             text.Append(CultureInfo.InvariantCulture, $"{Arrow(entry.Kind)} {entry.Kind,-8} ");
-            text.AppendLine(Printable(ShortId.Shorten(entry.Text())));
+            text.Append(Printable(ShortId.Shorten(entry.Text()))).Append('\n');
         }
     }
 
@@ -284,7 +284,7 @@ internal static partial class FailureText
     {
         var label = title.Length > 0 ? title + ":" : "";
         text.Append(CultureInfo.InvariantCulture, $"  {label,-14} ");
-        text.AppendLine(Printable(content));
+        text.Append(Printable(content)).Append('\n');
     }
 
     /// <summary>

@@ -118,9 +118,9 @@ public sealed class FailureTextTests
             new("within 1 s", "event(ERROR)", [], 0), new("http://mock"), AtOne, journal, "none");
 
         Assert.Contains("last messages: 20 of 50", text);
-        Assert.DoesNotContain($"E30{Environment.NewLine}", text);
-        Assert.Contains($"E31{Environment.NewLine}", text);
-        Assert.Contains($"E50{Environment.NewLine}", text);
+        Assert.DoesNotContain("E30\n", text);
+        Assert.Contains("E31\n", text);
+        Assert.Contains("E50\n", text);
     }
 
     [Fact]
