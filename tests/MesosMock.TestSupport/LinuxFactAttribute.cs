@@ -20,7 +20,7 @@ internal static class Linux
     public const string Addresses = "loopback addresses beside 127.0.0.1";
     public const string Files = "devices such as /dev/full, file modes and links";
     public const string Processes = "signals, sh and GNU env";
-    public const string Shell = "the quotes and continued lines of its shells";
+    public const string Shell = "the paths, quotes and continued lines of its shells";
     public const string Sockets = "its sizes of socket buffers, and reads after a reset";
     public const string Tls = "the versions and ciphers of OpenSSL";
 

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Text.RegularExpressions;
 
 namespace MesosMock.Tests.CommandLine;
 
@@ -39,7 +40,8 @@ public sealed class DoctorCommandTests
         var answer = await InvokeAsync("--port", "0", "-c", file.Path);
 
         Assert.Equal(2, answer.Code);
-        Assert.Matches($"problem +config +{file.Path}:1:1: prot: is unknown", answer.Output);
+        var path = Regex.Escape(file.Path);
+        Assert.Matches($"problem +config +{path}:1:1: prot: is unknown", answer.Output);
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 
 namespace MesosMock.Tests.Import;
 
@@ -199,7 +200,8 @@ public sealed class FlagsFromTests
             ["config", "explain", file.Path, "--flags-from", flags.Path]);
 
         Assert.Contains("cluster = \"mine\"", answer.Output);
-        Assert.Matches($"offer_timeout = \"1m\" +# {flags.Path}:2: offer_timeout", answer.Output);
+        var path = Regex.Escape(flags.Path);
+        Assert.Matches($"offer_timeout = \"1m\" +# {path}:2: offer_timeout", answer.Output);
     }
 
     [Fact]
@@ -220,7 +222,7 @@ public sealed class FlagsFromTests
         Assert.True(settings.Server.Authentication.AuthenticatesReadWrite);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Shell)]
     public async Task A_value_may_stand_in_a_file()
     {
         using var domain = new TemporaryFile(Domain);

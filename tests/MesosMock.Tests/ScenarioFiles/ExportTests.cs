@@ -63,7 +63,8 @@ public sealed class ExportTests
             """,
             _text[_text.IndexOf("step = [", StringComparison.Ordinal)..(
                 _text.IndexOf("\n]", StringComparison.Ordinal) + 2)]);
-        Assert.Contains("mesosmock scenario run 'my web.toml' -- YOUR-FRAMEWORK", _text);
+        var file = OperatingSystem.IsWindows() ? "\"my web.toml\"" : "'my web.toml'";
+        Assert.Contains($"mesosmock scenario run {file} -- YOUR-FRAMEWORK", _text);
     }
 
     [Theory]

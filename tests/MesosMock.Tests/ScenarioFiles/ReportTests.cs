@@ -43,7 +43,7 @@ public sealed class ReportTests
         Assert.Contains($"   {Again[5]} 'it'\\''s' '{{url}}'", lines);
     }
 
-    [Fact]
+    [LinuxFact(Linux.Shell)]
     public void Each_report_has_the_command_for_the_console()
     {
         string[] again = ["mesosmock", "scenario", "run", "a b", "--", "env", "--", "{url}"];

@@ -123,7 +123,7 @@ public sealed class AgentEndpointTests
             2023-11-14 22:13:26.000 Task web runs: sleep 60
 
             """,
-            Text(Parse(output), "data").ReplaceLineEndings());
+            Text(Parse(output), "data"));
         Assert.Equal(Text(Parse(output), "data"), latest);
         Assert.Equal(latest, virtually);
     }
