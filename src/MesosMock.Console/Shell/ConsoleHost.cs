@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text;
 using Terminal.Gui.App;
-using Terminal.Gui.Drivers;
 
 namespace MesosMock.Console.Shell;
 
@@ -259,7 +258,7 @@ internal sealed class ConsoleHost : IDisposable
         {
             _terminal.Take();
             using var gui = Application.Create()
-                .Init(OperatingSystem.IsWindows() ? null : DriverRegistry.Names.ANSI);
+                .Init(ConsoleDriver.Choose(OperatingSystem.IsOSPlatform));
             using var screen = new ConsoleScreen(
                 gui, _app, _look, WriteFrameTimes, new TerminalOutput(_options.Colors, _terminal));
             _gui = gui;

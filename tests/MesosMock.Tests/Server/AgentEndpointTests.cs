@@ -10,7 +10,8 @@ public sealed class AgentEndpointTests
     private const string Runs =
         "/var/lib/mesos/agent/slaves/M-S0/frameworks/M-0000/executors/web/runs";
 
-    private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
+    private static readonly JsonSerializerOptions Indented =
+        new() { WriteIndented = true, NewLine = "\n" };
 
     [Theory]
     [Trait("Fact", "P-084 to P-087, P-091 to P-093")]
@@ -122,7 +123,7 @@ public sealed class AgentEndpointTests
             2023-11-14 22:13:26.000 Task web runs: sleep 60
 
             """,
-            Text(Parse(output), "data").ReplaceLineEndings());
+            Text(Parse(output), "data"));
         Assert.Equal(Text(Parse(output), "data"), latest);
         Assert.Equal(latest, virtually);
     }
