@@ -1,3 +1,5 @@
+using MesosMock.Server.Loop;
+
 namespace MesosMock.Scenarios.Processes;
 
 /// <summary>Replaces the cluster for <c>scheduler replay</c>.</summary>

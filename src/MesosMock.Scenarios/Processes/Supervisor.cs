@@ -1,3 +1,5 @@
+using MesosMock.Server.Loop;
+
 namespace MesosMock.Scenarios.Processes;
 
 /// <summary>Owns all that one mock runs for the framework under test: its process, its state

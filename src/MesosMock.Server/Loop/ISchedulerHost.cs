@@ -1,4 +1,4 @@
-namespace MesosMock.Server;
+namespace MesosMock.Server.Loop;
 
 /// <summary>Runs the framework's process. The loop calls it in a turn, so nothing may block.
 /// </summary>
