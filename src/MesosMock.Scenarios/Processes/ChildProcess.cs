@@ -83,7 +83,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     private bool _isDisposed;
     private volatile bool _isEnding;
 
-    // Outside its process group, descendants can only be found while their ancestor runs.
+    // Outside its session, descendants can only be found while their ancestor runs.
     private int[] _descendants = [];
 
     /// <summary>Starts a program. One that cannot be started seems to exit at once.</summary>
@@ -279,7 +279,9 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     /// <summary>Leaves out the members of its group, which would get each signal twice.</summary>
     private void FindDescendants(Process process)
     {
-        if (!OperatingSystem.IsWindows() && !process.HasExited)
+        // The id of an ended process is not given out again while its session has members.
+        var ownsId = !process.HasExited || (_hasGroup && !TrySignal(process.Id, SignalNone));
+        if (!OperatingSystem.IsWindows() && ownsId)
         {
             var all = ProcessTable.FindDescendants(process.Id, _hasProc).Union(_descendants);
             _descendants = [.. all.Where(id => GetGroup(id) != process.Id)];
@@ -288,6 +290,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
 
     private void Kill(Process process)
     {
+        FindDescendants(process);
         try
         {
             // The tree is killed first, since it includes processes that have left the group.

@@ -8,11 +8,12 @@ internal static class ProcessTable
 {
     private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);
 
-    /// <param name="root">A process that still runs.</param>
+    /// <param name="root">A process. After its end, only the members of its session are found.
+    /// </param>
     /// <param name="hasProc">Whether <c>/proc</c> can tell; else <c>ps</c> does.</param>
     public static int[] FindDescendants(int root, bool hasProc)
     {
-        var pairs = hasProc ? ReadProc() : RunPs();
+        var pairs = hasProc ? ReadProc(root) : RunPs();
         var children = pairs.ToLookup(pair => NumberOf(pair.Parent), pair => NumberOf(pair.Id));
         var found = children[root].ToList();
         for (var i = 0; i < found.Count; i++)
@@ -43,14 +44,17 @@ internal static class ProcessTable
 
     private static int NumberOf(string text) => int.Parse(text, CultureInfo.InvariantCulture);
 
-    private static IEnumerable<(string Id, string Parent)> ReadProc()
+    /// <summary>Counts each member of the root's session as its child, which finds orphans.
+    /// </summary>
+    private static IEnumerable<(string Id, string Parent)> ReadProc(int root)
     {
         foreach (var folder in Directory.EnumerateDirectories("/proc"))
         {
             var id = Path.GetFileName(folder);
-            if (char.IsAsciiDigit(id[0]) && ReadStatus(id) is [_, var parent, ..])
+            if (char.IsAsciiDigit(id[0]) && ReadStatus(id) is [_, var parent, _, var session, ..])
             {
-                yield return (id, parent);
+                var isMember = NumberOf(session) == root && id != session;
+                yield return (id, isMember ? session : parent);
             }
         }
     }

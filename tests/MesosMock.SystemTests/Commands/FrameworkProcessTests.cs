@@ -73,6 +73,24 @@ public sealed class FrameworkProcessTests
         Assert.Contains("200 OK", run.Output);
     }
 
+    [FactWith("setsid", "timeout")]
+    public async Task A_kill_reaches_an_orphan_that_has_its_own_process_group()
+    {
+        var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var wrapper = new ChildProcess(
+            new("sh", ["-c", "timeout 600 sh -c 'echo started; sleep 600' & exit 1"]),
+            new(["http://127.0.0.1:1"], null, null),
+            TimeProvider.System,
+            new() { OnOutput = (_, _) => started.TrySetResult() });
+        await started.Task.WaitAsync(Patience.Max);
+        await wrapper.WaitAsync();
+
+        await wrapper.KillAsync();
+
+        await Patience.UntilAsync(
+            () => Task.FromResult(wrapper.IsOutputOpen ? "the orphan still runs" : null));
+    }
+
     [FactWith("sh", "ps")]
     public async Task Without_a_process_group_a_pause_reaches_the_framework_of_a_wrapper()
     {
