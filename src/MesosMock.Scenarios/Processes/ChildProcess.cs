@@ -84,7 +84,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     private volatile bool _isEnding;
 
     // Outside its session, descendants can only be found while their ancestor runs.
-    private int[] _descendants = [];
+    private ProcessIdentity[] _descendants = [];
 
     /// <summary>Starts a program. One that cannot be started seems to exit at once.</summary>
     /// <param name="start">The program and its arguments.</param>
@@ -165,7 +165,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
 
     public int? Id => ExitCode is null ? _process?.Id : null;
 
-    public bool IsGone => _process is null || (_process.HasExited && !IsAnyAlive(_process));
+    public bool IsGone => _process is null || (_process.HasExited && !HasOrphans(_process));
 
     /// <summary>Completes when it has exited, and its output is read if nobody else has it open.
     /// </summary>
@@ -184,11 +184,11 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     {
         lock (_disposal)
         {
-            if (_process is not null && !_isDisposed)
+            if (_process is not null && !_isDisposed && !OperatingSystem.IsWindows())
             {
                 // The group gets the signal first, since the search takes some milliseconds.
                 var signal = isSuspended ? SignalStop : SignalContinue;
-                Send(_process, signal);
+                TrySignalGroupOrProcess(_process, signal);
                 FindDescendants(_process);
                 TrySignalDescendants(signal);
             }
@@ -281,10 +281,11 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     {
         // The id of an ended process is not given out again while its session has members.
         var ownsId = !process.HasExited || (_hasGroup && !TrySignal(process.Id, SignalNone));
-        if (!OperatingSystem.IsWindows() && ownsId)
+        if (!OperatingSystem.IsWindows() && (ownsId || _descendants.Length > 0))
         {
-            var all = ProcessTable.FindDescendants(process.Id, _hasProc).Union(_descendants);
-            _descendants = [.. all.Where(id => GetGroup(id) != process.Id)];
+            int? root = ownsId ? process.Id : null;
+            var all = ProcessTable.FindDescendants(root, _descendants, _hasProc);
+            _descendants = [.. all.Where(descendant => GetGroup(descendant.Id) != process.Id)];
         }
     }
 
@@ -305,6 +306,16 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         _job?.Dispose();
     }
 
+    private bool HasOrphans(Process process)
+    {
+        if (!IsAnyAlive(process))
+        {
+            FindDescendants(process);
+        }
+
+        return IsAnyAlive(process);
+    }
+
     private bool IsAnyAlive(Process process) => Send(process, SignalNone);
 
     /// <returns>Whether anybody is left to get the signal.</returns>
@@ -323,12 +334,12 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     /// <summary>Also forgets the descendants that have ended.</summary>
     private bool TrySignalDescendants(int signal)
     {
-        var survivors = new List<int>();
-        foreach (var id in _descendants)
+        var survivors = new List<ProcessIdentity>();
+        foreach (var descendant in _descendants)
         {
-            if (TrySignal(id, signal))
+            if (TrySignal(descendant.Id, signal))
             {
-                survivors.Add(id);
+                survivors.Add(descendant);
             }
         }
 

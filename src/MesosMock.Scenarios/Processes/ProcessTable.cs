@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
 
@@ -8,17 +9,22 @@ internal static class ProcessTable
 {
     private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);
 
-    /// <param name="root">A process. After its end, only the members of its session are found.
-    /// </param>
+    /// <summary>Finds the descendants of a process, and the orphans in its session.</summary>
+    /// <param name="root">The process; null if another one may have its id by now.</param>
+    /// <param name="known">Descendants of an earlier search, which may be orphans by now.</param>
     /// <param name="hasProc">Whether <c>/proc</c> can tell; else <c>ps</c> does.</param>
-    public static int[] FindDescendants(int root, bool hasProc)
+    public static ProcessIdentity[] FindDescendants(
+        int? root, ProcessIdentity[] known, bool hasProc)
     {
-        var pairs = hasProc ? ReadProc(root) : RunPs();
-        var children = pairs.ToLookup(pair => NumberOf(pair.Parent), pair => NumberOf(pair.Id));
-        var found = children[root].ToList();
+        var rows = (hasProc ? ReadProc() : RunPs()).Where(row => row.Process.Id != root).ToList();
+        var children = rows.ToLookup(row => row.Parent, row => row.Process);
+        var found = rows.Where(row => row.IsBelow(root) || known.Contains(row.Process))
+            .Select(row => row.Process)
+            .ToList();
+        var seen = found.ToHashSet();
         for (var i = 0; i < found.Count; i++)
         {
-            found.AddRange(children[found[i]].Where(child => child != root));
+            found.AddRange(children[found[i].Id].Where(seen.Add));
         }
 
         return [.. found];
@@ -44,17 +50,17 @@ internal static class ProcessTable
 
     private static int NumberOf(string text) => int.Parse(text, CultureInfo.InvariantCulture);
 
-    /// <summary>Counts each member of the root's session as its child, which finds orphans.
-    /// </summary>
-    private static IEnumerable<(string Id, string Parent)> ReadProc(int root)
+    private static IEnumerable<Row> ReadProc()
     {
+        const int StartField = 19; // proc_pid_stat(5)
         foreach (var folder in Directory.EnumerateDirectories("/proc"))
         {
             var id = Path.GetFileName(folder);
-            if (char.IsAsciiDigit(id[0]) && ReadStatus(id) is [_, var parent, _, var session, ..])
+            var fields = char.IsAsciiDigit(id[0]) ? ReadStatus(id) : [];
+            if (fields is [not "Z", var parent, _, var session, ..])
             {
-                var isMember = NumberOf(session) == root && id != session;
-                yield return (id, isMember ? session : parent);
+                var process = new ProcessIdentity(NumberOf(id), fields[StartField]);
+                yield return new Row(process, NumberOf(parent), NumberOf(session));
             }
         }
     }
@@ -74,24 +80,45 @@ internal static class ProcessTable
         }
     }
 
-    private static IEnumerable<(string Id, string Parent)> RunPs()
+    private static IEnumerable<Row> RunPs()
     {
-        var start = new ProcessStartInfo("/bin/sh", ["-c", "ps -A -o pid= -o ppid="])
+        foreach (var line in OutputOf("ps -A -o pid= -o ppid= -o lstart=").Split('\n'))
+        {
+            if (WordsOf(line) is [var id, var parent, .. var start])
+            {
+                var process = new ProcessIdentity(NumberOf(id), string.Join(' ', start));
+                yield return new Row(process, NumberOf(parent), Session: null);
+            }
+        }
+    }
+
+    private static string OutputOf(string command)
+    {
+        var start = new ProcessStartInfo("/bin/sh", ["-c", $"{command} 2>/dev/null"])
         {
             RedirectStandardOutput = true,
-            RedirectStandardError = true,
         };
-        using var search = Process.Start(start)!; // a program that cannot be started throws
-        using var output = search.StandardOutput;
-        while (output.ReadLine() is { } line)
+        try
         {
-            if (WordsOf(line) is [var id, var parent])
-            {
-                yield return (id, parent);
-            }
+            using var search = Process.Start(start)!; // a program that cannot be started throws
+            using var output = search.StandardOutput;
+            return output.ReadToEnd();
+        }
+        catch (Win32Exception)
+        {
+            // No further process can start. The framework's first process still gets its signal.
+            return "";
         }
     }
 
     private static string[] WordsOf(string line) =>
         line.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+
+    private sealed record Row(ProcessIdentity Process, int Parent, int? Session)
+    {
+        public bool IsBelow(int? root) => root is not null && (Parent == root || Session == root);
+    }
 }
+
+/// <summary>A process id with the start time, since ids are given out again.</summary>
+internal readonly record struct ProcessIdentity(int Id, string StartTime);

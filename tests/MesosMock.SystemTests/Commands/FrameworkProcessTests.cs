@@ -78,12 +78,13 @@ public sealed class FrameworkProcessTests
     {
         var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var wrapper = new ChildProcess(
-            new("sh", ["-c", "timeout 600 sh -c 'echo started; sleep 600' & exit 1"]),
+            new("sh", ["-c", "timeout 600 sh -c 'echo started; sleep 600' & exit 0"]),
             new(["http://127.0.0.1:1"], null, null),
             TimeProvider.System,
             new() { OnOutput = (_, _) => started.TrySetResult() });
         await started.Task.WaitAsync(Patience.Max);
         await wrapper.WaitAsync();
+        Assert.False(wrapper.IsGone);
 
         await wrapper.KillAsync();
 
