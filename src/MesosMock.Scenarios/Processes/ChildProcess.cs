@@ -98,6 +98,11 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         _onOutput = options.OnOutput;
         _hasProc = OperatingSystem.IsLinux() && options.MayHaveGroup;
 
+        if (options.HandlesSignals)
+        {
+            IgnoredSignals.HideFromChildren();
+        }
+
         var program = start.FileName;
 
         // Arguments in one text cannot be combined with a list, and then it gets no group.

@@ -30,7 +30,6 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
 
     public Supervisor(FrameworkPlan plan, TimeProvider time)
     {
-        IgnoredSignals.HideFromChildren();
         _plan = plan;
         _time = time;
         _shell = new ShellCommands(CreateSettings, time);

@@ -309,7 +309,11 @@ internal sealed class ShutdownSignals : IDisposable
         var sinceFirstSignal = _time.GetElapsedTime(_firstSignalTimestamp, now);
         var countsAsFirstSignal = sinceFirstSignal < SameSignalTime;
         context.Cancel = countsAsFirstSignal;
-        _deadline.Change(ShutdownTimeMax, Timeout.InfiniteTimeSpan);
+        if (!Manual.Pager.HasStarted)
+        {
+            _deadline.Change(ShutdownTimeMax, Timeout.InfiniteTimeSpan);
+        }
+
         _source.Cancel();
     }
 }

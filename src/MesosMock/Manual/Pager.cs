@@ -10,6 +10,9 @@ internal static class Pager
     // What a shell answers if there is no such program.
     private const int NotFound = 127;
 
+    /// <summary>Whether a pager has got the terminal, and so decides what Ctrl-C does.</summary>
+    public static bool HasStarted { get; private set; }
+
     /// <returns>Whether it was shown; false if there is no pager.</returns>
     public static bool TryShow(string text)
     {
@@ -31,6 +34,7 @@ internal static class Pager
         try
         {
             using var pager = Process.Start(start)!; // a program that cannot be started throws
+            HasStarted = true;
             Feed(pager, text);
             pager.WaitForExit();
             return pager.ExitCode != NotFound;
