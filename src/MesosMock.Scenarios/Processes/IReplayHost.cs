@@ -8,7 +8,7 @@ internal interface IReplayHost
     const string NotStarted = "the fresh cluster has not started; the mock prints the cause";
 
     /// <summary>Completes with null when the fresh cluster takes requests, or with why it has not
-    /// started. Null if no replay is under way.</summary>
+    /// started. Null before the first replay.</summary>
     Task<string?>? FreshCluster { get; }
 
     /// <inheritdoc cref="ISchedulerHost.Replay"/>

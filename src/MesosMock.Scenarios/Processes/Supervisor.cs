@@ -153,15 +153,20 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
         return Process is null ? SchedulerActions.NoProcess : SchedulerActions.NoReplay;
     }
 
-    public async Task<string?> SettleAsync()
+    public async Task<string?> SettleAsync(ActionFacts action, CancellationToken cancellationToken)
     {
-        if (_plan.Replays?.FreshCluster is { } freshCluster)
+        if (action.ReplacesCluster && _plan.Replays?.FreshCluster is { } freshCluster)
         {
-            return await freshCluster;
+            return await freshCluster.WaitAsync(cancellationToken);
         }
 
-        await (Process?.SettleAsync() ?? Task.CompletedTask);
-        return null;
+        if (Process is not { } process)
+        {
+            return null;
+        }
+
+        await process.SettleAsync().WaitAsync(cancellationToken);
+        return process.Loop.Exception?.InnerException?.Message;
     }
 
     /// <summary>Gives the framework its work.</summary>

@@ -33,9 +33,9 @@ internal sealed class ActionHandlers(EndpointServices services)
 
         // The client's next request must see the effect.
         var reply = await RunAsync(line);
-        if (reply.Content is ReplyContent.Action { Result.Facts.NeedsSupervisor: true }
+        if (reply.Content is ReplyContent.Action { Result.Facts: { NeedsSupervisor: true } facts }
             && services.Options.Scheduler is { } supervisor
-            && await supervisor.SettleAsync().WaitAsync(context.RequestAborted) is { } failure)
+            && await supervisor.SettleAsync(facts, context.RequestAborted) is { } failure)
         {
             return ControlAnswer.Refuse(StatusCodes.Status409Conflict, failure);
         }

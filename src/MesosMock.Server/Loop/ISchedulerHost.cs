@@ -25,8 +25,7 @@ internal interface ISchedulerHost
     /// <returns>Why that is not possible; null if a fresh cluster is about to start.</returns>
     string? Replay(ClusterView view, IClusterJournal journal, long? story);
 
-    /// <summary>Waits until the changes and the replay that have begun are made. Call it outside a
-    /// turn.</summary>
+    /// <summary>Waits until an action is done. Call it outside a turn.</summary>
     /// <returns>Why that has failed; null if it has not.</returns>
-    Task<string?> SettleAsync();
+    Task<string?> SettleAsync(ActionFacts action, CancellationToken cancellationToken);
 }

@@ -52,6 +52,9 @@ internal sealed record ActionFacts
     /// <summary>Whether the framework's supervisor finishes the action after the turn.</summary>
     public bool NeedsSupervisor { get; init; }
 
+    /// <summary>Whether a fresh cluster replaces this one.</summary>
+    public bool ReplacesCluster { get; init; }
+
     /// <summary>The simulated time that it has skipped.</summary>
     public TimeSpan TimeJump { get; init; }
 

@@ -24,8 +24,7 @@ internal sealed class TestPlayer(
     /// <summary>What plays before the test itself; null for nothing.</summary>
     public string? Note { get; set; }
 
-    public Task<string?>? FreshCluster =>
-        _freshCluster?.Task is { IsCompleted: false } pending ? pending : null;
+    public Task<string?>? FreshCluster => _freshCluster?.Task;
 
     /// <summary>Plays the test, and again whenever the user asks, until the run ends.</summary>
     /// <param name="end">Completes when the user ends the run.</param>
@@ -107,7 +106,7 @@ internal sealed class TestPlayer(
 
     public string? Replay(ClusterView view, IClusterJournal journal, long? story)
     {
-        if (_cluster?.Checks.Runs is not [var first, ..] || FreshCluster is not null)
+        if (_cluster?.Checks.Runs is not [var first, ..] || FreshCluster?.IsCompleted == false)
         {
             return "a fresh cluster is starting already";
         }

@@ -172,7 +172,7 @@ public sealed class HostedFrameworkTests
         string[] verbs =
             ["restart", "pause", "resume", "kill", "replay", "pause", "replay", "kill"];
 
-        // Each of these is refused unless the one before it is done.
+        // A pause or a kill is refused unless the restart or the replay before it is done.
         foreach (var verb in verbs)
         {
             var (status, _) = await mock.Control.ActAsync($"scheduler {verb}");

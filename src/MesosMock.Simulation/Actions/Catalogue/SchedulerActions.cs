@@ -93,18 +93,22 @@ internal static class SchedulerActions
             return refusal;
         }
 
-        return Begun($"scheduler {participle}") with { UndoAction = undo };
+        return ActionOutcome.Done($"scheduler {participle}") with
+        {
+            UndoAction = undo,
+            Facts = new ActionFacts { NeedsSupervisor = true },
+        };
     }
 
     private static ActionOutcome ReplayStory(ActionContext context)
     {
         long? story = context.Arguments.Has(Story) ? context.Arguments.Integer(Story) : null;
         var refusal = context.Simulator.AskHost(new Effect.ReplayStory(story));
-        return refusal ?? Begun("a fresh cluster starts");
+        return refusal ?? ActionOutcome.Done("a fresh cluster starts") with
+        {
+            Facts = new ActionFacts { NeedsSupervisor = true, ReplacesCluster = true },
+        };
     }
-
-    private static ActionOutcome Begun(string effect) =>
-        ActionOutcome.Done(effect) with { Facts = new ActionFacts { NeedsSupervisor = true } };
 }
 
 internal enum SchedulerChange
