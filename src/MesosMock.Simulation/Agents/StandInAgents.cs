@@ -77,9 +77,12 @@ internal sealed class StandInAgents(Simulator simulator)
                 agent.StandIn = StandInState.Paused;
                 simulator.AgentOutages.Partition(agent, detection, returnAfter: null);
                 break;
+            case AgentSignal.Pause:
+                agent.StandIn = StandInState.Paused;
+                break;
             case AgentSignal.Resumption when agent.StandIn == StandInState.Paused:
                 agent.StandIn = StandInState.Running;
-                if (!agent.IsStoppedByOutage)
+                if (!agent.IsStoppedByOutage && agent.Outage?.ReturnsAt is null)
                 {
                     simulator.Agents.Return(agent);
                 }

@@ -47,6 +47,20 @@ public sealed class StandInAgentTests
     }
 
     [Fact]
+    public void A_partitioned_agent_whose_process_is_stopped_returns_only_after_SIGCONT()
+    {
+        Start(Address, new());
+        _cluster.Act("agents partition all --return-after never");
+        _cluster.Apply(new Command.SignalAgent(Address, AgentSignal.Pause));
+
+        _cluster.Act("heal");
+        Assert.False(Agents[0].IsReachable);
+
+        _cluster.Apply(new Command.SignalAgent(Address, AgentSignal.Resumption));
+        Assert.True(Agents[0].IsReachable);
+    }
+
+    [Fact]
     public void Another_port_needs_a_new_id()
     {
         Start(Address, new());

@@ -146,7 +146,8 @@ internal sealed class StandInsCommand
         var tasks = _realTasks.RunsTasks(line)
             ? Server.Processes.RealTaskSetup.WarningOf(_realTasks.IgnoresImages(line))
             : "tasks are simulated, and run until they are killed; --run-tasks runs their commands";
-        context.Error.WriteLine($"wrote mesos, {string.Join(", ", StandIn.Names)}; {tasks}");
+        var written = Scripts.Where(name => !IsForeign(Path.Combine(folder, name)));
+        context.Error.WriteLine($"wrote {string.Join(", ", written)}; {tasks}");
         context.Output.WriteLine($"export PATH={TerminalLines.Join([folder])}:\"$PATH\"");
         return ExitCodes.Good;
     }
