@@ -115,7 +115,8 @@ public sealed class Cluster
             }
 
             var isIdleRun = timer.IsRegular && _simulator.Ids.OfferCount == offersBefore;
-            if (isIdleRun && ++idleRuns > IdleRunsMax)
+            idleRuns += isIdleRun ? 1 : 0;
+            if (isIdleRun && idleRuns > IdleRunsMax)
             {
                 _simulator.Allocator.SkipIdleRuns(end);
             }

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Server.Common;
 
-/// <summary>Logs once that a listener keeps failing, as it does without file descriptors.</summary>
+/// <summary>Logs the errors of a listener, and warns once if they go on.</summary>
 internal sealed partial class SocketErrors(EndPoint? endPoint, ILogger logger)
 {
     /// <summary>The time between two tries.</summary>
@@ -24,6 +24,7 @@ internal sealed partial class SocketErrors(EndPoint? endPoint, ILogger logger)
 
     public void Add(SocketException error)
     {
+        SocketFailed(logger, endPoint, error.Message);
         if (Interlocked.Increment(ref _count) == QuietErrorsMax)
         {
             PortFailed(logger, endPoint, error.Message);
@@ -68,6 +69,9 @@ internal sealed partial class SocketErrors(EndPoint? endPoint, ILogger logger)
 
     [LibraryImport("libc", EntryPoint = "getrlimit")]
     private static partial int ReadLimit(int resource, Span<nuint> softAndHard);
+
+    [LoggerMessage(Level = LogLevel.Debug, Message = "{EndPoint:l}: {Reason:l}")]
+    private static partial void SocketFailed(ILogger logger, EndPoint? endPoint, string reason);
 
     [LoggerMessage(
         Level = LogLevel.Warning,

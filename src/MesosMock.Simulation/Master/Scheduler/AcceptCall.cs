@@ -323,7 +323,7 @@ internal sealed class OfferedResources(Offer offer, ResourceSet offered, Allocat
     {
         var text = _printedLength < CallLimits.RepeatedTextMax
             ? available.Print(Role)
-            : "... (cut by the mock)";
+            : CallLimits.CutMark;
         _printedLength += text.Length;
         return text;
     }

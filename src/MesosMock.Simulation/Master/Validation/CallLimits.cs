@@ -10,6 +10,8 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal static class CallLimits
 {
+    public const string CutMark = "... (cut by the mock)";
+
     /// <summary>The characters that the refusals of one call may repeat.</summary>
     public const int RepeatedTextMax = 10_000_000;
 
@@ -53,7 +55,7 @@ internal static class CallLimits
         }
 
         var end = char.IsLowSurrogate(message[lengthMax]) ? lengthMax - 1 : lengthMax;
-        return $"{message[..end]}... (cut by the mock)";
+        return $"{message[..end]}{CutMark}";
     }
 
     private struct Size

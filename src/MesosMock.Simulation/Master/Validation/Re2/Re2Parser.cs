@@ -176,7 +176,12 @@ internal sealed partial class Re2Parser(string pattern)
         }
 
         sequence[^1] = repeated;
-        return TryReadCounts() is null ? true : throw ErrorFrom(start, "bad repetition operator");
+        if (TryReadCounts() is not null)
+        {
+            throw ErrorFrom(start, "bad repetition operator");
+        }
+
+        return true;
     }
 
     private (int Min, int? Max)? TryReadCounts()
