@@ -1,4 +1,5 @@
 using MesosMock.Server.Loop;
+using MesosMock.Simulation.Journal;
 
 namespace MesosMock.Scenarios.Processes;
 
