@@ -103,6 +103,12 @@ internal sealed class TestHandlers(EndpointServices services)
             return unreadable ?? NotOfTest;
         }
 
+        if (services.Options.Scheduler is { } supervisor)
+        {
+            // The supervisor publishes the framework's output only in its next round.
+            await supervisor.SettleAsync(ActionFacts.None, context.RequestAborted);
+        }
+
         var other = services.Evidence.OtherCluster;
         var process = other?.View.Scheduler ?? await ReadProcessAsync();
         var file = services.Evidence.Save(other?.Journal ?? services.Journal).Text;
