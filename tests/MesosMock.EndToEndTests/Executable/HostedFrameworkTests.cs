@@ -175,9 +175,9 @@ public sealed class HostedFrameworkTests
         // A pause or a kill is refused unless the restart or the replay before it is done.
         foreach (var verb in verbs)
         {
-            var (status, _) = await mock.Control.ActAsync($"scheduler {verb}");
+            var (status, body) = await mock.Control.ActAsync($"scheduler {verb}");
 
-            Assert.Equal((verb, 200), (verb, status));
+            Assert.True(status == 200, $"{verb}: {body}");
         }
     }
 
