@@ -392,7 +392,7 @@ internal static class ScenarioWriter
             ("when", step.When),
             ("within", step is { AwaitsJob: true, When: not null } ? JobWithin : null),
             ("do", line),
-            ("down", PauseOf(step.Down)),
+            ("down", PauseOf(step.Down) ?? (line == Step.Pause ? "0s" : null)),
             ("id", id));
         if (step.Story is { } story)
         {
