@@ -45,20 +45,20 @@ internal sealed record ExploreFault(string Name, CheckStep Step, TimeSpan Lasts,
     public static IEnumerable<string> UnusedFaults =>
         FaultCatalogue.All.Select(fault => fault.Id).Except(All.Select(fault => fault.Name));
 
-    private static List<ExploreFault[]> ReadGroups(SectionReader root, TomlDocument document)
+    private static List<ExploreFault[]> ReadGroups(SectionReader root)
     {
         var groups = new List<ExploreFault[]>();
         foreach (var name in GroupNames)
         {
-            groups.Add([.. root.Sections(name).Select(table => Read(table, document))]);
+            groups.Add([.. root.Sections(name).Select(Read)]);
         }
 
         return groups;
     }
 
-    private static ExploreFault Read(SectionReader table, TomlDocument document) => new(
+    private static ExploreFault Read(SectionReader table) => new(
         table.ReadRequired("name", "", OptionTypes.AnyText),
-        CheckReader.ReadStep(table, document, OwnKeys),
+        new CheckStepReader(table, values: []).Read(OwnKeys),
         table.Read("lasts", TimeSpan.Zero, OptionTypes.Duration),
         table.Read("timeout", TimeSpan.Zero, OptionTypes.Duration))
     {

@@ -128,5 +128,5 @@ internal sealed record ExploreFinding(
     ];
 
     private static IEnumerable<string> ExplainStop(ExploreFault fault) =>
-        Wrap(Indent, $"{fault.Name} stops its process: {fault.Step.Text}");
+        Wrap(Indent, $"{fault.Name} stops its process: {CheckStepWriter.Write(fault.Step)}");
 }

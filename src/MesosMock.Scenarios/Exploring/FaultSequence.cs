@@ -18,17 +18,12 @@ internal sealed record FaultSequence(IReadOnlyList<(TimeSpan After, ExploreFault
         var remaining = TimeSpan.Zero;
         foreach (var (after, fault) in Parts)
         {
-            var text = $"{fault.Step.Text}, optional = true";
-            if (steps.Count > 0 && after > TimeSpan.Zero)
+            var step = fault.Step with
             {
-                text = $"after = '{DurationText.Format(after)}', {text}";
-            }
-
-            steps.Add(new CheckStep(text)
-            {
-                IsCrash = fault.Step.IsCrash,
-                Actions = fault.Step.Actions,
-            });
+                Step = fault.Step.Step with { IsOptional = true },
+                Fits = _ => true, // the generator draws only faults that fit
+            };
+            steps.Add(steps.Count > 0 && after > TimeSpan.Zero ? step.After(after) : step);
             var restOfEarlierFaults = remaining - after;
             remaining = Durations.Max(restOfEarlierFaults, fault.Lasts);
         }

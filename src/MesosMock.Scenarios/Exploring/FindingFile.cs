@@ -27,7 +27,7 @@ internal static class FindingFile
             head += $"subscribe_timeout = '{limit}'\n";
         }
 
-        return head + CheckFile.Write(steps, file.Variables)
+        return head + file.ScenarioOf(steps).ToToml()
             + string.Concat(tables.Select(line => $"{line}\n"));
     }
 
@@ -45,7 +45,7 @@ internal static class FindingFile
 
         if (result.Rule is not null)
         {
-            steps.Add(new CheckStep($"never = 'lint({result.Rule})'"));
+            steps.Add(CheckStep.Never($"lint({result.Rule})"));
         }
 
         steps.AddRange(file.OwnSteps.Skip(file.Opening.Count));
@@ -66,7 +66,7 @@ internal static class FindingFile
 
     private static CheckStep[] OpeningOfService(FrameworkFacts facts)
     {
-        var waitForSteady = new CheckStep("wait = 'steady', within = '2m'");
+        var waitForSteady = CheckStep.Wait(CheckStep.Steady, TimeSpan.FromMinutes(2));
         return facts.NeedsWork ? [CheckFile.Work, waitForSteady] : [waitForSteady];
     }
 

@@ -26,7 +26,8 @@ internal sealed record Scenario
     public bool NeedsWork => AllSteps.Any(step => step.Lines.Contains(Step.Work));
 
     /// <summary>Whether a step asks for the framework's process.</summary>
-    public required bool NeedsProcess { get; init; }
+    public bool NeedsProcess =>
+        AllSteps.Any(step => step.NeedsProcess) || Assumptions.Job?.ExitCode is not null;
 
     /// <summary>All steps in the order of the file, also those within others.</summary>
     public IEnumerable<Step> AllSteps => Flatten(Steps);
@@ -45,14 +46,15 @@ internal enum Verb
     Let,
     Repeat,
     Crash,
+
+    /// <summary>Only lets <see cref="Step.After"/> pass. Checks have it; files do not.</summary>
+    Sleep,
 }
 
 /// <summary>One step. Its texts still have their variables; the keys are in docs/SCENARIOS.md.
 /// </summary>
-/// <param name="Number">Its place, such as <c>3</c>, or <c>3.1</c> within a repeat.</param>
-/// <param name="Line">Its line in the file.</param>
 /// <param name="Verb">What it does.</param>
-internal sealed record Step(string Number, int Line, Verb Verb)
+internal sealed record Step(Verb Verb)
 {
     /// <summary>The line of a <c>do</c> that runs the command of <c>--work</c>.</summary>
     public const string Work = "work";
@@ -64,6 +66,12 @@ internal sealed record Step(string Number, int Line, Verb Verb)
     public const string Pause = "pause";
 
     public static readonly TimeSpan WithinDefault = TimeSpan.FromSeconds(30);
+
+    /// <summary>The step's place, such as <c>3</c>, or <c>3.1</c> within a repeat.</summary>
+    public string Number { get; init; } = "";
+
+    /// <summary>The step's line in its file; 0 for a step of a check.</summary>
+    public int Line { get; init; }
 
     /// <summary>The lines of <c>do</c> or <c>trigger</c>.</summary>
     public IReadOnlyList<string> Lines { get; init; } = [];
@@ -123,6 +131,15 @@ internal sealed record Step(string Number, int Line, Verb Verb)
     /// <summary>Whether it makes no sense before a framework has subscribed.</summary>
     public bool NeedsFramework { get; init; }
 
+    /// <summary>Whether the step stops the framework's process, or asks about it.</summary>
+    public bool NeedsProcess { get; init; }
+
+    /// <summary>The step's texts that may have variables.</summary>
+    public IEnumerable<string> Templates => Lines
+        .Concat(Counts.Select(count => count.Value))
+        .Concat([Expression, Following, Because])
+        .OfType<string>();
+
     public bool IsOnlySteady => Expression?.Trim() == SteadyCondition.Word;
 
     /// <summary>The verb and what follows it.</summary>
@@ -133,6 +150,7 @@ internal sealed record Step(string Number, int Line, Verb Verb)
         Verb.Do => string.Join("; ", Lines),
         Verb.Let => string.Join(", ", Counts.Select(pair => $"{pair.Key} = count({pair.Value})")),
         Verb.Repeat => $"{Times} times",
+        Verb.Sleep => DurationText.Format(After ?? TimeSpan.Zero),
         _ => Expression,
     };
 }

@@ -110,7 +110,6 @@ internal static class ScenarioReader
                 Server = Prepare(WithDesign(cluster.Settings.Server, design)),
                 Variables = file.Variables,
                 Steps = steps,
-                NeedsProcess = stepReader.NeedsProcess || job?.ExitCode is not null,
                 Assumptions = job is null
                     ? assumptions
                     : assumptions with { Kind = FrameworkKind.Batch, Job = job },

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace MesosMock.Scenarios.Files;
 
 /// <summary>Reads the steps of a file in their order, with action lines and expressions.</summary>
@@ -7,7 +5,7 @@ namespace MesosMock.Scenarios.Files;
 /// <param name="hasLinter">Whether the cluster has a linter.</param>
 /// <param name="isLearned">Whether it is known from before what is healthy.</param>
 /// <param name="design">Has the time limit for <c>steady</c>.</param>
-internal sealed partial class StepReader(
+internal sealed class StepReader(
     ScenarioFile file, bool hasLinter, bool isLearned, FrameworkDesign design)
 {
     private const string StepKey = "step";
@@ -48,16 +46,13 @@ internal sealed partial class StepReader(
     private static readonly OptionType<Verdict> Otherwise =
         OptionTypes.Choice(("fail", Verdict.Fail), ("weak", Verdict.Weak));
 
-    private readonly HashSet<ScenarioTable> _awaitingExit = [];
-
     // For each id, how many of the untils stand before it.
     private readonly Dictionary<string, int> _ids = [];
     private readonly List<(ScenarioTable Table, string Id)> _untils = [];
     private bool _isDisturbed;
     private bool _isLearned = isLearned;
 
-    /// <summary>Whether a step asks for the framework's process.</summary>
-    public bool NeedsProcess { get; private set; }
+    public static string SelectorOfCount(string count) => count[CountStart.Length..^1];
 
     public IReadOnlyList<Step> ReadAll(ScenarioTable root)
     {
@@ -126,7 +121,7 @@ internal sealed partial class StepReader(
         // A step without a verb is read as a do, so that its other mistakes are found, too.
         var verbIndex = Array.FindIndex(VerbNames, name => verbs.Contains(name));
         var verb = verbIndex < 0 ? Verb.Do : (Verb)verbIndex;
-        var step = ReadTimes(table, new Step(number, table.Line, verb));
+        var step = ReadTimes(table, new Step(verb) { Number = number, Line = table.Line });
         step = ReadLinks(table, step);
         if (verbs.Length != 1)
         {
@@ -145,13 +140,7 @@ internal sealed partial class StepReader(
         }
 
         var id = RegisterId(table, step);
-        return step with
-        {
-            Id = id,
-            AwaitedEvent = ReadLeadingType("event", step.Expression ?? ""),
-            AwaitsExit = _awaitingExit.Contains(table),
-            AwaitedCall = ReadLeadingType("call", step.Expression ?? ""),
-        };
+        return StepNeeds.AddTo(step with { Id = id }, file.Variables);
     }
 
     private static Step ReadTimes(ScenarioTable table, Step step) => step with
@@ -183,16 +172,6 @@ internal sealed partial class StepReader(
         var key = verb == Verb.Repeat ? "repeat" : "times";
         return table.TryRead(key, Rounds, out var count) ? count : null;
     }
-
-    private static string? ReadLeadingType(string function, string expression)
-    {
-        var match = LeadingMessage().Match(expression);
-        return match.Groups["function"].Value == function ? match.Groups["type"].Value : null;
-    }
-
-    // Captures SUBSCRIBED from "event(SUBSCRIBED, framework=web) and …".
-    [GeneratedRegex(@"^\s*(?<function>event|call)\s*\(?(?<type>\w*)")]
-    private static partial Regex LeadingMessage();
 
     private Step ReadLinks(ScenarioTable table, Step step)
     {
@@ -261,14 +240,9 @@ internal sealed partial class StepReader(
     {
         Verb.Do => ReadDo(table, step),
         Verb.Crash => ReadCrash(table, step),
-        Verb.Let => step with { Counts = [.. ReadCounts(table)], NeedsFramework = true },
-        Verb.Repeat =>
-            step with { Steps = ReadSteps(table, $"{step.Number}."), NeedsFramework = true },
-        _ => step with
-        {
-            Expression = ReadExpression(table, verb),
-            NeedsFramework = step.Verb != Verb.Never,
-        },
+        Verb.Let => step with { Counts = [.. ReadCounts(table)] },
+        Verb.Repeat => step with { Steps = ReadSteps(table, $"{step.Number}.") },
+        _ => step with { Expression = ReadExpression(table, verb) },
     };
 
     private Step ReadDo(ScenarioTable table, Step step)
@@ -299,9 +273,8 @@ internal sealed partial class StepReader(
         }
 
         step = step with { Expression = point, Following = ReadExpression(table, "following") };
-        NeedsProcess = true;
         _isDisturbed = true;
-        step = ReadLines(table, step, "trigger") with { NeedsFramework = true };
+        step = ReadLines(table, step, "trigger");
         if (step.Lines.FirstOrDefault(line => line is Step.Restart or Step.Pause) is { } stop)
         {
             table.Report("trigger", $"trigger: {stop} needs a step of its own, before the crash");
@@ -319,25 +292,22 @@ internal sealed partial class StepReader(
             values = [.. array.Items];
         }
 
-        var needsFramework = step.Expression is not null;
         List<string> lines = [];
         foreach (var item in values)
         {
-            if (ReadText(table, key, item, RecordNeedsAndFindProblem) is { } text)
+            if (ReadText(table, key, item, FindProblem) is { } text)
             {
                 lines.Add(text);
             }
         }
 
         _isDisturbed |= lines.Any(line => line != Step.Work);
-        return step with { Lines = lines, NeedsFramework = needsFramework };
+        return step with { Lines = lines };
 
-        string? RecordNeedsAndFindProblem(string line)
+        string? FindProblem(string line)
         {
             if (line is Step.Work or Step.Restart or Step.Pause)
             {
-                needsFramework = true;
-                NeedsProcess |= line != Step.Work;
                 var isLiteral = values.OfType<TomlString>().Any(value => value.Value == line);
                 return isLiteral ? null : $"{line} cannot come from a variable";
             }
@@ -348,17 +318,9 @@ internal sealed partial class StepReader(
             }
 
             var info = parsed!.Action.Info; // not refused, so parsed
-            if (info.Noun == SchedulerActions.Noun)
+            if (info.Name == SchedulerActions.Replay)
             {
-                needsFramework = true;
-                NeedsProcess = true;
-                return info.Name == SchedulerActions.Replay ? SchedulerActions.NoReplay : null;
-            }
-
-            var worksWithoutFramework = info.Targets is null or TargetKind.Agent;
-            if (!worksWithoutFramework)
-            {
-                needsFramework = true;
+                return SchedulerActions.NoReplay;
             }
 
             return ActionLines.FindDanger(line) ?? ActionLines.FindPairProblem(line, info);
@@ -366,10 +328,10 @@ internal sealed partial class StepReader(
     }
 
     private string? ReadExpression(ScenarioTable table, string key) =>
-        ReadText(table, key, table.Find(key), text => CheckExpression(table, key, text));
+        ReadText(table, key, table.Find(key), text => CheckExpression(key, text));
 
     /// <returns>The mistake in the expression; null for none.</returns>
-    private string? CheckExpression(ScenarioTable table, string key, string text)
+    private string? CheckExpression(string key, string text)
     {
         if (!WaitExpression.TryParse(text, isOfScenario: true, out var parsed, out var error))
         {
@@ -377,12 +339,6 @@ internal sealed partial class StepReader(
         }
 
         var words = parsed!.Words; // valid, so parsed
-        NeedsProcess |= words.Contains(ProcessCondition.Word);
-        if (parsed.AwaitsExit)
-        {
-            _awaitingExit.Add(table);
-        }
-
         if (parsed.NeedsLinter && !hasLinter)
         {
             return "lint(…) needs the linter, and [lint] enabled is false";
@@ -436,8 +392,6 @@ internal sealed partial class StepReader(
 
     private static bool IsCount(string text) =>
         text.StartsWith(CountStart, StringComparison.Ordinal) && text.EndsWith(')');
-
-    private static string SelectorOfCount(string count) => count[CountStart.Length..^1];
 
     /// <summary>Reads a text that is filled in during the run.</summary>
     /// <returns>The text as it stands in the file; null without a valid one.</returns>

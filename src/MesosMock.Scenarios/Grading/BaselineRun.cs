@@ -11,7 +11,7 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
     private const string RealEnd = "its tasks finished by themselves, and its work came to an end";
     private const int RoundsMax = 8;
 
-    private static readonly CheckStep Steady = new("wait = 'steady', within = '{timeout}'");
+    private static readonly CheckStep Steady = CheckStep.Wait(CheckStep.Steady, TimeLimit.Timeout);
 
     private readonly List<ScenarioResult> _results = [];
     private bool _needsWork;
@@ -20,7 +20,8 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
 
     /// <summary>Waits two minutes for the work of a job, plus the quiet time that shows the end of
     /// a job whose process does not exit.</summary>
-    public static CheckStep EndOfJob { get; } = new("need = 'steady', within = '155s'");
+    public static CheckStep EndOfJob { get; } =
+        CheckStep.Need(CheckStep.Steady, TimeSpan.FromSeconds(155));
 
     /// <summary>Gets the first facts once a framework is healthy as stated, and so before it has
     /// been observed. It is called once at most.</summary>
@@ -139,13 +140,14 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
             return await LearnReplicasAsync(new FrameworkFacts(FrameworkKind.Idle, Given));
         }
 
-        var hasTasks = await TryWaitForTaskAsync(plan.HasWork ? "15s" : "{timeout}");
+        var hasTasks = await TryWaitForTaskAsync(
+            plan.HasWork ? TimeSpan.FromSeconds(15) : TimeLimit.Timeout);
         if (!hasTasks && plan.HasWork && IsNeedUnmet)
         {
             _needsWork = true;
             if (await TryStepsAsync(new Assumptions(), CheckFile.Work))
             {
-                hasTasks = await TryWaitForTaskAsync("{timeout}");
+                hasTasks = await TryWaitForTaskAsync(TimeLimit.Timeout);
             }
         }
 
@@ -242,7 +244,7 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
             OnHealthyAsStated?.Invoke(AddObservations(facts));
         }
 
-        return await LearnReplicasAsync(facts, CheckFile.Pause(Durations.RoundUpToSeconds(pause)));
+        return await LearnReplicasAsync(facts, CheckStep.Sleep(Durations.RoundUpToSeconds(pause)));
     }
 
     private Assumptions LearningOf(FrameworkFacts facts) =>
@@ -275,11 +277,11 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
     /// <summary>Lets one task finish, and sees what comes after it.</summary>
     private async Task<FrameworkFacts> FindKindByFinishingTaskAsync()
     {
-        var limit = DurationText.Format(Steadiness.JobEndTime + _firstTaskTime);
+        var limit = Steadiness.JobEndTime + _firstTaskTime;
         var isAsBefore = await TryStepsAsync(
             new Assumptions(),
-            new CheckStep("do = 'tasks force task({task}) FINISHED'"),
-            new CheckStep($"need = 'steady', within = '{limit}'"));
+            CheckStep.Do("tasks force task({task}) FINISHED"),
+            CheckStep.Need(CheckStep.Steady, limit));
         var endedTask = LastRun.Timeline.Lanes.FirstOrDefault(
             lane => lane.Kind == LaneKind.Task && lane.HasEnded);
         var finished = endedTask?.Work;
@@ -371,9 +373,9 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         return new(FrameworkKind.Batch, how) { JobTime = time };
     }
 
-    private Task<bool> TryWaitForTaskAsync(string limit) => TryStepsAsync(
+    private Task<bool> TryWaitForTaskAsync(TimeLimit limit) => TryStepsAsync(
         new Assumptions(),
-        new CheckStep($"need = '{CheckFile.Runs}', within = '{limit}', because = 'no task ran'")
+        CheckStep.Need(CheckFile.Runs, limit).Because("no task ran") with
         {
             AwaitsFirstTask = true,
         });

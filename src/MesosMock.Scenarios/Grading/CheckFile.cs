@@ -1,4 +1,4 @@
-using System.Text.RegularExpressions;
+using static MesosMock.Scenarios.Grading.CheckStep;
 
 namespace MesosMock.Scenarios.Grading;
 
@@ -6,7 +6,7 @@ namespace MesosMock.Scenarios.Grading;
 /// <param name="check">The check.</param>
 /// <param name="facts">The framework.</param>
 /// <param name="plan">Has the timeout and the cluster.</param>
-internal sealed partial class CheckFile(Check check, FrameworkFacts facts, GradePlan plan)
+internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan plan)
 {
     /// <summary>The expression for a framework that has a running task.</summary>
     public const string Runs = "count(task(state=RUNNING, framework={framework})) > 0";
@@ -21,9 +21,15 @@ internal sealed partial class CheckFile(Check check, FrameworkFacts facts, Grade
     private static readonly TimeSpan FixedHeartbeatTimeout = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan Margin = TimeSpan.FromSeconds(5);
 
+    private static readonly CheckStep SteadyStart =
+        new(new Step(Verb.Wait) { Expression = Steady, Hold = TimeSpan.FromSeconds(1) })
+        {
+            Within = TimeSpan.FromSeconds(60),
+        };
+
     /// <summary>Gives a framework that works on demand its work, once its API is surely up.
     /// </summary>
-    public static CheckStep Work { get; } = new($"after = '1s', do = '{Step.Work}'");
+    public static CheckStep Work { get; } = Do(Step.Work).After(TimeSpan.FromSeconds(1));
 
     /// <summary>Whether the scenario before it has just found the framework steady.</summary>
     public bool IsSteady { get; init; }
@@ -34,9 +40,9 @@ internal sealed partial class CheckFile(Check check, FrameworkFacts facts, Grade
         FrameworkKind.Batch => OpeningOfJob(facts.NeedsWork, FirstTaskTimeout),
         FrameworkKind.Queue when check != CheckCatalogue.Baseline =>
             OpeningOfJob(needsWork: facts.NeedsWork, plan.Timeout + FirstTaskTimeout),
-        _ when check.Delay > TimeSpan.Zero => [Pause(check.Delay)],
+        _ when check.Delay > TimeSpan.Zero => [Sleep(check.Delay)],
         _ when check == CheckCatalogue.Baseline || check.IsFromStart || IsSteady => [],
-        _ => [new("wait = 'steady', within = '60s', hold = '1s'")],
+        _ => [SteadyStart],
     };
 
     /// <summary>The steps up to the check's own verdict.</summary>
@@ -61,17 +67,15 @@ internal sealed partial class CheckFile(Check check, FrameworkFacts facts, Grade
                 return [];
             }
 
-            var failTask =
-                "do = 'tasks force task(state=RUNNING,framework={framework}) FAILED --mode one'";
-            if (facts.Seen.HasPods)
+            var failTask = new Step(Verb.Do)
             {
-                failTask += ", id = 'failure'";
-            }
-
-            var steps = ProbeLiveness(failTask);
+                Lines = ["tasks force task(state=RUNNING,framework={framework}) FAILED --mode one"],
+                Id = facts.Seen.HasPods ? "failure" : null,
+            };
+            var steps = ProbeLiveness(new CheckStep(failTask));
             if (facts.SurvivesRestart && check.IsDeep)
             {
-                steps.AddRange(ProbeLiveness("do = 'restart'"));
+                steps.AddRange(ProbeLiveness(Do(Step.Restart)));
             }
 
             return steps;
@@ -81,7 +85,7 @@ internal sealed partial class CheckFile(Check check, FrameworkFacts facts, Grade
     /// <summary>The linter waits 15 s before it calls a volume abandoned.</summary>
     public IReadOnlyList<CheckStep> WaitForLinter =>
         facts.Seen.HasVolumes && check.Ending != Ending.Open
-            ? [Pause(TimeSpan.FromSeconds(12))]
+            ? [Sleep(TimeSpan.FromSeconds(12))]
             : [];
 
     public IReadOnlyList<CheckStep> Steps => [.. OwnSteps, .. Liveness, .. WaitForLinter];
@@ -91,29 +95,6 @@ internal sealed partial class CheckFile(Check check, FrameworkFacts facts, Grade
 
     /// <summary>How long it may take without being slow.</summary>
     public TimeSpan Prompt => Allowance + (plan.Timeout / 4);
-
-    /// <summary>The limits in the steps. <c>steady</c> holds only after a calm time.</summary>
-    public IEnumerable<(string Name, string Value)> Variables
-    {
-        get
-        {
-            var noticed =
-                (Excuses.HeartbeatsMissed * plan.Server.Cluster.HeartbeatInterval) + Margin;
-            var deaf = Durations.Max(noticed + Margin, FixedHeartbeatTimeout);
-            return
-            [
-                ("prompt", DurationText.Format(Prompt + FrameworkDesign.CalmTimeDefault)),
-                ("timeout", DurationText.Format(Timeout + FrameworkDesign.CalmTimeDefault)),
-                (ReplacementLimit, DurationText.Format(plan.Timeout + UnreachableWait)),
-                ("noticed", DurationText.Format(noticed)),
-                ("deaf", DurationText.Format(deaf)),
-                ("silence", DurationText.Format(deaf + (2 * Margin))),
-                ("end", IsJob ? "FINISHED" : "FAILED"),
-                ("launches", $"{AttemptsMax * facts.GangSize}"),
-                ("tasks", $"{facts.Seen.Replicas}"),
-            ];
-        }
-    }
 
     /// <summary>Whether the timeout ends before a correct framework must have recovered.</summary>
     public bool IsTimeoutTooShort => ProfileTimeout < check.TimeoutOfFull;
@@ -184,13 +165,8 @@ internal sealed partial class CheckFile(Check check, FrameworkFacts facts, Grade
                 return [];
             }
 
-            var text = "expect = 'steady', within = '{prompt}', late = '{timeout}'";
-            if (check.Lasts > TimeSpan.Zero && !IsJob)
-            {
-                text = $"after = '{DurationText.Format(check.Lasts)}', {text}";
-            }
-
-            return [new CheckStep(text) { AwaitsRecovery = true }];
+            var awaitsEnd = check.Lasts > TimeSpan.Zero && !IsJob;
+            return [awaitsEnd ? CheckStep.Recovery.After(check.Lasts) : CheckStep.Recovery];
         }
     }
 
@@ -199,43 +175,46 @@ internal sealed partial class CheckFile(Check check, FrameworkFacts facts, Grade
     public static IReadOnlyList<CheckStep> OpeningOfJob(bool needsWork, TimeSpan timeout)
     {
         var limit = DurationText.Format(timeout);
-        var waitForTask = new CheckStep(
-            $"wait = '{Runs}', within = '{limit}', because = 'no task ran in {limit}'")
+        var waitForTask = Wait(Runs, timeout).Because($"no task ran in {limit}") with
         {
             AwaitsFirstTask = true,
         };
         return needsWork ? [Work, waitForTask] : [waitForTask];
     }
 
-    /// <summary>A step that only lets time pass.</summary>
-    public static CheckStep Pause(TimeSpan time)
+    /// <summary>Gives steps the variables for this framework.</summary>
+    public CheckScenario ScenarioOf(IReadOnlyList<CheckStep> steps)
     {
-        const string AlwaysTrue = "count(agent(*)) >= 0";
-        return new CheckStep($"after = '{DurationText.Format(time)}', need = '{AlwaysTrue}'");
-    }
+        var noticed = (Excuses.HeartbeatsMissed * plan.Server.Cluster.HeartbeatInterval) + Margin;
+        var deaf = Durations.Max(noticed + Margin, FixedHeartbeatTimeout);
 
-    /// <summary>The text of a scenario file, with those variables that its steps use.</summary>
-    public static string Write(
-        IReadOnlyList<CheckStep> steps, IEnumerable<(string Name, string Value)> variables)
-    {
-        var used = steps.SelectMany(step => Template.NamesIn(step.Text)).ToHashSet();
-        var tables = steps.Select(step => $"  {{ {step.Text} }},\n");
-        var values = variables.Where(variable => used.Contains(variable.Name))
-            .Select(variable => $"variables.{variable.Name} = '{variable.Value}'\n");
-
-        // The timeout is never reached: each wait, and the command of --work, has its own limit.
-        return $"timeout = '24h'\n{string.Concat(values)}step = [\n{string.Concat(tables)}]\n";
+        // A framework is steady only after a calm time.
+        (string, TimeSpan)[] limits =
+        [
+            (TimeLimit.PromptName, Prompt + FrameworkDesign.CalmTimeDefault),
+            (TimeLimit.TimeoutName, Timeout + FrameworkDesign.CalmTimeDefault),
+            (ReplacementLimit, plan.Timeout + UnreachableWait),
+            ("noticed", noticed),
+            ("deaf", deaf),
+            ("silence", deaf + (2 * Margin)),
+        ];
+        (string, string)[] values =
+        [
+            ("end", IsJob ? "FINISHED" : "FAILED"),
+            ("launches", $"{AttemptsMax * facts.GangSize}"),
+            ("tasks", $"{facts.Seen.Replicas}"),
+        ];
+        return new CheckScenario(steps, limits, values);
     }
 
     /// <summary>The file of <c>--show</c>. It has steps for what <c>grade</c> asks the linter.
     /// </summary>
     public string Show()
     {
-        CheckStep[] lint =
-            [new("never = 'lint(error)'"), new("never = 'lint(warning)', otherwise = 'weak'")];
+        CheckStep[] lint = [Never("lint(error)"), Never("lint(warning)").OtherwiseWeak()];
         var afterOpening = Steps.Skip(Opening.Count);
         return $"# {check.Description}\nname = '{check.Id}'\n"
-            + Write([.. Opening, .. lint, .. afterOpening], Variables)
+            + ScenarioOf([.. Opening, .. lint, .. afterOpening]).ToToml()
             + string.Concat(GradeCluster.LinesOf(plan.Server).Select(line => $"{line}\n"));
     }
 
@@ -247,12 +226,13 @@ internal sealed partial class CheckFile(Check check, FrameworkFacts facts, Grade
             return steps;
         }
 
-        var wait = new CheckStep($"need = 'count({LiveRunner.ById}) > 0', within = '{{prompt}}'");
+        var wait = Need("count(task({task})) > 0", TimeLimit.Prompt);
         var aimed = new List<CheckStep>();
         foreach (var step in steps)
         {
-            var text = TargetTasks().Replace(step.Text, LiveRunner.ById);
-            var next = step with { Text = text };
+            var lines = step.Step.Lines
+                .Select(line => TaskSelectors.Edit(line, _ => [TaskSelectors.OwnTask]));
+            var next = step with { Step = step.Step with { Lines = [.. lines] } };
             if (aimed is [] || next.Uses(Template.Task))
             {
                 aimed.Add(wait);
@@ -264,22 +244,17 @@ internal sealed partial class CheckFile(Check check, FrameworkFacts facts, Grade
         return aimed;
     }
 
-    // Matches the tasks of an action. An expression has its selectors inside a function.
-    [GeneratedRegex(@"(?<= )task\([^()]*\)")]
-    private static partial Regex TargetTasks();
+    private CheckStep AllowWaiting(CheckStep step) =>
+        step.AwaitsRecovery && MayWait ? step.OtherwiseWeak() : step;
 
-    private CheckStep AllowWaiting(CheckStep step) => step.AwaitsRecovery && MayWait
-        ? step with { Text = $"{step.Text}, otherwise = 'weak'" }
-        : step;
-
-    private List<CheckStep> ProbeLiveness(string fault)
+    private List<CheckStep> ProbeLiveness(CheckStep failure)
     {
-        var otherwise = check.CausesBackoff ? ", otherwise = 'weak'" : "";
+        var recovery = Expect(Steady, TimeLimit.Timeout);
         return
         [
-            new CheckStep("need = 'steady', within = '0s'"),
-            new CheckStep(fault),
-            new CheckStep("expect = 'steady', within = '{timeout}'" + otherwise),
+            Need(Steady, TimeSpan.Zero),
+            failure,
+            check.CausesBackoff ? recovery.OtherwiseWeak() : recovery,
         ];
     }
 }

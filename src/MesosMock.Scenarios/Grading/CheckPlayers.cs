@@ -213,13 +213,13 @@ internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : IChec
         {
             // A check that ended early may have left agents deactivated. If not, this is refused.
             await bed.PlayAsync(
-                assumptions, new CheckStep("do = 'agents reactivate agent(state=deactivated)'"));
+                assumptions, CheckStep.Do("agents reactivate agent(state=deactivated)"));
         }
 
         return await bed.PlayAsync(
             assumptions,
-            new CheckStep("do = 'heal'"),
-            new CheckStep("wait = 'steady', within = '{timeout}'"));
+            CheckStep.Do("heal"),
+            CheckStep.Wait(CheckStep.Steady, TimeLimit.Timeout));
     }
 
     private async Task<CheckResult> PlayAfterAsync(Task earlier, Check check, FrameworkFacts facts)

@@ -15,9 +15,6 @@ namespace MesosMock.Scenarios.Grading;
 /// </remarks>
 internal static class CheckReader
 {
-    private const string DamageKey = "damage";
-    private const string OnlyForKey = "only_for";
-
     public static readonly OptionType<string?> OptionalText = OptionTypes.OptionalText("a text");
 
     public static readonly OptionType<IReadOnlyList<string>> Ids =
@@ -36,35 +33,19 @@ internal static class CheckReader
         ("steady-or-waiting", Ending.SteadyOrWaiting),
         ("open", Ending.Open));
 
-    private static readonly OptionType<Predicate<FrameworkFacts>> OnlyFor =
-        OptionTypes.Choice<Predicate<FrameworkFacts>>(
-
-            // Unlike a batch job, these surely still run after the steps before.
-            ("service", facts => facts.Kind is FrameworkKind.Service or FrameworkKind.Queue),
-            ("batch", facts => facts.Kind == FrameworkKind.Batch),
-            ("volumes", facts => facts.Seen.HasVolumes),
-            ("no-volumes", facts => !facts.Seen.HasVolumes),
-            ("no-pods", facts => !facts.Seen.HasPods),
-            ("replicas", facts => facts.MustReplaceFinished),
-            ("executors", facts => facts.Seen.HasCustomExecutors),
-            ("partition-aware", facts => facts.IsPartitionAware),
-            ("signals", facts => facts.FindUnmetNeed(Needs.Signals) is null),
-            ("process", facts => facts.HasProcess),
-            ("no-process", facts => !facts.HasProcess));
-
     /// <exception cref="InvalidOperationException">The file has a mistake.</exception>
     public static IReadOnlyList<Check> Read(string id) =>
-        ReadFile($"Checks/{id}.toml", (root, document) => ReadChecks(id, root, document));
+        ReadFile($"Checks/{id}.toml", root => ReadChecks(id, root));
 
     /// <summary>Reads a TOML file that is built in.</summary>
     /// <exception cref="InvalidOperationException">The file has a mistake.</exception>
-    public static T ReadFile<T>(string name, Func<SectionReader, TomlDocument, T> read)
+    public static T ReadFile<T>(string name, Func<SectionReader, T> read)
     {
         var document = TomlDocument.Read(
             TextFile.Decode(TextFile.ReadEmbedded(typeof(CheckReader), name)));
         var report = new ConfigurationReport(name, document, []);
         report.AddSyntaxErrors();
-        var content = read(new SectionReader(report, "", document.Root), document);
+        var content = read(new SectionReader(report, "", document.Root));
         if (report.Problems is [_, ..] problems)
         {
             throw new InvalidOperationException(string.Join("; ", problems));
@@ -73,77 +54,18 @@ internal static class CheckReader
         return content;
     }
 
-    /// <summary>The keys of a scenario stay as they are written; its reader checks them.</summary>
-    /// <param name="step">The table of the step.</param>
-    /// <param name="document">Its file.</param>
-    /// <param name="others">Further keys to leave out, since a scenario does not know them.</param>
-    public static CheckStep ReadStep(
-        TableReader step, TomlDocument document, params string[] others)
-    {
-        var scenarioKeys = step.Keys.Except([DamageKey, OnlyForKey, .. others]);
-        var assignments = scenarioKeys
-            .Select(key => $"{key} = {TextOf(step.Find(key)!)}"); // one of its keys
-        if (!step.TryRead(DamageKey, EnumChoice<Damage>(), out var damage))
-        {
-            damage = Damage.Wrong;
-        }
+    public static OptionType<T> EnumChoice<T>()
+        where T : struct, Enum => OptionTypes.Choice(
+            [.. Enum.GetValues<T>().Select(value => (TextTypes.WordOf(value), value))]);
 
-        // A scenario has no variable for the count, so its text has the letter N there.
-        var text = string.Join(", ", assignments)
-            .Replace(CheckStep.CountPlaceholder, "N", StringComparison.Ordinal);
-        var because = (step.Find("because") as TomlString)?.Value ?? "";
-        var hasCount = because.Contains(CheckStep.CountPlaceholder, StringComparison.Ordinal);
-        return new CheckStep(text, damage)
-        {
-            BecauseWithCount = hasCount ? because : null,
-            Fits = step.TryRead(OnlyForKey, OnlyFor, out var fits) ? fits : _ => true,
-            Estimate = EstimateOf(step),
-            IsCrash = step.Find("crash") is not null,
-            Actions = ReadActions(step.Find("do") ?? step.Find("trigger")),
-        };
-
-        string TextOf(TomlValue value)
-        {
-            if (value is not TomlArray array)
-            {
-                return document.Text[value.Span.Start..value.Span.End];
-            }
-
-            var items = array.Items.Select(item => $"    {TextOf(item)},\n");
-            return $"[\n{string.Concat(items)}  ]";
-        }
-    }
-
-    private static TimeSpan EstimateOf(TableReader step)
-    {
-        var text = (step.Find("after") as TomlString)?.Value ?? "";
-        var pause = DurationText.TryParse(text, out TimeSpan after, out _) ? after : TimeSpan.Zero;
-        var awaitsSteady = step.Find("expect") is TomlString { Value: "steady" };
-        return awaitsSteady ? pause + FrameworkDesign.CalmTimeDefault : pause;
-    }
-
-    /// <summary>Parses the lines on demand, since few are ever asked for.</summary>
-    private static IEnumerable<ParsedAction> ReadActions(TomlValue? value)
-    {
-        TomlValue?[] lines = value is TomlArray array ? [.. array.Items] : [value];
-        foreach (var line in lines.OfType<TomlString>())
-        {
-            var filled = Template.Fill(line.Value, _ => Template.SampleValue);
-            if (ActionLines.Parse(filled) is { } action)
-            {
-                yield return action;
-            }
-        }
-    }
-
-    private static Check[] ReadChecks(string id, SectionReader root, TomlDocument document)
+    private static Check[] ReadChecks(string id, SectionReader root)
     {
         var table = root.Section("check");
         var check = new Check(
             id,
             table.ReadRequired("profile", Profile.Standard, EnumChoice<Profile>()),
             table.Read("description", "", OptionTypes.AnyText),
-            [.. root.Sections("step").Select(step => ReadStep(step, document))])
+            Steps: [])
         {
             Needs = table.Read("needs", Needs.Tasks, EnumChoice<Needs>()),
             NeedsFollowers = table.Read("needs_followers", false, OptionTypes.Boolean),
@@ -159,32 +81,33 @@ internal static class CheckReader
             CausesBackoff = table.Read("causes_backoff", false, OptionTypes.Boolean),
             PassSentence = table.Read("if_passed", null, OptionalText),
         };
-        if (table.Read("twice", false, OptionTypes.Boolean))
-        {
-            check = WithSecondTime(check);
-        }
-
+        var isTwice = table.Read("twice", false, OptionTypes.Boolean);
         var situation = table.Read("interrupts", null, OptionalText);
         table.Finish();
         root.RefuseOthersThan(["check", "step", "variant"]);
-        Check[] variants = [.. root.Sections("variant").Select(part => ReadVariant(part, check))];
         if (situation is not null)
         {
-            return [.. VaryInterruption(check, situation)];
+            return [.. VaryInterruption(WithSteps, situation)];
         }
 
-        return variants.Length == 0 ? [check] : variants;
+        var variants =
+            root.Sections("variant").Select(part => ReadVariant(part, WithSteps)).ToArray();
+        return variants.Length == 0 ? [WithSteps([])] : variants;
+
+        Check WithSteps(Dictionary<string, string?> values)
+        {
+            var steps = root.Sections("step").Select(step => new CheckStepReader(step, values));
+            var once = check with { Steps = [.. steps.Select(step => step.Read())] };
+            return isTwice ? WithSecondTime(once) : once;
+        }
     }
 
     /// <summary>Only a service gets a second time. A batch job is steady only at its end, and an
     /// idle framework may have a new id by then.</summary>
     private static Check WithSecondTime(Check check)
     {
-        var recovery = new CheckStep(
-            $"after = '{DurationText.Format(check.Lasts)}', "
-                + "expect = 'steady', within = '{prompt}', late = '{timeout}'")
+        var recovery = CheckStep.Recovery.After(check.Lasts) with
         {
-            AwaitsRecovery = true,
             Estimate = check.RecoveryEstimate + FrameworkDesign.CalmTimeDefault,
         };
         var secondTime = check.Steps.Prepend(recovery).Select(step => step with
@@ -194,12 +117,13 @@ internal static class CheckReader
         return check with { Steps = [.. check.Steps, .. secondTime] };
     }
 
-    private static IEnumerable<Check> VaryInterruption(Check check, string situation)
+    private static IEnumerable<Check> VaryInterruption(
+        Func<Dictionary<string, string?>, Check> readWith, string situation)
     {
         foreach (var interruption in Interruptions)
         {
-            var filled = Fill(check, name => name == "interruption" ? interruption.Line : null);
-            yield return filled with
+            var check = readWith(new() { ["interruption"] = interruption.Line });
+            yield return check with
             {
                 Id = $"{check.Id}-{interruption.Id}",
                 Description = $"{situation}, and {interruption.Text}.",
@@ -208,18 +132,14 @@ internal static class CheckReader
         }
     }
 
-    private static Check Fill(Check check, Func<string, string?> value) => check with
-    {
-        Steps = Array.ConvertAll(
-            check.Steps, step => step with { Text = Template.Fill(step.Text, value) }),
-    };
-
-    private static Check ReadVariant(SectionReader variant, Check check)
+    private static Check ReadVariant(
+        SectionReader variant, Func<Dictionary<string, string?>, Check> readWith)
     {
         variant.RefuseOthersThan(["id", "description", "requires", "shown_by", "values"]);
         var values = variant.Table("values")?.Entries
             .ToDictionary(entry => entry.Key, entry => TomlText.TextOf(entry.Value)) ?? [];
-        return Fill(check, values.GetValueOrDefault) with
+        var check = readWith(values);
+        return check with
         {
             Id = variant.ReadRequired("id", "", OptionTypes.AnyText),
             Description = variant.ReadRequired("description", "", OptionTypes.AnyText),
@@ -227,8 +147,4 @@ internal static class CheckReader
             ShownBy = variant.Read("shown_by", null, OptionalText),
         };
     }
-
-    private static OptionType<T> EnumChoice<T>()
-        where T : struct, Enum => OptionTypes.Choice(
-            [.. Enum.GetValues<T>().Select(value => (TextTypes.WordOf(value), value))]);
 }

@@ -370,10 +370,11 @@ internal sealed class Grader(
         var time = Durations.RoundUpToSeconds(result.Duration) + ControlMargin;
         CheckStep[] steps =
         [
-            new("need = 'copies(task(framework={framework})) > 1 "
-                + "or event(UPDATE, framework={framework}, state=KILLED)', "
-                + $"within = '{DurationText.Format(time)}'"),
-            new("need = 'steady', within = '{timeout}'"),
+            CheckStep.Need(
+                "copies(task(framework={framework})) > 1 "
+                    + "or event(UPDATE, framework={framework}, state=KILLED)",
+                time),
+            CheckStep.Need(CheckStep.Steady, TimeLimit.Timeout),
         ];
         var control = new Check(result.Check.Id, Profile.Quick, Description: "", steps)
         {

@@ -152,7 +152,7 @@ internal sealed class LivePlay(
         var limit = Durations.Max(plan.Design.Timeout ?? TimeSpan.Zero, StartTimeMin);
         return bed.PlayAsync(
             new Assumptions { Kind = kind },
-            new CheckStep($"wait = 'steady', within = '{DurationText.Format(limit)}'"));
+            CheckStep.Wait(CheckStep.Steady, limit));
     }
 
     private async Task<CheckResult> InjectAsync(
@@ -208,12 +208,12 @@ internal sealed class LivePlay(
         List<CheckStep> steps = [];
         if (view.Lint.IsEnabled)
         {
-            steps.Add(new CheckStep("never = 'lint(error)'"));
+            steps.Add(CheckStep.Never("lint(error)"));
         }
 
         if (rule is not null)
         {
-            steps.Add(new CheckStep($"never = 'lint({rule})'"));
+            steps.Add(CheckStep.Never($"lint({rule})"));
         }
 
         if (_framework.Facts.NeedsWork)
@@ -224,7 +224,7 @@ internal sealed class LivePlay(
         if (check == CheckCatalogue.Baseline || check.Delay > TimeSpan.Zero)
         {
             // These checks rely on an earlier scenario, which has learned the steady state.
-            steps.Add(new CheckStep("wait = 'steady', within = '60s'"));
+            steps.Add(CheckStep.Wait(CheckStep.Steady, TimeSpan.FromSeconds(60)));
         }
 
         steps.AddRange(file.Steps);
@@ -232,7 +232,7 @@ internal sealed class LivePlay(
         [
             $"# {check.Description}",
             ScenarioWriter.SeedLineOf(view),
-            CheckFile.Write(steps, file.Variables).TrimEnd(),
+            file.ScenarioOf(steps).ToToml().TrimEnd(),
             .. ClusterTables.LinesOf(view),
         ];
         return new PlayedScenario($"check {check.Id}", string.Join('\n', lines) + "\n")

@@ -4,10 +4,6 @@ namespace MesosMock.Scenarios.Grading;
 /// only these.</summary>
 internal sealed class LiveRunner(ScenarioRunner runner, LiveFramework framework) : IScenarioRunner
 {
-    // The two forms in which the files of checks select tasks. A test refuses any other.
-    public const string ById = "task({task})";
-    public const string ByState = "task(state=";
-
     /// <inheritdoc cref="ScenarioRunner.LastAction"/>
     public Task LastAction => runner.LastAction;
 
@@ -33,17 +29,15 @@ internal sealed class LiveRunner(ScenarioRunner runner, LiveFramework framework)
         Expression = step.Expression is { } text ? NarrowTaskSelectors(text) : null,
     };
 
-    private string NarrowTaskSelectors(string line)
+    private string NarrowTaskSelectors(string text) => TaskSelectors.Edit(text, fields =>
     {
-        const string ByIdAndFramework = "task({task},framework={framework})";
-        var narrowed = line.Replace(ById, ByIdAndFramework, StringComparison.Ordinal);
-        if (!framework.HasJobs)
+        if (fields is [TaskSelectors.OwnTask])
         {
-            return narrowed;
+            return [.. fields, "framework={framework}"];
         }
 
         // For example, task(state=RUNNING) becomes task(web,db,state=RUNNING).
-        var byNameAndState = $"task({framework.ServiceNames},state=";
-        return narrowed.Replace(ByState, byNameAndState, StringComparison.Ordinal);
-    }
+        var isByState = fields.Any(field => field.Split('=')[0].Trim() == "state");
+        return isByState && framework.HasJobs ? [framework.ServiceNames, .. fields] : fields;
+    });
 }

@@ -34,9 +34,9 @@ internal static partial class StaleState
 
         CheckStep[] steps =
         [
-            new("do = 'restart'"),
-            new("need = 'event(SUBSCRIBED, framework={framework})', within = '{timeout}'"),
-            new("need = 'count(framework({framework},state=connected)) == 1', within = '0s'"),
+            CheckStep.Do(Step.Restart),
+            CheckStep.Need("event(SUBSCRIBED, framework={framework})", TimeLimit.Timeout),
+            CheckStep.Need("count(framework({framework},state=connected)) == 1", TimeSpan.Zero),
         ];
         var restarted = await bed.PlayAsync(new Assumptions { Kind = facts.Kind }, steps);
         return restarted.Verdict == Verdict.Pass;
@@ -47,10 +47,10 @@ internal static partial class StaleState
     {
         var assumptions = new Assumptions { Kind = FrameworkKind.Batch };
         var opening = CheckFile.OpeningOfJob(facts.NeedsWork, bed.LearningTime);
-        var finish = new CheckStep("need = 'event(UPDATE, state=FINISHED)', within = '2m'");
+        var finish = CheckStep.Need("event(UPDATE, state=FINISHED)", TimeSpan.FromMinutes(2));
         await bed.StartAsync(FrameworkKind.Batch);
         await bed.PlayAsync(
-            assumptions, [.. opening, finish, CheckFile.Pause(TimeSpan.FromSeconds(1))]);
+            assumptions, [.. opening, finish, CheckStep.Sleep(TimeSpan.FromSeconds(1))]);
 
         await bed.StartAsync(FrameworkKind.Batch);
         var next = await bed.PlayAsync(assumptions, [.. opening, BaselineRun.EndOfJob]);

@@ -44,10 +44,12 @@ internal sealed class TestBed(
     /// <summary>Plays steps whose only variable is <c>{timeout}</c>, the time to get steady.
     /// </summary>
     public Task<ScenarioResult> PlayAsync(
-        Assumptions assumptions, params IReadOnlyList<CheckStep> steps) =>
-        PlayTextAsync(
-            assumptions with { IsSupervised = plan.IsSupervised },
-            CheckFile.Write(steps, [("timeout", DurationText.Format(LearningTime))]));
+        Assumptions assumptions, params IReadOnlyList<CheckStep> steps)
+    {
+        var scenario = new CheckScenario(steps, [(TimeLimit.TimeoutName, LearningTime)], []);
+        assumptions = assumptions with { IsSupervised = plan.IsSupervised };
+        return PlayScenarioAsync(scenario.ToScenario(plan.Server, assumptions));
+    }
 
     /// <summary>Plays a check on the mock as it is.</summary>
     /// <param name="check">The check.</param>
@@ -56,7 +58,9 @@ internal sealed class TestBed(
     public async Task<CheckResult> PlayAsync(Check check, FrameworkFacts facts, bool isSteady)
     {
         var file = new CheckFile(check, facts, plan) { IsSteady = isSteady };
-        var played = await PlayTextAsync(AssumptionsOf(check, facts, file, plan), TextOf(file));
+        var assumptions = AssumptionsOf(check, facts, file, plan);
+        var scenario = file.ScenarioOf(file.Steps).ToScenario(plan.Server, assumptions);
+        var played = await PlayScenarioAsync(scenario);
         return new CheckVerdict(check, file, facts, played).Judge() with { Facts = facts };
     }
 
@@ -84,10 +88,17 @@ internal sealed class TestBed(
 
     /// <summary>Plays a file as <c>scenario run</c> does, on a mock that was just started.
     /// </summary>
-    public Task<ScenarioResult> PlayFileAsync(string text) =>
-        PlayTextAsync(assumptions: null, text);
+    public Task<ScenarioResult> PlayFileAsync(string text)
+    {
+        var loaded = ScenarioReader.Read(
+            "grade", text, ScenarioOverrides.None with { IsLearned = true });
+        var scenario = loaded.Scenario
+            ?? throw new InvalidOperationException(string.Join("; ", loaded.Problems));
+        var assumptions = scenario.Assumptions with { IsSupervised = plan.IsSupervised };
+        return PlayScenarioAsync(scenario with { Assumptions = assumptions });
+    }
 
-    private static string TextOf(CheckFile file) => CheckFile.Write(file.Steps, file.Variables);
+    private static string TextOf(CheckFile file) => file.ScenarioOf(file.Steps).ToToml();
 
     private static Assumptions AssumptionsOf(
         Check check, FrameworkFacts facts, CheckFile file, GradePlan plan) => new()
@@ -104,15 +115,9 @@ internal sealed class TestBed(
             IsSupervised = plan.IsSupervised && !check.MayExit,
         };
 
-    /// <summary>Without assumptions, those in the text apply.</summary>
-    private async Task<ScenarioResult> PlayTextAsync(Assumptions? assumptions, string text)
+    private async Task<ScenarioResult> PlayScenarioAsync(Scenario scenario)
     {
-        var loaded = ScenarioReader.Read(
-            "grade", text, ScenarioOverrides.None with { IsLearned = true });
-        var scenario = loaded.Scenario
-            ?? throw new InvalidOperationException(string.Join("; ", loaded.Problems));
-        assumptions ??= scenario.Assumptions with { IsSupervised = plan.IsSupervised };
-        assumptions = assumptions with
+        var assumptions = scenario.Assumptions with
         {
             Name = plan.Framework,
             EndsAtFailure = true,

@@ -241,6 +241,9 @@ internal sealed class ScenarioInterpreter
             case Verb.Let:
                 Let(step);
                 return [];
+            case Verb.Sleep:
+                _run.Conclude(step, Verdict.Pass, details: []);
+                return [];
             case Verb.Never:
                 _nevers.Begin(step);
                 return [];

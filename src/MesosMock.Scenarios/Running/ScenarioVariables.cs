@@ -26,15 +26,8 @@ internal sealed partial class ScenarioVariables(
     /// <param name="withLines">Whether those of its action lines count.</param>
     public IEnumerable<string> FindUnresolved(Step step, bool withLines = true)
     {
-        var texts = new List<string?>();
-        if (withLines)
-        {
-            texts.AddRange(step.Lines);
-        }
-
-        texts.AddRange(step.Counts.Select(count => count.Value));
-        texts.AddRange([step.Expression, step.Following, step.Because]);
-        var names = texts.OfType<string>().SelectMany(Template.NamesIn);
+        var counted = withLines ? step : step with { Lines = [] };
+        var names = counted.Templates.SelectMany(Template.NamesIn);
         return names.Where(name => Template.BuiltIn.Contains(name) && !_values.ContainsKey(name));
     }
 

@@ -15,12 +15,12 @@ public sealed class LiveCheckTests
     {
         var withTasks = CheckCatalogue.All
             .SelectMany(check => check.Steps)
-            .Where(step => step.Actions.Any() && step.Text.Contains("task("))
+            .SelectMany(step => step.Step.Lines)
+            .Where(line => line.Contains("task("))
             .ToList();
 
         Assert.NotEmpty(withTasks);
-        Assert.All(withTasks, step => Assert.DoesNotMatch(
-            "task[(:]", step.Text.Replace(LiveRunner.ById, "").Replace(LiveRunner.ByState, "")));
+        Assert.All(withTasks, line => Assert.DoesNotMatch(@"task[(:](?!\{task\}\)|state=)", line));
     }
 
     [Fact]

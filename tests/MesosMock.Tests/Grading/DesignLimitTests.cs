@@ -38,7 +38,7 @@ public sealed class DesignLimitTests
     public async Task A_rolling_update_must_kill_the_older_copy(bool withdraws, string word)
     {
         var traits = new FrameworkTraits { UpdateEvery = 45, WithdrawsUpdates = withdraws };
-        CheckStep[] steps = [CheckFile.Pause(TimeSpan.FromMinutes(1))];
+        CheckStep[] steps = [CheckStep.Sleep(TimeSpan.FromMinutes(1))];
         var check = CheckCatalogue.Find("stream-closed") with { Steps = steps };
 
         Assert.Equal(word, await WordAsync(traits, check));
@@ -51,7 +51,7 @@ public sealed class DesignLimitTests
         string first, string second, string word)
     {
         string[] lines = [first, second, "agents heal agent({agent})"];
-        var steps = lines.Select(line => new CheckStep($"after = '10s', do = '{line}'"));
+        var steps = lines.Select(line => CheckStep.Do(line).After(TimeSpan.FromSeconds(10)));
         var check = CheckCatalogue.Find("task-lost") with { Steps = [.. steps] };
 
         Assert.Equal(word, await WordAsync(new() { Design = Design.Daemon, Patience = 99 }, check));
@@ -82,7 +82,10 @@ public sealed class DesignLimitTests
     {
         var traits = new FrameworkTraits(Bug.RelaunchesLate) { Patience = wait };
         CheckStep[] steps =
-            [new($"do = '{Cut}'"), new("after = '2s', do = 'tasks force task({task}) FAILED'")];
+        [
+            CheckStep.Do(Cut),
+            CheckStep.Do("tasks force task({task}) FAILED").After(TimeSpan.FromSeconds(2)),
+        ];
         var check = CheckCatalogue.Find("task-lost") with { Steps = steps };
 
         Assert.Equal(word, await WordAsync(traits with { Lateness = lateness }, check));
@@ -107,7 +110,7 @@ public sealed class DesignLimitTests
         var recovery = CheckCatalogue.Find("twice-cut").Steps.Single(step => step.AwaitsRecovery);
         var check = CheckCatalogue.Find("task-lost") with
         {
-            Steps = [new($"do = '{Cut}'"), recovery],
+            Steps = [CheckStep.Do($"{Cut}"), recovery],
             Ending = mayWait ? Ending.SteadyOrWaiting : Ending.Steady,
         };
 

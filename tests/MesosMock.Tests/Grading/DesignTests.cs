@@ -83,8 +83,8 @@ public sealed class DesignTests
     {
         CheckStep[] steps =
         [
-            new("do = 'agents add 1'"),
-            new("wait = 'steady'"),
+            CheckStep.Do("agents add 1"),
+            CheckStep.Wait("steady", TimeSpan.FromSeconds(30)),
             .. CheckCatalogue.Find("agent-returns").Steps,
         ];
         var check = CheckCatalogue.Find("agent-returns") with { Steps = steps };

@@ -109,7 +109,8 @@ public sealed class FailurePageTests
     private static string[] ChecksOf(Row row)
     {
         var adding = PlainChecks.Where(
-            check => check.Steps.Any(step => step.Text.Contains($"fault add {row.Failure}")));
+            check => check.Steps.SelectMany(step => step.Step.Lines)
+                .Any(line => line.Contains($"fault add {row.Failure}")));
         return [.. Split(row.Checks).Union(adding.Select(check => check.Id))];
     }
 

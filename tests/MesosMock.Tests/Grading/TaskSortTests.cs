@@ -150,7 +150,11 @@ public sealed class TaskSortTests
     public void An_action_is_aimed_however_it_spells_its_selector()
     {
         const string Tasks = "task(state=RUNNING, framework={framework})";
-        var step = new CheckStep($"when = 'count({Tasks}) > 1', do = 'tasks crash {Tasks}'");
+        var step = new CheckStep(new Step(Verb.Do)
+        {
+            Expression = $"count({Tasks}) > 1",
+            Lines = [$"tasks crash {Tasks}"],
+        });
         var facts = FrameworkFacts.Typical with { Victim = new("db", false, false, false, false) };
 
         var file = new CheckFile(CheckCatalogue.TaskFailed with { Steps = [step] }, facts, Quick());

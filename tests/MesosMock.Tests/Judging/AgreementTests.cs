@@ -159,7 +159,8 @@ public sealed partial class AgreementTests
 
     private static async Task<Judgement> CheckAsync(Row row)
     {
-        var check = new Check("row", Profile.Quick, "", [new(row.Step)])
+        var step = new CheckStep(new(Scenarios.Files.Verb.Do) { Lines = row.Lines });
+        var check = new Check("row", Profile.Quick, "", [step])
         {
             KeepsTasks = row.Failure is Disconnect or Failover,
             Lasts = TimeSpan.FromSeconds(row.Lasts),

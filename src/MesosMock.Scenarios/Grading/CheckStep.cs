@@ -1,0 +1,102 @@
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>A step of a check, whose time limits may depend on the framework.</summary>
+/// <param name="Step">The step without its time limits.</param>
+internal sealed record CheckStep(Step Step)
+{
+    /// <summary>Stands in a <c>because</c> for the entries that the expression has counted.
+    /// </summary>
+    public const string CountPlaceholder = "{count}";
+
+    public const string Steady = SteadyCondition.Word;
+
+    /// <summary>Waits for <c>steady</c> at the end of a round of the check.</summary>
+    public static CheckStep Recovery { get; } =
+        Expect(Steady, TimeLimit.Prompt) with { Late = TimeLimit.Timeout, AwaitsRecovery = true };
+
+    /// <summary>The harm that a failure of the step shows.</summary>
+    public Damage Damage { get; init; } = Damage.Wrong;
+
+    /// <summary>The limit of <c>within</c>; null for the default.</summary>
+    public TimeLimit? Within { get; init; }
+
+    /// <summary>The limit of <c>late</c>; null for none.</summary>
+    public TimeLimit? Late { get; init; }
+
+    /// <summary>The order of the keys in the check's file, which <c>--show</c> keeps.</summary>
+    public IReadOnlyList<string> KeyOrder { get; init; } = [];
+
+    /// <summary>The step's <c>because</c>, if that has <see cref="CountPlaceholder"/>; else null.
+    /// It must have no other variable.</summary>
+    public string? BecauseWithCount { get; init; }
+
+    /// <summary>Roughly how long the step takes. Only steps from a file have this.</summary>
+    public TimeSpan Estimate { get; init; }
+
+    /// <summary>Whether the step waits for the first running task after a start.</summary>
+    public bool AwaitsFirstTask { get; init; }
+
+    /// <summary>Whether the step is a <see cref="Recovery"/>.</summary>
+    public bool AwaitsRecovery { get; private init; }
+
+    /// <summary>Whether the step makes sense for a framework.</summary>
+    public Predicate<FrameworkFacts> Fits { get; init; } = _ => true;
+
+    public bool IsCrash => Step.Verb == Verb.Crash;
+
+    /// <summary>Whether the step waits for the replacement of an unreachable task.</summary>
+    public bool AwaitsReplacement => Uses(CheckFile.ReplacementLimit);
+
+    /// <summary>The step's actions, with sample values for variables.</summary>
+    public IEnumerable<ParsedAction> Actions => Step.Lines
+        .Select(line => ActionLines.Parse(Template.Fill(line, _ => Template.SampleValue)))
+        .OfType<ParsedAction>();
+
+    public static CheckStep Do(string line) => new(new Step(Verb.Do) { Lines = [line] });
+
+    public static CheckStep Sleep(TimeSpan time) => new(new Step(Verb.Sleep) { After = time });
+
+    public static CheckStep Never(string expression) => Watch(Verb.Never, expression, within: null);
+
+    public static CheckStep Wait(string expression, TimeLimit within) =>
+        Watch(Verb.Wait, expression, within);
+
+    public static CheckStep Need(string expression, TimeLimit within) =>
+        Watch(Verb.Need, expression, within);
+
+    public static CheckStep Expect(string expression, TimeLimit within) =>
+        Watch(Verb.Expect, expression, within);
+
+    public CheckStep After(TimeSpan time) => this with { Step = Step with { After = time } };
+
+    public CheckStep Because(string reason) => this with { Step = Step with { Because = reason } };
+
+    public CheckStep OtherwiseWeak() => this with { Step = Step with { Otherwise = Verdict.Weak } };
+
+    public bool Uses(string variable) => Within?.Variable == variable
+        || Late?.Variable == variable
+        || Step.Templates.SelectMany(Template.NamesIn).Contains(variable);
+
+    private static CheckStep Watch(Verb verb, string expression, TimeLimit? within) =>
+        new(new Step(verb) { Expression = expression }) { Within = within };
+}
+
+/// <summary>A fixed time, or a variable that <see cref="CheckFile"/> sets for each framework.
+/// </summary>
+/// <param name="Time">The fixed time.</param>
+/// <param name="Variable">The variable's name; null for a fixed time.</param>
+internal readonly record struct TimeLimit(TimeSpan Time, string? Variable)
+{
+    public const string PromptName = "prompt";
+    public const string TimeoutName = "timeout";
+
+    /// <summary>How long a recovery may take without being slow.</summary>
+    public static TimeLimit Prompt => Named(PromptName);
+
+    /// <summary>How long a recovery may take at all.</summary>
+    public static TimeLimit Timeout => Named(TimeoutName);
+
+    public static implicit operator TimeLimit(TimeSpan time) => new(time, Variable: null);
+
+    public static TimeLimit Named(string variable) => new(TimeSpan.Zero, variable);
+}

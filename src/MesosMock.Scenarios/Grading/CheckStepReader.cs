@@ -1,0 +1,106 @@
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>Reads a step of a built-in file. Tests validate its actions and expressions, so that a
+/// start does not have to.</summary>
+/// <param name="table">The step's table.</param>
+/// <param name="values">The values of a variant, which replace their names in braces.</param>
+internal sealed class CheckStepReader(SectionReader table, Dictionary<string, string?> values)
+{
+    private static readonly OptionType<Predicate<FrameworkFacts>> OnlyFor =
+        OptionTypes.Choice<Predicate<FrameworkFacts>>(
+
+            // Unlike a batch job, these surely still run after the steps before.
+            ("service", facts => facts.Kind is FrameworkKind.Service or FrameworkKind.Queue),
+            ("batch", facts => facts.Kind == FrameworkKind.Batch),
+            ("volumes", facts => facts.Seen.HasVolumes),
+            ("no-volumes", facts => !facts.Seen.HasVolumes),
+            ("no-pods", facts => !facts.Seen.HasPods),
+            ("replicas", facts => facts.MustReplaceFinished),
+            ("executors", facts => facts.Seen.HasCustomExecutors),
+            ("partition-aware", facts => facts.IsPartitionAware),
+            ("signals", facts => facts.FindUnmetNeed(Needs.Signals) is null),
+            ("process", facts => facts.HasProcess),
+            ("no-process", facts => !facts.HasProcess));
+
+    private static readonly string[] Keys =
+    [
+        "do", "wait", "need", "expect", "never", "let", "crash", "after", "when", "trigger",
+        "following", "within", "late", "hold", "down", "optional", "otherwise", "id", "since",
+        "because", "damage", "only_for",
+    ];
+
+    /// <param name="otherKeys">The keys of the table that the caller reads.</param>
+    public CheckStep Read(params string[] otherKeys)
+    {
+        table.RefuseOthersThan([.. Keys, .. otherKeys]);
+        var verb = Enum.GetValues<Verb>().First(one => table.Keys.Contains(TextTypes.WordOf(one)));
+        var because = ReadText("because");
+        var hasCount = because?.Contains(CheckStep.CountPlaceholder, StringComparison.Ordinal);
+        var step = ReadOperands(verb) with
+        {
+            After = ReadLimit("after")?.Time,
+            Hold = table.Read("hold", TimeSpan.Zero, OptionTypes.Duration),
+            Down = table.Read("down", TimeSpan.Zero, OptionTypes.Duration),
+            Following = ReadText("following"),
+            IsOptional = table.Read("optional", false, OptionTypes.Boolean),
+            Otherwise = table.Read("otherwise", Verdict.Fail, CheckReader.EnumChoice<Verdict>()),
+            Id = ReadText("id"),
+            Since = ReadText("since"),
+
+            // A scenario has no variable for the count, so its text has the letter N there.
+            Because = because?.Replace(CheckStep.CountPlaceholder, "N", StringComparison.Ordinal),
+        };
+        var pause = step.After ?? TimeSpan.Zero;
+        var awaitsSteady = step is { Verb: Verb.Expect, IsOnlySteady: true };
+        return new CheckStep(step)
+        {
+            Damage = table.Read("damage", Damage.Wrong, CheckReader.EnumChoice<Damage>()),
+            Within = ReadLimit("within"),
+            Late = ReadLimit("late"),
+            KeyOrder = [.. table.Keys],
+            BecauseWithCount = hasCount is true ? because : null,
+            Fits = table.TryRead("only_for", OnlyFor, out var fits) ? fits : _ => true,
+            Estimate = awaitsSteady ? pause + FrameworkDesign.CalmTimeDefault : pause,
+        };
+    }
+
+    private Step ReadOperands(Verb verb) => verb switch
+    {
+        Verb.Do => new Step(verb) { Lines = ReadLines("do"), Expression = ReadText("when") },
+        Verb.Let => new Step(verb) { Counts = [.. ReadCounts()] },
+        _ => new Step(verb)
+        {
+            Lines = ReadLines("trigger"),
+            Expression = ReadText(TextTypes.WordOf(verb)),
+        },
+    };
+
+    private IEnumerable<KeyValuePair<string, string>> ReadCounts() =>
+        from entry in table.Table("let")?.Entries ?? []
+        let count = TomlText.TextOf(entry.Value) ?? ""
+        select KeyValuePair.Create(entry.Key, StepReader.SelectorOfCount(count));
+
+    private string[] ReadLines(string key)
+    {
+        var value = table.Find(key);
+        TomlValue?[] items = value is TomlArray array ? [.. array.Items] : [value];
+        return [.. items.OfType<TomlString>().Select(item => Fill(item.Value))];
+    }
+
+    private TimeLimit? ReadLimit(string key)
+    {
+        if (ReadText(key) is not { } text)
+        {
+            return null;
+        }
+
+        return DurationText.TryParse(text, out TimeSpan time, out _)
+            ? time
+            : TimeLimit.Named(Template.NamesIn(text).Single());
+    }
+
+    private string? ReadText(string key) =>
+        table.TryRead(key, OptionTypes.AnyText, out var text) ? Fill(text) : null;
+
+    private string Fill(string text) => Template.Fill(text, values.GetValueOrDefault);
+}
