@@ -47,7 +47,7 @@ internal enum Verb
     Crash,
 }
 
-/// <summary>One step. Its texts still have their variables; the keys are in docs/SCENARIOS.md.
+/// <summary>One step. Its texts still have their variables; see docs/SCENARIO_FILES.md.
 /// </summary>
 /// <param name="Number">Its place, such as <c>3</c>, or <c>3.1</c> within a repeat.</param>
 /// <param name="Line">Its line in the file.</param>

@@ -24,7 +24,7 @@ public sealed class RunnerTests
     [InlineData("node/runners/vitest.test.mjs")]
     [InlineData("node/runners/mocha.test.mjs")]
     public void The_manual_shows_the_test_of_each_runner(string file) => Assert.Contains(
-        Recipe.TextOf($"bindings/{file}"), Recipe.TextOf("docs/TESTING.md"));
+        Recipe.TextOf($"bindings/{file}"), Recipe.TextOf("docs/BINDINGS.md"));
 
     [FactAfterPacking]
     public async Task Pytest_works_with_asyncio_with_workers_and_after_Ctrl_C()

@@ -1,6 +1,6 @@
 namespace MesosMock.SystemTests.Packages;
 
-/// <summary>A stock generator makes a client that works, by the words of docs/TESTING.md.</summary>
+/// <summary>A stock generator makes a working client, as docs/BINDINGS.md describes.</summary>
 public sealed class GeneratedClientTests
 {
     // Goes on where the program of the page ends.

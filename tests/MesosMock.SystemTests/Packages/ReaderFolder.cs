@@ -19,11 +19,11 @@ internal sealed partial class ReaderFolder : IDisposable
     /// <summary>What stands in for <c>dotnet pack</c>; null if the page packs nothing.</summary>
     public PackedLibrary? Library { get; init; }
 
-    /// <summary>The blocks of docs/TESTING.md that a test class runs.</summary>
+    /// <summary>The blocks of the manual that a test class runs.</summary>
     public static CodeBlock[] BlocksOf(string test, string language) =>
     [
         .. Pages.Blocks.Where(block =>
-            block.Page == "docs/TESTING.md" && block.OtherTest == test
+            block.Page is "docs/DOTNET.md" or "docs/BINDINGS.md" && block.OtherTest == test
             && block.Language == language),
     ];
 

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.SystemTests.Packages;
 
-/// <summary>A reader with an empty folder copies the blocks of docs/TESTING.md.</summary>
+/// <summary>A reader with an empty folder copies the blocks of docs/DOTNET.md.</summary>
 [Collection(PackedLibrary.Users)]
 public sealed partial class TestingManualTests(PackedLibrary library)
 {

@@ -274,7 +274,7 @@ public sealed class CheckTests
     public void The_manual_lists_the_plain_checks_as_the_catalogue_has_it()
     {
         const string Begin = "<!-- checks -->\n";
-        var path = Path.Combine(Checkout.Root, "docs", "GRADE.md");
+        var path = Path.Combine(Checkout.Root, "docs", "CHECKS.md");
         var text = File.ReadAllText(path).ReplaceLineEndings("\n");
         var rows = Plain().Checks.Select(check =>
             $"| `{check.Id}` | {TextTypes.WordOf(check.Profile)} | {check.Description} |\n");
