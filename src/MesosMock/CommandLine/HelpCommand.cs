@@ -84,11 +84,15 @@ internal static class HelpCommand
     {
         const string help = $"{CommandLineProgram.Name} {Name}";
         output.WriteLine($"The manual: {help} TOPIC");
-        output.WriteLine();
         var width = Topics.Names.Max(name => name.Length);
-        foreach (var name in Topics.Names)
+        foreach (var group in Topics.Groups)
         {
-            output.WriteLine($"  {name.PadRight(width)}  {Topics.TitleOf(name)}");
+            output.WriteLine();
+            output.WriteLine($"{group.Key}:");
+            foreach (var name in group)
+            {
+                output.WriteLine($"  {name.PadRight(width)}  {Topics.TitleOf(name)}");
+            }
         }
 
         output.WriteLine();

@@ -14,8 +14,11 @@ internal static class Topics
         ["web-page"] = "console",
     };
 
+    /// <summary>The pages under each heading of docs/README.md, in reading order.</summary>
+    public static ILookup<string, string> Groups { get; } = ReadGroups();
+
     /// <summary>The names of all pages, such as <c>command-line</c>, in reading order.</summary>
-    public static IReadOnlyList<string> Names { get; } = ListInReadingOrder();
+    public static IReadOnlyList<string> Names { get; } = [.. Groups.SelectMany(group => group)];
 
     private static IEnumerable<string> Resources =>
         typeof(Topics).Assembly.GetManifestResourceNames()
@@ -46,12 +49,16 @@ internal static class Topics
         return heading.TrimStart('#').Trim().Replace("`", "");
     }
 
-    /// <summary>The README, the pages as docs/README.md links to them, and then the rest.</summary>
-    private static string[] ListInReadingOrder()
+    private static ILookup<string, string> ReadGroups()
     {
         var contents = Encoding.UTF8.GetString(EmbeddedFiles.Read("contents.md"));
-        var linked = contents.Split("](").Skip(1).Select(rest => NameOf(rest.Split(')', '#')[0]));
-        string[] all = [.. Resources.Select(NameOf).Order(StringComparer.Ordinal)];
-        return [.. linked.Prepend("readme").Intersect(all).Union(all)];
+        var embedded = Resources.Select(NameOf).ToHashSet();
+        var pages =
+            from section in contents.Split("\n## ").Skip(1)
+            from link in section.Split("](").Skip(1)
+            let name = NameOf(link.Split(')', '#')[0])
+            where embedded.Contains(name)
+            select (Heading: section.Split('\n', 2)[0].Trim(), Name: name);
+        return pages.ToLookup(page => page.Heading, page => page.Name);
     }
 }

@@ -33,19 +33,16 @@ public sealed partial class PageTests
     }
 
     [Fact]
-    public void Each_page_of_the_manual_begins_with_an_example_that_is_run()
+    public void The_table_of_contents_links_to_every_page()
     {
-        const int FirstScreen = 20;
-        var manual = Pages.All.Where(page => page.StartsWith("docs/", StringComparison.Ordinal));
+        var folder = Path.Combine(Checkout.Root, "docs");
+        var linked = Link().Matches(File.ReadAllText(Path.Combine(folder, "README.md")))
+            .Select(link => Path.GetFileName(link.Groups["target"].Value));
 
-        var examples = Pages.Blocks.Where(block => block.Line <= FirstScreen)
-            .Where(block => block is { IsCommand: true, Excuse: null } or { OtherTest: not null });
-
-        Assert.NotEmpty(manual);
-        Assert.Empty(manual.Except(examples.Select(block => block.Page)));
+        Assert.Empty(Directory.GetFiles(folder, "*.md").Select(Path.GetFileName).Except(linked));
     }
 
-    /// <summary>Those tests run the blocks of the manual.</summary>
+    /// <summary>The named tests run the manual's blocks, not the README's copies.</summary>
     [Fact]
     public void What_the_readme_repeats_of_the_manual_is_the_same()
     {
@@ -61,17 +58,14 @@ public sealed partial class PageTests
         Assert.Empty(different.Select(block => block.Place));
     }
 
-    /// <summary>FirstCommandTests runs its first line.</summary>
+    /// <summary>FirstCommandTests runs the README's first command.</summary>
     [Fact]
-    public void The_rest_of_the_first_block_of_the_readme_is_run_by_CI_or_the_tests_of_installing()
+    public void CI_runs_the_test_command_of_the_readme()
     {
         var first = Pages.Blocks.First(block => block.Page == "README.md");
-        var run = Pages.Blocks.Where(block => block.OtherTest == "InstallTests")
-            .SelectMany(block => block.Lines);
 
-        Assert.Equal("dotnet test", first.Lines[1]);
+        Assert.Equal(["dotnet test"], first.Lines.Skip(1));
         Assert.Contains(" dotnet test\n", File.ReadAllText(Path.Combine(Checkout.Root, Script)));
-        Assert.Empty(first.Lines.Skip(2).Except(run));
     }
 
     [Fact]

@@ -2,7 +2,7 @@ using System.Text;
 
 namespace MesosMock.Tests.Actions;
 
-/// <summary>docs/CONTROL.md lists the catalogue as it is.</summary>
+/// <summary>docs/ACTIONS.md lists the catalogue as it is.</summary>
 public sealed class ControlDocumentTests
 {
     private const string Begin = "<!-- actions -->\n";
@@ -11,7 +11,7 @@ public sealed class ControlDocumentTests
     [Fact]
     public void The_document_lists_every_action_as_the_catalogue_has_it()
     {
-        var path = Path.Combine(Checkout.Root, "docs", "CONTROL.md");
+        var path = Path.Combine(Checkout.Root, "docs", "ACTIONS.md");
         var text = File.ReadAllText(path).ReplaceLineEndings("\n");
         var start = text.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length;
         var end = text.IndexOf(End, StringComparison.Ordinal);

@@ -22,6 +22,16 @@ public sealed class HelpCommandTests
         }
     }
 
+    [Fact]
+    public async Task Topics_are_grouped_as_in_the_table_of_contents()
+    {
+        var list = await InvokeAsync("help");
+
+        Assert.Matches(
+            "(?s)\nStart:\n  readme .*\n  tutorial .*\nGuides:.*\nReference:.*\n  changelog ",
+            list.Output);
+    }
+
     [Theory]
     [InlineData("readers", "clients")]
     [InlineData("docs/READERS.md", "clients")]

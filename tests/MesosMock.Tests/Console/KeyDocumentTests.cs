@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>docs/CONSOLE.md lists the keys as they are.</summary>
+/// <summary>docs/KEYS.md lists the keys as they are.</summary>
 public sealed class KeyDocumentTests
 {
     private const string Begin = "<!-- keys -->\n";
@@ -9,7 +9,7 @@ public sealed class KeyDocumentTests
     [Fact]
     public void The_document_lists_every_key_as_panes_and_catalogue_have_it()
     {
-        var path = Path.Combine(Checkout.Root, "docs", "CONSOLE.md");
+        var path = Path.Combine(Checkout.Root, "docs", "KEYS.md");
         var text = File.ReadAllText(path).ReplaceLineEndings("\n");
         var start = text.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length;
         var end = text.IndexOf(End, StringComparison.Ordinal);
