@@ -34,7 +34,7 @@ public static partial class FaultPage
 
         | key of a rule | meaning |
         |---|---|
-        | `target` | a [selector](CONTROL.md#lines), such as `agent(S1)` |
+        | `target` | a [selector](SELECTORS.md), such as `agent(S1)` |
         | `mode` | how many targets: `one`, `all`, `3` or `30%` |
         | `probability` | chance of firing at each opportunity; 0 is off |
         | `at` | when an active fault fires, or a passive one begins |
