@@ -51,7 +51,7 @@ internal enum Verb
     Sleep,
 }
 
-/// <summary>One step. Its texts still have their variables; the keys are in docs/SCENARIOS.md.
+/// <summary>One step. Its texts still have their variables; see docs/SCENARIO_FILES.md.
 /// </summary>
 /// <param name="Verb">What it does.</param>
 internal sealed record Step(Verb Verb)
