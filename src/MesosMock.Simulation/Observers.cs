@@ -94,7 +94,7 @@ internal sealed class Observers
     {
         _related.BeforeAction();
         Stories.BeforeAction(action);
-        if (StoryStart.HasStory(action))
+        if (action.HasStory)
         {
             Awaited.BeforeAction();
         }
@@ -105,7 +105,7 @@ internal sealed class Observers
     public void OnActionEnded(ParsedAction action, ActionResult? result)
     {
         var repaired = result is null ? [] : _related.FindRepaired(action, result);
-        var isDisturbance = result is not null && StoryStart.HasStory(action.Action.Info);
+        var isDisturbance = result is not null && action.Action.Info.HasStory;
         if (isDisturbance)
         {
             Health?.RestartCounts();

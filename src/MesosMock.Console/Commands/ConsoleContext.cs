@@ -387,8 +387,7 @@ internal sealed class ConsoleContext(TimeProvider time)
         var warning = action switch
         {
             { Undo: UndoKind.None } => "This cannot be undone.",
-            { Name: "agents kill" } => $"A killed agent stays down until {key} restarts it.",
-            { Name: MaintenanceAction.Name } => $"{key} ends the window; lost tasks stay lost.",
+            { UndoWarning: { } describe } => describe(key),
             _ => $"{key} ends the action; tasks that have ended do not return.",
         };
         return new Question(title, $"{subject}\n{warning}", accept) { IsFinal = true };

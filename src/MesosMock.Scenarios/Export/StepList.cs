@@ -3,9 +3,6 @@ namespace MesosMock.Scenarios.Export;
 /// <summary>Turns the actions of a run into steps.</summary>
 internal sealed class StepList
 {
-    private static readonly string[] DurationOptions =
-        ["for", "return-after", "down", "gap", "detect"];
-
     // The time that a framework gets after an action that only prepares the cluster.
     private static readonly TimeSpan SettlingTime = TimeSpan.FromSeconds(15);
 
@@ -161,12 +158,9 @@ internal sealed class StepList
     }
 
     /// <summary>Whether an action only stops the cluster for a look, or goes on.</summary>
-    private bool IsDebugging(DoneAction action) => action.Name switch
-    {
-        BreakActions.StopTime => true,
-        "time resume" => !_hasPaused,
-        _ => action.Parsed.Action.Info.Noun == BreakActions.Noun,
-    };
+    private bool IsDebugging(DoneAction action) => action.Name == BreakActions.ResumeTime
+        ? !_hasPaused
+        : action.Parsed.Action.Info.IsDebugging;
 
     /// <summary>A scenario has one step for a stop of the process and its end.</summary>
     /// <returns>Whether the action does nothing but end that stop.</returns>
@@ -199,14 +193,29 @@ internal sealed class StepList
             return "a scenario writes no file";
         }
 
+        if (action.Parsed.Action.Info.Role == ActionRole.HeldMessage)
+        {
+            LacksMessageChange = true;
+            return "a scenario cannot deliver, edit or drop one certain message "
+                + "(tasks drop loses a task's next launch, KILL or update)";
+        }
+
+        if (action.Parsed.Action is FaultAction)
+        {
+            var pastNumber = action.Parsed.Arguments.Integer("n");
+            if (!_newRuleNumbers.TryGetValue(pastNumber, out var newNumber))
+            {
+                return "no exported step adds that fault";
+            }
+
+            step.Line = $"{action.Name} {newNumber}";
+            return null;
+        }
+
         switch (action.Name)
         {
             case "time pause" or "time resume":
                 return "after needs the time to run"; // "after" is the key of a step
-            case "messages send" or "messages drop":
-                LacksMessageChange = true;
-                return "a scenario cannot deliver, edit or drop one certain message "
-                    + "(tasks drop loses a task's next launch, KILL or update)";
             case SchedulerActions.Resume or SchedulerActions.Replay:
                 return "no exported step stops the process";
             case SchedulerActions.Restart:
@@ -228,15 +237,6 @@ internal sealed class StepList
                 target.Id ??= AllocateId(target.Action);
                 step.Line = $"undo {{{target.Id}}}";
                 return null;
-            case "fault arm" or "fault fire" or "fault disarm" or "fault heal":
-                var pastNumber = action.Parsed.Arguments.Integer("n");
-                if (!_newRuleNumbers.TryGetValue(pastNumber, out var newNumber))
-                {
-                    return "no exported step adds that fault";
-                }
-
-                step.Line = $"{action.Name} {newNumber}";
-                return null;
             default:
                 _names.Write(step);
                 return null;
@@ -245,7 +245,7 @@ internal sealed class StepList
 
     private DoneAction? FindUndone(DoneAction action)
     {
-        if (action.Name != "undo")
+        if (action.Parsed.Action is not UndoAction)
         {
             return null;
         }
@@ -261,7 +261,7 @@ internal sealed class StepList
     /// <summary>The number of the rule that an action has added; null for none.</summary>
     private int? TrackAddedRule(DoneAction action)
     {
-        if (action.Name == "master failover")
+        if (action.Parsed.Action == ClusterActions.FailOverMaster)
         {
             // The note of an older mock does not name the rule of a failover.
             _lastRule = action.Facts.RuleAdded ?? (_lastRule + 1);
@@ -341,7 +341,11 @@ internal sealed class StepList
 
     private static IEnumerable<TimeSpan> LengthsOf(DoneAction action)
     {
-        var lengths = DurationOptions.Select(action.Parsed.Arguments.Text).OfType<string>();
+        var lengths = action.Parsed.Action.Info.Parameters
+            .Where(parameter =>
+                parameter.DurationRole is not (DurationRole.None or DurationRole.Delay))
+            .Select(parameter => action.Parsed.Arguments.Text(parameter.Name))
+            .OfType<string>();
         return ShortageAction.IsEnd(action.Parsed) ? [] : lengths.Select(SpanOf);
     }
 }

@@ -10,9 +10,8 @@ internal static class ActionLines
     /// <summary>Why a scenario must not run a line; null if it may.</summary>
     public static string? FindDanger(string line)
     {
-        var name = Parse(line)?.Action.Info.Name;
-        return name is "record start" or "record stop" or "ratio save"
-            ? $"{name} is about a file, and a scenario writes none"
+        return Parse(line)?.Action.Info is { Role: ActionRole.File } info
+            ? $"{info.Name} is about a file, and a scenario writes none"
             : null;
     }
 

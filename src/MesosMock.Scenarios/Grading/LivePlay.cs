@@ -20,9 +20,6 @@ internal sealed class LivePlay(
     // A mock that is shutting down never replies to an action.
     private static readonly TimeSpan ReplyTimeout = TimeSpan.FromSeconds(5);
 
-    // The steps that tidy up, or keep the cluster as large as it was.
-    public static readonly string[] SideActions = ["agents add", "agents reactivate"];
-
     private readonly LiveFramework _framework = new(id);
 
     // The check's own actions by their sequence numbers. Another thread adds them.
@@ -374,7 +371,8 @@ internal sealed class LivePlay(
         stories.LastOrDefault(IsOwnFailure)?.Sequence;
 
     private bool IsOwnFailure(ActionStory story) =>
-        _ownActions.TryGetValue(story.Sequence, out var info) && !SideActions.Contains(info?.Name);
+        _ownActions.TryGetValue(story.Sequence, out var info)
+        && info is not { RestoresCapacity: true };
 
     private bool IsOwnAction(ActionStory story) => _ownActions.ContainsKey(story.Sequence);
 

@@ -76,7 +76,7 @@ internal sealed class LiveReplay(
     {
         var (verdict, sentence) = own;
         var relevant = verdict == Verdict.Pass
-            ? ofUser.Where(action => StoryStart.HasStory(action.Parsed.Action.Info))
+            ? ofUser.Where(action => action.Parsed.Action.Info.HasStory)
             : ofUser.Where(action => !action.Parsed.Action.Info.IsQuestion);
         var hasLintError =
             CheckVerdict.FindingsOf(result).Any(found => found.Finding.Severity == Severity.Error);

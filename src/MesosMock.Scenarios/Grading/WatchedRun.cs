@@ -18,9 +18,7 @@ internal sealed class WatchedRun(LiveChecks live, Action<long> onFailure)
     public static bool IsDebugging(DoneAction action)
     {
         var line = action.Facts.UndoneLine ?? action.Line;
-        return ActionLines.Parse(line)?.Action.Info
-            is { Name: BreakActions.StopTime or BreakActions.ResumeTime }
-            or { Noun: BreakActions.Noun };
+        return ActionLines.Parse(line)?.Action.Info is { IsDebugging: true };
     }
 
     /// <summary>Creates a runner whose end leaves the mock and the framework running.</summary>
@@ -45,7 +43,7 @@ internal sealed class WatchedRun(LiveChecks live, Action<long> onFailure)
     private void OnAction(long sequence, string line)
     {
         _ownLines[sequence] = line;
-        if (!LivePlay.SideActions.Contains(ActionLines.Parse(line)?.Action.Info.Name))
+        if (ActionLines.Parse(line)?.Action.Info is not { RestoresCapacity: true })
         {
             onFailure(sequence);
         }

@@ -117,6 +117,34 @@ public sealed record ActionInfo(string Name, string Title, string Help)
     /// <summary>The action's key in the console's chaos menu; null for none.</summary>
     public char? Key { get; init; }
 
+    /// <summary>Every entry must set its role.</summary>
+    internal ActionRole Role { get; init; }
+
+    /// <summary>Whether the action can disturb a framework, or help it.</summary>
+    internal bool HasStory => Role is ActionRole.Failure or ActionRole.AgentFailure
+        or ActionRole.Repair or ActionRole.Adjustment or ActionRole.HeldMessage;
+
+    /// <summary>
+    /// Writes the start of a story's title, given the targets in words; null for the verb followed
+    /// by the targets.
+    /// </summary>
+    internal Func<string, ParsedAction, string>? StoryTitle { get; init; }
+
+    /// <summary>Whether the cluster stays changed, so that later stories depend on it.</summary>
+    internal bool IsPermanent { get; init; }
+
+    /// <summary>Whether a check uses the action only to keep the cluster at its size.</summary>
+    internal bool RestoresCapacity { get; init; }
+
+    /// <summary>Whether the action only stops the cluster for inspection, or resumes it.</summary>
+    internal bool IsDebugging { get; init; }
+
+    /// <summary>Whether the chaos menu lists the action under "more".</summary>
+    internal bool IsRare { get; init; }
+
+    /// <summary>Says what undo cannot repair, given its key; null for the usual warning.</summary>
+    internal Func<string, string>? UndoWarning { get; init; }
+
     /// <summary>False if only the control API still lists its key.</summary>
     internal bool IsInMenu { get; init; } = true;
 

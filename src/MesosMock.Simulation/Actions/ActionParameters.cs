@@ -36,6 +36,12 @@ public sealed record ActionParameter(string Name, ParameterType Type, string Hel
     /// <summary>What a run must have for it to mean anything.</summary>
     internal RunFeature Needs { get; init; }
 
+    /// <summary>The value that a form proposes if there is no default.</summary>
+    internal string Preset { get; init; } = "";
+
+    /// <summary>Only a duration with an unusual name has to set its role.</summary>
+    internal DurationRole DurationRole { get; init; } = DurationRoles.Of(Name);
+
     /// <summary>What a text must be; null if any will do.</summary>
     internal TextType<string>? Meaning { get; init; }
 }

@@ -7,10 +7,6 @@ internal sealed class IdleTime(Simulator simulator)
     // A skip is a command, and so an entry in the journal. A shorter time is not worth one.
     private static readonly TimeSpan SpanMin = TimeSpan.FromSeconds(1);
 
-    // The parameters of actions and faults that say how long an outage lasts.
-    private static readonly string[] Lengths =
-        ["detect", AgentAction.ReturnAfter, "return_after", "for"];
-
     private readonly int _tasksBefore =
         simulator.Observers.Awaited.Judge?.Framework.TaskCounts.Living ?? 0;
 
@@ -26,8 +22,12 @@ internal sealed class IdleTime(Simulator simulator)
             return false;
         }
 
-        var given = action.Arguments.Given.Concat(action.Pairs.Select(pair => pair.Key));
-        return !given.Intersect(Lengths).Any();
+        var ofAction = action.Action.Info.Parameters
+            .Where(parameter => action.Arguments.Given.Contains(parameter.Name))
+            .Select(parameter => parameter.DurationRole);
+        var ofFault = action.Pairs.Select(pair => DurationRoles.Of(pair.Key));
+        var given = ofAction.Concat(ofFault);
+        return !given.Any(role => role is DurationRole.Length or DurationRole.OutageStep);
     }
 
     /// <summary>Call it several times a second.</summary>

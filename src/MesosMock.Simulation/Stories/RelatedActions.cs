@@ -7,13 +7,6 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
     // Each action checks all of these again. Beyond this number, the oldest is forgotten.
     private const int LastingMax = 64;
 
-    // These change the cluster for good.
-    private static readonly string[] PermanentActions =
-    [
-        "agents add", "agents gone", "agents new-id", "agents remove", "agents reconfigure",
-        "agents oversubscribe",
-    ];
-
     private readonly List<PastAction> _lasting = [];
 
     public void BeforeAction() => _lasting.RemoveAll(past => !IsInForce(past));
@@ -65,8 +58,8 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
     private void RelateToEarlierStories(PastAction done)
     {
         var ended = FindEnded();
-        var isOfTime = done.Info.Noun == "time";
-        var isOfMessage = done.Info.Name is "messages send" or "messages drop";
+        var isOfTime = done.Info.Role == ActionRole.Clock;
+        var isOfMessage = done.Info.Role == ActionRole.HeldMessage;
         foreach (var story in stories)
         {
             var hasFailedWithoutIt = story.End.Judgement.Verdict == Verdict.Fail;
@@ -127,7 +120,7 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
             return false;
         }
 
-        if (PermanentActions.Contains(past.Info.Name))
+        if (past.Info.IsPermanent)
         {
             return true;
         }

@@ -90,7 +90,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     /// <summary>An action is about to run, and may change what it is compared with.</summary>
     public void BeforeAction(ActionInfo info)
     {
-        if (!simulator.Journal.IsKept || !StoryStart.HasStory(info))
+        if (!simulator.Journal.IsKept || !info.HasStory)
         {
             return;
         }

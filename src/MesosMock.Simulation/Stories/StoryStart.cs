@@ -6,28 +6,7 @@ namespace MesosMock.Simulation.Stories;
 /// another action if this one will hit nothing.</summary>
 internal sealed class StoryStart(ParsedAction action, ActionResult result, Simulator simulator)
 {
-    // These actions affect a framework only if the agent has tasks.
-    private static readonly string[] AgentFailures =
-    [
-        "agents kill", "agents partition", "agents restart", "agents gone", "agents drain",
-        "agents new-id", "agents remove", MaintenanceAction.Name,
-    ];
-
-    private static readonly string[] Repairs =
-    [
-        "agents add", "agents heal", "agents reactivate", "frameworks heal", "offers release",
-        "fault heal", "fault disarm", "undo", "tasks ready", SchedulerActions.Resume,
-        HealAllAction.Name, HealAllAction.ReleasedName,
-    ];
-
-    // The parameters that say how long it takes until an action has done its last step.
-    private static readonly string[] Lengths = ["in", "after", "for"];
-
-    /// <summary>Whether an action can disturb a framework, or help it.</summary>
-    public static bool HasStory(ActionInfo info) =>
-        !info.IsQuestion
-        && info.Name is not ("ratio save" or SchedulerActions.Replay)
-        && info.Noun is not ("time" or "record" or BreakActions.Noun);
+    private ActionRole Role => action.Action.Info.Role;
 
     /// <summary>An <c>undo</c> that ends no story needs one only if it has reached the cluster. A
     /// <c>heal</c> always does, since programs ask for its story by its number.</summary>
@@ -64,7 +43,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             Outages =
             [
                 .. from agent in agents
-                   where agent.Outage is not null && !Repairs.Contains(name)
+                   where agent.Outage is not null && Role != ActionRole.Repair
                    select (agent, agent.Outage),
             ],
             HasDefaultReturn = name == "agents partition"
@@ -72,9 +51,9 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             Shortage = isOfShortage ? shortage : null,
             EndsAt = rules is [] && !isOfShortage ? simulator.Now + FindLength() : null,
             Scheduled = name == MaintenanceAction.Name ? agents : [],
-            IsRepair = Repairs.Contains(name) || setsNoRatioAboveZero || endsShortage,
+            IsRepair = Role == ActionRole.Repair || setsNoRatioAboveZero || endsShortage,
             NeedsTask = ratios.Any(ratio => !ratio.Key.IsOfResources)
-                || AgentFailures.Contains(name)
+                || Role == ActionRole.AgentFailure
                 || rules.Any(rule => rule.Definition.Target == FaultTargetKind.Agent),
             HasReachedTask = rules is [] && agents.Exists(agent => agent.Tasks.Count > 0),
         };
@@ -85,8 +64,9 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
     {
         var given = action.Action.Info.Parameters
             .Where(parameter => parameter.Type == ParameterType.Duration)
+            .Where(parameter => parameter.DurationRole is DurationRole.Delay or DurationRole.Length)
             .Select(parameter => parameter.Name)
-            .Where(name => Lengths.Contains(name) && action.Arguments.Text(name) is not null);
+            .Where(name => action.Arguments.Text(name) is not null);
         return given.Aggregate(TimeSpan.Zero, (sum, name) => sum + action.Arguments.Duration(name));
     }
 
@@ -145,9 +125,8 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
 
     private Suggestion? SuggestForAgent(List<Agent> agents)
     {
-        var name = action.Action.Info.Name;
         var hasFailedOneEmptyAgent =
-            AgentFailures.Contains(name) && agents.Count == 1 && result.Facts.TasksHit == 0;
+            Role == ActionRole.AgentFailure && agents.Count == 1 && result.Facts.TasksHit == 0;
         if (!hasFailedOneEmptyAgent)
         {
             return null;

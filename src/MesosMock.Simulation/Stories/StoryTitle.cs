@@ -1,5 +1,3 @@
-using MesosMock.Protocol.V1;
-
 namespace MesosMock.Simulation.Stories;
 
 /// <summary>Words what the user did, such as <c>partition 500 agents</c>.</summary>
@@ -19,7 +17,7 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
             .Where(parameter => action.Arguments.Given.Contains(parameter.Name))
             .Where(IsListed)
             .ToLookup(parameter => parameter.IsPositional, Describe);
-        string[] words = [DescribeDeed(), .. given[true], .. pairs];
+        string[] words = [DescribeAction(), .. given[true], .. pairs];
         string[] parts = [string.Join(' ', words), .. given[false]];
         return StorySteps.Clip(string.Join(", ", parts));
     }
@@ -30,38 +28,12 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
         parameter.Type is not (ParameterType.State or ParameterType.Json)
         && parameter.Name != UndoAction.IfLast;
 
-    private string DescribeDeed()
+    private string DescribeAction()
     {
         var verb = Info.Name.Split(' ')[^1];
         var targets = DescribeTargets();
-        return Info.Name switch
-        {
-            HealAllAction.Name or HealAllAction.ReleasedName => "heal all",
-            "undo" => "undo",
-            "master failover" => "fail the master over",
-            ShortageAction.Name => "resource shortage",
-            "agents gone" => $"mark {targets} as gone",
-            "agents new-id" => $"give {targets} a new id",
-            MaintenanceAction.Name => $"schedule maintenance of {targets}",
-            "tasks unready" or "tasks ready" => $"make {targets} {verb}",
-            "tasks force" => $"force {DescribeState()} on {targets}",
-            "tasks message" => $"send a message from {targets}:",
-            "tasks stick" => $"stall the start of {targets}",
-            "tasks drop" => $"drop a message of {targets}",
-            "tasks duplicate" or "tasks hold" => $"{verb} updates of {targets}",
-            "tasks ignore-kill" => $"ignore KILL for {targets}",
-            "tasks flap-health" => $"flap the health of {targets}",
-            "frameworks no-offers" => $"stop offers to {targets}",
-            "frameworks error" => $"send ERROR to {targets}:",
-            "messages hold" => $"hold messages of {targets}",
-            "messages send" when action.Arguments.Given.Count > 1 => "edit message",
-            "messages send" or "messages drop" => $"{verb} message",
-            _ => $"{verb} {targets}",
-        };
+        return Info.StoryTitle?.Invoke(targets, action) ?? $"{verb} {targets}";
     }
-
-    private string DescribeState() =>
-        EnumNames<TaskState>.ShortName(action.Arguments.State("state"));
 
     private string DescribeTargets()
     {

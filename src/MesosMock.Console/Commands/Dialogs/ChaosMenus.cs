@@ -5,13 +5,6 @@ internal static class ChaosMenus
 {
     private const string ForceName = "tasks force";
 
-    // Presets for forms whose action has no default.
-    private static readonly Dictionary<string, string> FormDefaults = new(StringComparer.Ordinal)
-    {
-        ["time step"] = "1s",
-        ["time speed"] = "10",
-    };
-
     // Names of fields whose parameter is clear only within a line.
     private static readonly Dictionary<string, string> FieldNames = new(StringComparer.Ordinal)
     {
@@ -53,15 +46,6 @@ internal static class ChaosMenus
     // The states after these are under "more".
     private const int UsualStates = 8;
 
-    // These are under "more": they are rare, or undo and the "active" menu do the same.
-    private static readonly string[] RareActions =
-    [
-        "agents new-id", "agents deactivate", "agents reactivate", "agents remove",
-        "agents reconfigure", "agents oversubscribe", "offers release", "agents black-hole",
-        "tasks message", "tasks hold", "tasks flap-health", "frameworks error", "frameworks expire",
-        "frameworks throttle", "agents maintenance", "tasks unready", "tasks ready",
-    ];
-
     public static string NounOf(TargetKind kind) => kind.ToString().ToLowerInvariant();
 
     public static ChaosRequest RequestOf(
@@ -78,8 +62,8 @@ internal static class ChaosMenus
         var byIsListed = ActionCatalogue.Infos
             .Where(info => info.Takes(kind) && info.Key is not null && info.IsInMenu)
             .ToLookup(info => info.Needs.IsIn(context.View));
-        var usual = byIsListed[true].Where(info => !RareActions.Contains(info.Name));
-        var rare = byIsListed[true].Where(info => RareActions.Contains(info.Name));
+        var usual = byIsListed[true].Where(info => !info.IsRare);
+        var rare = byIsListed[true].Where(info => info.IsRare);
         var infos = usual.Concat(rare).ToArray();
         var note = infos.Any(info => info.Danger == Danger.Final)
             ? $"! asks first · else {Note(ids)}"
@@ -288,7 +272,7 @@ internal static class ChaosMenus
             help += $": {range.Replace("|", " | ")}";
         }
 
-        var preset = parameter.Default ?? FormDefaults.GetValueOrDefault(info.Name, "");
+        var preset = parameter.Default ?? parameter.Preset;
 
         // The texts of actions without targets are ids, selectors and names of files.
         var isMessage = info.Targets is not null

@@ -9,6 +9,9 @@ internal sealed class AddAgents : ClusterAction
         "add agents…",
         "Adds agents like those of the first group in the configuration.")
     {
+        Role = ActionRole.Repair,
+        IsPermanent = true,
+        RestoresCapacity = true,
         Parameters =
         [
             new(Number, ParameterType.Integer, "number of agents")

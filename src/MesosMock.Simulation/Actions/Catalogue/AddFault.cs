@@ -10,6 +10,7 @@ internal sealed class AddFault : ClusterAction
         "Adds a fault rule, armed by default. Other keys go to the fault. Write parameters.NAME if "
         + "a name is also an option of the rule.")
     {
+        Role = ActionRole.Failure,
         Parameters =
         [
             Required(Id, ParameterType.Text, "the fault, such as update.duplicate"),

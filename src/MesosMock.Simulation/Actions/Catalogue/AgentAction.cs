@@ -21,6 +21,8 @@ internal sealed class AgentAction(ActionInfo info)
             "Kills the agent's process. Its socket breaks at once, the master marks it unreachable "
             + "after the detection time, and it never returns by itself.")
         {
+            Role = ActionRole.AgentFailure,
+            UndoWarning = key => $"A killed agent stays down until {key} restarts it.",
             Parameters = [AgentParameters.Detect],
             Danger = Danger.Final,
             Undo = UndoKind.Healing,
@@ -45,6 +47,7 @@ internal sealed class AgentAction(ActionInfo info)
             "Drops the agent's packets. The master marks it unreachable when it misses its pings. "
             + "Later the agent returns with its tasks.")
         {
+            Role = ActionRole.AgentFailure,
             Parameters =
             [
                 AgentParameters.Detect,
@@ -76,6 +79,7 @@ internal sealed class AgentAction(ActionInfo info)
             "Restarts the agent's process. Frameworks without checkpointing lose their tasks at "
             + "once.")
         {
+            Role = ActionRole.AgentFailure,
             Parameters = [AgentParameters.Down],
             Undo = UndoKind.Healing,
             Key = 'r',
@@ -96,6 +100,10 @@ internal sealed class AgentAction(ActionInfo info)
             "Restarts the agent with a new id, but the same host, reservations and volumes. The "
             + "old agent is removed, and its tasks are lost.")
         {
+            Role = ActionRole.AgentFailure,
+            StoryTitle = (targets, _) => $"give {targets} a new id",
+            IsPermanent = true,
+            IsRare = true,
             Parameters = [AgentParameters.Down],
             Danger = Danger.Final,
             Key = 'n',
@@ -115,6 +123,9 @@ internal sealed class AgentAction(ActionInfo info)
             "mark agent as gone",
             "Acts like MARK_AGENT_GONE: the agent's tasks are gone, and its id never returns.")
         {
+            Role = ActionRole.AgentFailure,
+            StoryTitle = (targets, _) => $"mark {targets} as gone",
+            IsPermanent = true,
             Danger = Danger.Final,
             Key = 'g',
             WhyNoUndo = "its id never returns",
@@ -131,6 +142,7 @@ internal sealed class AgentAction(ActionInfo info)
             "drain agent…",
             "Acts like DRAIN_AGENT: rescinds the agent's offers and kills its tasks.")
         {
+            Role = ActionRole.AgentFailure,
             Parameters =
             [
                 new(
@@ -162,6 +174,8 @@ internal sealed class AgentAction(ActionInfo info)
             "Acts like DEACTIVATE_AGENT: the agent is no longer offered, but its tasks keep "
             + "running.")
         {
+            Role = ActionRole.Failure,
+            IsRare = true,
             Undo = UndoKind.Healing,
             Key = 'i',
             Keywords = "cordon node, unschedulable",
@@ -182,6 +196,9 @@ internal sealed class AgentAction(ActionInfo info)
             "reactivate agent",
             "Acts like REACTIVATE_AGENT: a deactivated or drained agent is offered again.")
         {
+            Role = ActionRole.Repair,
+            RestoresCapacity = true,
+            IsRare = true,
             Danger = Danger.None,
             Undo = UndoKind.Healing,
             Key = 'a',
@@ -204,6 +221,9 @@ internal sealed class AgentAction(ActionInfo info)
             "Shuts the agent down, and it unregisters. Its tasks are TASK_LOST, even with "
             + "PARTITION_AWARE.")
         {
+            Role = ActionRole.AgentFailure,
+            IsPermanent = true,
+            IsRare = true,
             Danger = Danger.Final,
             Key = 'x',
             WhyNoUndo = "its id never returns",
@@ -225,6 +245,9 @@ internal sealed class AgentAction(ActionInfo info)
         "Sets the agent's revocable resources. Offers with revocable resources are rescinded. "
         + "Tasks that no longer fit are preempted, the newest first.")
     {
+        Role = ActionRole.Adjustment,
+        IsPermanent = true,
+        IsRare = true,
         Parameters =
         [
             ClusterAction.Required(
@@ -260,6 +283,7 @@ internal sealed class AgentAction(ActionInfo info)
         "Brings the agent back with its id and tasks, and heals the faults that affect no other "
         + "agent. It also ends the window of agents maintenance.")
     {
+        Role = ActionRole.Repair,
         Danger = Danger.None,
         Key = 'h',
     })
@@ -290,6 +314,7 @@ internal sealed class AgentAction(ActionInfo info)
             "withhold agent's offers",
             "Stops offering the agent; outstanding offers stay. An offer selects its agent.")
         {
+            Role = ActionRole.Failure,
             TargetsToo = TargetKind.Offer,
             Undo = UndoKind.Exact,
             Key = 'w',
@@ -310,6 +335,8 @@ internal sealed class AgentAction(ActionInfo info)
             "release agent's offers",
             "Offers a withheld agent again. An offer selects its agent.")
         {
+            Role = ActionRole.Repair,
+            IsRare = true,
             TargetsToo = TargetKind.Offer,
             Danger = Danger.None,
             Undo = UndoKind.Exact,

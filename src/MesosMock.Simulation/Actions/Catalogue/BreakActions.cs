@@ -20,6 +20,8 @@ internal static class BreakActions
             "Pauses simulated time and the time limits of the linter and of verdicts, so that you "
             + "can debug the framework. Heartbeats go on.")
         {
+            Role = ActionRole.Clock,
+            IsDebugging = true,
             Undo = UndoKind.Exact,
         })
         {
@@ -33,6 +35,8 @@ internal static class BreakActions
             "Stops time whenever an expression of wait becomes true, and holds all messages until "
             + "time resume.")
         {
+            Role = ActionRole.Breakpoint,
+            IsDebugging = true,
             Parameters =
             [
                 ClusterAction.Required(
@@ -54,6 +58,8 @@ internal static class BreakActions
             "deliver one message",
             "Delivers the next message that waits at a breakpoint. Time stays stopped.")
         {
+            Role = ActionRole.Breakpoint,
+            IsDebugging = true,
             Danger = Danger.None,
             WhyNoUndo = "the message has arrived",
         })
@@ -68,6 +74,8 @@ internal static class BreakActions
             "remove breakpoints",
             "Removes a breakpoint, or all. If time is stopped at it, time goes on.")
         {
+            Role = ActionRole.Breakpoint,
+            IsDebugging = true,
             Parameters =
             [
                 new(Number, ParameterType.Integer, "the breakpoint's number")

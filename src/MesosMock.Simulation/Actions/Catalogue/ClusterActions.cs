@@ -23,6 +23,8 @@ internal static class ClusterActions
         "Fails the master over: streams break, offers become invalid, and agents reregister with "
         + "the new master one by one.")
     {
+        Role = ActionRole.Failure,
+        StoryTitle = (_, _) => "fail the master over",
         Parameters =
         [
             new(Gap, ParameterType.Duration, "time until a master answers") { Default = "5s" },
@@ -56,6 +58,7 @@ internal static class ClusterActions
             "Writes the journal from now on to a new file in the mock's working directory. Only a "
             + "file of --record can be replayed.")
         {
+            Role = ActionRole.File,
             Parameters =
             [
                 ClusterAction.Required(
@@ -71,6 +74,7 @@ internal static class ClusterActions
             "stop the record",
             "Stops writing the journal, and completes the file.")
         {
+            Role = ActionRole.File,
             Danger = Danger.None,
         })
         {
@@ -79,6 +83,7 @@ internal static class ClusterActions
         new(new ActionInfo(
             "time pause", "pause time", "Pauses simulated time, but not heartbeats or calls.")
         {
+            Role = ActionRole.Clock,
             Undo = UndoKind.Exact,
             Key = 'p',
             Keywords = "freeze, halt",
@@ -94,6 +99,8 @@ internal static class ClusterActions
         new(new ActionInfo(
             "time resume", "resume time", "Resumes simulated time at its previous speed.")
         {
+            Role = ActionRole.Clock,
+            IsDebugging = true,
             Danger = Danger.None,
             Undo = UndoKind.Exact,
             Key = 'r',
@@ -107,7 +114,14 @@ internal static class ClusterActions
             "advance time…",
             "Advances simulated time; all timers that are due fire in order.")
         {
-            Parameters = [ClusterAction.Required(Span, ParameterType.Duration, "time to skip")],
+            Role = ActionRole.Clock,
+            Parameters =
+            [
+                ClusterAction.Required(Span, ParameterType.Duration, "time to skip") with
+                {
+                    Preset = "1s",
+                },
+            ],
             Key = '.',
             WhyNoUndo = "time never goes back",
         })
@@ -119,6 +133,7 @@ internal static class ClusterActions
             "skip to next event",
             "Advances simulated time to the next timer, such as the next state of a task.")
         {
+            Role = ActionRole.Clock,
             Key = 'n',
             WhyNoUndo = "time never goes back",
         })
@@ -136,12 +151,14 @@ internal static class ClusterActions
             "set speed of time…",
             "Sets the speed of simulated time; heartbeats stay in real time.")
         {
+            Role = ActionRole.Clock,
             Parameters =
             [
                 ClusterAction.Required(
                     Factor, ParameterType.Factor, "simulated seconds per second") with
                 {
                     Range = "0.001..10000",
+                    Preset = "10",
                 },
             ],
             Undo = UndoKind.Exact,

@@ -1,12 +1,17 @@
 namespace MesosMock.Simulation.Actions;
 
-internal sealed class FaultAction(string name, string title, string help) : ClusterAction
+internal sealed class FaultAction(string name, ActionRole role, string title, string help)
+    : ClusterAction
 {
     private const string Number = "n";
 
     public static readonly FaultAction[] All =
     [
-        new("fault arm", "arm fault", "Arms the rule: it fires at its times or opportunities.")
+        new(
+            "fault arm",
+            ActionRole.Failure,
+            "arm fault",
+            "Arms the rule: it fires at its times or opportunities.")
         {
             AppliesTo = rule => rule.State != FaultState.Armed,
             Act = rule =>
@@ -18,6 +23,7 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
         },
         new(
             "fault fire",
+            ActionRole.Failure,
             "fire fault",
             "Fires the rule now, or at its next opportunity, whatever its probability.")
         {
@@ -30,7 +36,11 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
             },
             UndoneBy = "fault heal",
         },
-        new("fault disarm", "disarm fault", "Stops the rule from firing; its effects stay.")
+        new(
+            "fault disarm",
+            ActionRole.Repair,
+            "disarm fault",
+            "Stops the rule from firing; its effects stay.")
         {
             AppliesTo = rule => rule.State != FaultState.Disarmed,
             Act = rule =>
@@ -42,6 +52,7 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
         },
         new(
             "fault heal",
+            ActionRole.Repair,
             "heal fault",
             "Stops the rule, and undoes its effects as far as possible.")
         {
@@ -56,6 +67,7 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
     public static readonly PlainAction List = new(new ActionInfo(
         "fault list", "list faults", "Lists the rules that are neither healed nor expired.")
     {
+        Role = ActionRole.Query,
         Danger = Danger.None,
         IsQuestion = true,
     })
@@ -72,6 +84,7 @@ internal sealed class FaultAction(string name, string title, string help) : Clus
 
     public override ActionInfo Info { get; } = new(name, title, help)
     {
+        Role = role,
         Parameters = [Required(Number, ParameterType.Integer, "the rule's number")],
         Undo = UndoKind.Healing,
     };
@@ -252,14 +265,26 @@ internal sealed class FaultShortcut(
 
     public static IEnumerable<FaultShortcut> All() =>
     [
-        Create("tasks duplicate", "duplicate updates", TargetKind.Task, 'u', "update.duplicate",
-            "Sends the task's updates more than once."),
+        WithFaultKeywords(
+            new ActionInfo(
+                "tasks duplicate",
+                "duplicate updates",
+                "Sends the task's updates more than once.")
+            {
+                Role = ActionRole.Failure,
+                StoryTitle = (targets, _) => $"duplicate updates of {targets}",
+                Targets = TargetKind.Task,
+                Key = 'u',
+            },
+            "update.duplicate"),
         new(
             new ActionInfo(
                 "tasks stick",
                 "stall task in staging",
                 "Keeps the task in TASK_STAGING: a slow pull.")
             {
+                Role = ActionRole.Failure,
+                StoryTitle = (targets, _) => $"stall the start of {targets}",
                 Targets = TargetKind.Task,
                 Key = 's',
                 Keywords = "slow image pull, stuck, pending task",
@@ -273,6 +298,8 @@ internal sealed class FaultShortcut(
                 "drop task's next message…",
                 "Drops the task's next launch, KILL or update.")
             {
+                Role = ActionRole.Failure,
+                StoryTitle = (targets, _) => $"drop a message of {targets}",
                 Targets = TargetKind.Task,
                 Key = 'd',
                 Parameters =
@@ -286,26 +313,98 @@ internal sealed class FaultShortcut(
                 Keywords = "packet loss, message loss",
             },
             FaultsByMessage["launch"]),
-        Create("tasks ignore-kill", "ignore task's KILL", TargetKind.Task, 'z', "kill.lost",
-            "Drops the framework's KILL for the task."),
-        Create("tasks hold", "hold updates back", TargetKind.Task, 'o', "update.reorder",
-            "Holds the task's updates until later updates have overtaken them."),
-        Create("tasks crash-loop", "crash-loop task", TargetKind.Task, 'c', "task.crash-loop",
-            "Makes the task fail soon after each start."),
-        Create("tasks flap-health", "flap task's health", TargetKind.Task, 'h', "task.health-flap",
-            "Makes the task alternate between healthy and unhealthy."),
-        Create("agents black-hole", "make agent a black hole", TargetKind.Agent, 'b',
-            "agent.black-hole", "Makes every launch on the agent fail at once."),
-        Create("frameworks throttle", "throttle connection", TargetKind.Framework, 't', "conn.slow",
-            "Slows the framework's stream down."),
-        Create("frameworks silence", "silence connection", TargetKind.Framework, 's',
-            "conn.silent", "Keeps the framework's stream open, but sends nothing on it."),
+        WithFaultKeywords(
+            new ActionInfo(
+                "tasks ignore-kill",
+                "ignore task's KILL",
+                "Drops the framework's KILL for the task.")
+            {
+                Role = ActionRole.Failure,
+                StoryTitle = (targets, _) => $"ignore KILL for {targets}",
+                Targets = TargetKind.Task,
+                Key = 'z',
+            },
+            "kill.lost"),
+        WithFaultKeywords(
+            new ActionInfo(
+                "tasks hold",
+                "hold updates back",
+                "Holds the task's updates until later updates have overtaken them.")
+            {
+                Role = ActionRole.Failure,
+                StoryTitle = (targets, _) => $"hold updates of {targets}",
+                IsRare = true,
+                Targets = TargetKind.Task,
+                Key = 'o',
+            },
+            "update.reorder"),
+        WithFaultKeywords(
+            new ActionInfo(
+                "tasks crash-loop",
+                "crash-loop task",
+                "Makes the task fail soon after each start.")
+            {
+                Role = ActionRole.Failure,
+                Targets = TargetKind.Task,
+                Key = 'c',
+            },
+            "task.crash-loop"),
+        WithFaultKeywords(
+            new ActionInfo(
+                "tasks flap-health",
+                "flap task's health",
+                "Makes the task alternate between healthy and unhealthy.")
+            {
+                Role = ActionRole.Failure,
+                StoryTitle = (targets, _) => $"flap the health of {targets}",
+                IsRare = true,
+                Targets = TargetKind.Task,
+                Key = 'h',
+            },
+            "task.health-flap"),
+        WithFaultKeywords(
+            new ActionInfo(
+                "agents black-hole",
+                "make agent a black hole",
+                "Makes every launch on the agent fail at once.")
+            {
+                Role = ActionRole.Failure,
+                IsRare = true,
+                Targets = TargetKind.Agent,
+                Key = 'b',
+            },
+            "agent.black-hole"),
+        WithFaultKeywords(
+            new ActionInfo(
+                "frameworks throttle",
+                "throttle connection",
+                "Slows the framework's stream down.")
+            {
+                Role = ActionRole.Failure,
+                IsRare = true,
+                Targets = TargetKind.Framework,
+                Key = 't',
+            },
+            "conn.slow"),
+        WithFaultKeywords(
+            new ActionInfo(
+                "frameworks silence",
+                "silence connection",
+                "Keeps the framework's stream open, but sends nothing on it.")
+            {
+                Role = ActionRole.Failure,
+                Targets = TargetKind.Framework,
+                Key = 's',
+            },
+            "conn.silent"),
         new(
             new ActionInfo(
                 "messages hold",
                 "hold messages…",
                 "Holds the framework's events and calls.")
             {
+                Role = ActionRole.Failure,
+                StoryTitle = (targets, _) => $"hold messages of {targets}",
                 Targets = TargetKind.Framework,
                 Key = 'm',
 
@@ -417,16 +516,9 @@ internal sealed class FaultShortcut(
         FaultCatalogue.Find(id) is { } definition
         && definition.Parameters.Any(parameter => parameter.Name == For);
 
-    private static FaultShortcut Create(
-        string name, string title, TargetKind kind, char key, string fault, string help)
+    private static FaultShortcut WithFaultKeywords(ActionInfo info, string fault)
     {
         var definition = FaultCatalogue.Find(fault)!; // every action here has a fault
-        var info = new ActionInfo(name, title, help)
-        {
-            Targets = kind,
-            Key = key,
-            Keywords = definition.Keywords,
-        };
-        return new(info, fault);
+        return new(info with { Keywords = definition.Keywords }, fault);
     }
 }

@@ -17,6 +17,7 @@ internal sealed class FrameworkAction(ActionInfo info)
             "disconnect framework (FIN)",
             "Closes the event stream; the failover timeout starts.")
         {
+            Role = ActionRole.Failure,
             Key = 'd',
             WhyNoUndo = "the stream is over",
             Keywords = "close connection, end of stream, EOF",
@@ -32,6 +33,7 @@ internal sealed class FrameworkAction(ActionInfo info)
             "reset connection (RST)",
             "Resets the event stream's connection; the failover timeout starts.")
         {
+            Role = ActionRole.Failure,
             Key = 'r',
             WhyNoUndo = "the stream is over",
             Keywords = "connection reset, network drop, broken pipe, ECONNRESET",
@@ -48,6 +50,8 @@ internal sealed class FrameworkAction(ActionInfo info)
             "stop framework's offers…",
             "Stops making offers to the framework; outstanding offers stay.")
         {
+            Role = ActionRole.Failure,
+            StoryTitle = (targets, _) => $"stop offers to {targets}",
             Parameters = [new(For, ParameterType.Duration, "time until offers resume")],
             Undo = UndoKind.Exact,
             Key = 'o',
@@ -78,6 +82,9 @@ internal sealed class FrameworkAction(ActionInfo info)
             "send ERROR to framework…",
             "Sends an ERROR event and closes the stream, as a master does.")
         {
+            Role = ActionRole.Failure,
+            StoryTitle = (targets, _) => $"send ERROR to {targets}:",
+            IsRare = true,
             Parameters = [Required(Text, ParameterType.Text, "the message") with { IsRest = true }],
             Danger = Danger.Final,
             Key = 'e',
@@ -98,6 +105,8 @@ internal sealed class FrameworkAction(ActionInfo info)
             "Disconnects the framework and ends its failover timeout at once. It is removed, its "
             + "tasks are killed, and its id becomes invalid.")
         {
+            Role = ActionRole.Failure,
+            IsRare = true,
             Danger = Danger.Final,
             Key = 'f',
             WhyNoUndo = "the id is refused from now on",
@@ -118,6 +127,7 @@ internal sealed class FrameworkAction(ActionInfo info)
             "Acts like an operator's TEARDOWN: closes the stream and kills the tasks. The "
             + "framework id becomes invalid.")
         {
+            Role = ActionRole.Failure,
             Danger = Danger.Final,
             Key = 'x',
             WhyNoUndo = "the id is refused from now on",
@@ -133,6 +143,7 @@ internal sealed class FrameworkAction(ActionInfo info)
             "heal framework",
             "Resumes offers to the framework, and heals the faults that affect no other framework.")
         {
+            Role = ActionRole.Repair,
             Danger = Danger.None,
             Key = 'h',
         })

@@ -16,6 +16,10 @@ internal static class MaintenanceAction
         "Schedules maintenance of the agent's machine, which sends inverse offers. In the window "
         + "the machine is down and its tasks are lost. Then the agent returns with a new id.")
     {
+        Role = ActionRole.AgentFailure,
+        StoryTitle = (targets, _) => $"schedule maintenance of {targets}",
+        IsRare = true,
+        UndoWarning = key => $"{key} ends the window; lost tasks stay lost.",
         Parameters =
         [
             new(In, ParameterType.Duration, "time until the machine goes down") { Default = "1m" },

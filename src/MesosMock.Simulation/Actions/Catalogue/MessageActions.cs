@@ -19,6 +19,7 @@ internal static class MessageActions
             "list held messages",
             "Lists the held messages, the oldest first.")
         {
+            Role = ActionRole.Query,
             Danger = Danger.None,
             IsQuestion = true,
         })
@@ -30,6 +31,9 @@ internal static class MessageActions
             "send message on",
             "Delivers a held message, or the given JSON instead.")
         {
+            Role = ActionRole.HeldMessage,
+            StoryTitle = (_, line) =>
+                line.Arguments.Given.Count > 1 ? "edit message" : "send message",
             Parameters =
             [
                 NumberParameter,
@@ -51,6 +55,8 @@ internal static class MessageActions
             "Drops a held message. The agent's retry of an update still arrives, unless --for-good "
             + "drops retries until the fault heals or the breakpoint is removed.")
         {
+            Role = ActionRole.HeldMessage,
+            StoryTitle = (_, _) => "drop message",
             Parameters =
             [
                 NumberParameter,

@@ -16,6 +16,7 @@ internal sealed class OfferAction(ActionInfo info)
             "rescind offer",
             "Rescinds the offer; its resources are offered again.")
         {
+            Role = ActionRole.Failure,
             Parameters = [new(Silent, ParameterType.Flag, "do not send the RESCIND event")],
             Key = 'r',
             WhyNoUndo = "the offer is gone",
@@ -44,6 +45,7 @@ internal sealed class OfferAction(ActionInfo info)
             "expire offer",
             "Rescinds the offer after a time unless it is used first, as --offer_timeout does.")
         {
+            Role = ActionRole.Failure,
             Parameters =
                 [new(After, ParameterType.Duration, "time until it expires") { Default = "0s" }],
             Key = 'e',

@@ -16,6 +16,7 @@ internal static class ProcessActions
             "Sends SIGKILL to the task's process, or to that of its custom executor. A simulated "
             + "task ends in the same way.")
         {
+            Role = ActionRole.Failure,
             Parameters =
             [
                 new(ExitStatus, ParameterType.Integer, "a simulated process exits with it instead")
@@ -38,6 +39,7 @@ internal static class ProcessActions
             "pause task's process",
             "Sends SIGSTOP to the processes of a real task, or of its custom executor.")
         {
+            Role = ActionRole.Failure,
             Parameters = [new(For, ParameterType.Duration, "time until they are resumed")],
             Key = 'p',
             Undo = UndoKind.Healing,
@@ -56,6 +58,7 @@ internal static class ProcessActions
         new(new ActionInfo(
             "tasks resume", "resume task's process", "Sends SIGCONT to paused processes.")
         {
+            Role = ActionRole.Adjustment,
             Danger = Danger.None,
             Key = 'r',
             Needs = RunFeature.RealTasks,
@@ -72,6 +75,7 @@ internal static class ProcessActions
             "Ends the stream of a real custom executor. Its events are lost until it subscribes "
             + "again.")
         {
+            Role = ActionRole.Failure,
             Parameters = [new(Error, ParameterType.Text, "sends an ERROR with this text first")],
             Key = 'x',
             WhyNoUndo = "the executor has to subscribe again",

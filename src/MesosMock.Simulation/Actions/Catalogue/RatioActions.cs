@@ -15,6 +15,7 @@ internal static class RatioLines
             "Resets all ratios, delays and switches to the configuration, including temporary "
             + "ones.")
         {
+            Role = ActionRole.Adjustment,
             Danger = Danger.None,
             Undo = UndoKind.Exact,
         })
@@ -26,6 +27,7 @@ internal static class RatioLines
             "save ratios",
             "Writes the permanent values, and nothing else, into the configuration file.")
         {
+            Role = ActionRole.File,
             Danger = Danger.None,
             Needs = RunFeature.ConfigurationFile,
         })
@@ -93,6 +95,7 @@ internal sealed class SetRatios : ClusterAction
         "Changes ratios (0 to 1), delays and switches from the next random draw on, permanently or "
         + "for a time. With --every, ratios of tasks also end services that already run.")
     {
+        Role = ActionRole.Failure,
         Parameters =
         [
             new(For, ParameterType.Duration, "how long the new values apply"),

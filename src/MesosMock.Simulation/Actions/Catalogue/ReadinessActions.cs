@@ -13,6 +13,9 @@ internal static class ReadinessActions
             "Fails the task's check with exit code 1, status 503 or no connection. The task keeps "
             + "running.")
         {
+            Role = ActionRole.Failure,
+            StoryTitle = (targets, _) => $"make {targets} unready",
+            IsRare = true,
             Parameters = [new(For, ParameterType.Duration, "time until it passes again")],
             Key = 'n',
             Undo = UndoKind.Healing,
@@ -28,6 +31,9 @@ internal static class ReadinessActions
         new(new ActionInfo(
             "tasks ready", "pass task's readiness check", "Lets the task's failing check pass.")
         {
+            Role = ActionRole.Repair,
+            StoryTitle = (targets, _) => $"make {targets} ready",
+            IsRare = true,
             Danger = Danger.None,
             Key = 'y',
         })

@@ -21,6 +21,9 @@ internal static class ReconfigureAgents
         "Restarts the agent with other resources, attributes or host name. As in Mesos, it keeps "
         + "its id, gets a new one, or refuses to start. Reservations and volumes stay.")
     {
+        Role = ActionRole.Failure,
+        IsPermanent = true,
+        IsRare = true,
         Parameters =
         [
             new(Resources, ParameterType.Text, "such as cpus:8; other resources stay")

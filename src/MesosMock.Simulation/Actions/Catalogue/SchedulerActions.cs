@@ -26,6 +26,7 @@ internal static class SchedulerActions
             "restart framework",
             "Kills the framework's process, and starts its command again.")
         {
+            Role = ActionRole.Failure,
             Key = 'r',
             Keywords = "scheduler crash, scheduler failover, redeploy",
             Needs = RunFeature.FrameworkProcess,
@@ -36,6 +37,7 @@ internal static class SchedulerActions
         new(new ActionInfo(
             Kill, "kill framework", "Kills the framework's process and its children.")
         {
+            Role = ActionRole.Failure,
             Undo = UndoKind.Healing,
             Key = 'k',
             Keywords = "scheduler down, scheduler outage, SIGKILL",
@@ -46,6 +48,7 @@ internal static class SchedulerActions
         },
         new(new ActionInfo(Pause, "pause framework", "Sends SIGSTOP to the framework's process.")
         {
+            Role = ActionRole.Failure,
             Undo = UndoKind.Healing,
             Key = 'p',
             Keywords = "GC pause, stop the world, freeze, hang, SIGSTOP",
@@ -56,6 +59,7 @@ internal static class SchedulerActions
         },
         new(new ActionInfo(Resume, "resume framework", "Sends SIGCONT to the framework's process.")
         {
+            Role = ActionRole.Repair,
             Danger = Danger.None,
             Key = 'c',
             Needs = RunFeature.FrameworkProcess,
@@ -69,6 +73,7 @@ internal static class SchedulerActions
             "Starts a fresh cluster and the framework's command, and plays the story that failed "
             + "last, or else all actions.")
         {
+            Role = ActionRole.Replay,
             Parameters =
             [
                 new(Story, ParameterType.Integer, "the number of another story")

@@ -15,6 +15,8 @@ internal sealed class ShortageAction : ClusterAction
         "Takes a share of each agent's unreserved resources for a time. Tasks run on, but what "
         + "they free is taken, too. A share of 0 ends it.")
     {
+        Role = ActionRole.Failure,
+        StoryTitle = (_, _) => "resource shortage",
         Parameters =
         [
             new(Share, ParameterType.Text, "the share of each agent's resources, such as 90%")

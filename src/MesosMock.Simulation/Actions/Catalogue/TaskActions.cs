@@ -24,6 +24,10 @@ internal sealed class TaskAction(ActionInfo info)
             "force task state…",
             "Sends a status update with exactly this state. A terminal state ends the task.")
         {
+            Role = ActionRole.Failure,
+            StoryTitle = (targets, line) =>
+                $"force {EnumNames<TaskState>.ShortName(line.Arguments.State("state"))} "
+                + $"on {targets}",
             Parameters =
             [
                 Required(State, ParameterType.State, "the state, with or without TASK_") with
@@ -59,6 +63,7 @@ internal sealed class TaskAction(ActionInfo info)
             "kill task",
             "Kills the task like a KILL call: SIGTERM, then SIGKILL after the grace period.")
         {
+            Role = ActionRole.Failure,
             Parameters =
                 [new(Grace, ParameterType.Duration, "replaces the task's grace period")],
             Danger = Danger.Lasting,
@@ -79,6 +84,9 @@ internal sealed class TaskAction(ActionInfo info)
             "send executor message…",
             "Sends a MESSAGE event from the task's executor, which must be a custom executor.")
         {
+            Role = ActionRole.Adjustment,
+            StoryTitle = (targets, _) => $"send a message from {targets}:",
+            IsRare = true,
             Parameters = [Required(Text, ParameterType.Text, "the data") with { IsRest = true }],
             Danger = Danger.None,
             Key = 'm',

@@ -16,6 +16,8 @@ internal sealed class UndoAction : ClusterAction
         "Undoes the last action, or the one with this number. If that fails, it says why, and the "
         + "next undo takes the action before. Events that were already sent are not taken back.")
     {
+        Role = ActionRole.Repair,
+        StoryTitle = (_, _) => "undo",
         Parameters =
         [
             new(Number, ParameterType.Integer, "the action's number in the journal")
@@ -201,6 +203,8 @@ internal sealed class HealAllAction(string name, string help) : ClusterAction
 
     public override ActionInfo Info { get; } = new(name, "heal all", help)
     {
+        Role = ActionRole.Repair,
+        StoryTitle = (_, _) => "heal all",
         Danger = Danger.None,
         Key = '!',
         Keywords = "panic, reset all, fix, stop",

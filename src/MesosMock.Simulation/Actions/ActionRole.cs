@@ -1,0 +1,69 @@
+namespace MesosMock.Simulation.Actions;
+
+/// <summary>What an action is for. Stories, scenarios and exports treat it by its role.</summary>
+internal enum ActionRole
+{
+    /// <summary>No entry of the catalogue has this role; a test checks that.</summary>
+    Unset,
+
+    /// <summary>Injects a failure, from which a framework must recover.</summary>
+    Failure,
+
+    /// <summary>A failure that affects a framework only if the agent has tasks.</summary>
+    AgentFailure,
+
+    /// <summary>Ends a failure, or adds capacity.</summary>
+    Repair,
+
+    /// <summary>Another change of the cluster. Its story is judged like a failure's.</summary>
+    Adjustment,
+
+    /// <summary>Delivers, edits or drops one held message.</summary>
+    HeldMessage,
+
+    /// <summary>Pauses, resumes or advances simulated time, or sets its speed.</summary>
+    Clock,
+
+    /// <summary>Sets or clears a breakpoint, or steps from one.</summary>
+    Breakpoint,
+
+    /// <summary>Writes a file, which a scenario must not do.</summary>
+    File,
+
+    /// <summary>Replaces the cluster, and runs earlier actions again.</summary>
+    Replay,
+
+    /// <summary>Changes nothing.</summary>
+    Query,
+}
+
+/// <summary>Which part of a failure's timeline a parameter sets.</summary>
+internal enum DurationRole
+{
+    None,
+
+    /// <summary>The time until the failure begins.</summary>
+    Delay,
+
+    /// <summary>The time until the failure ends by itself.</summary>
+    Length,
+
+    /// <summary>The time until the master detects an agent's outage, or the outage ends.</summary>
+    OutageStep,
+
+    /// <summary>The time that a restart of an agent or a master takes.</summary>
+    Downtime,
+}
+
+internal static class DurationRoles
+{
+    /// <summary>A parameter's name means the same in all actions and faults.</summary>
+    public static DurationRole Of(string parameterName) => parameterName switch
+    {
+        "in" or "after" => DurationRole.Delay,
+        "for" => DurationRole.Length,
+        "detect" or AgentAction.ReturnAfter or "return_after" => DurationRole.OutageStep,
+        "down" or "gap" => DurationRole.Downtime,
+        _ => DurationRole.None,
+    };
+}
