@@ -13,7 +13,6 @@ internal static class JournalTrail
     private const int WindowsMax = 50;
     private const int FoundMax = 12;
     private const int DepthMax = 16;
-    private const string Reconciliation = "REASON_RECONCILIATION";
 
     private static readonly string[] Words =
         [.. Enum.GetValues<JournalKind>().Select(kind => kind.ToString().ToLowerInvariant())];
@@ -135,7 +134,7 @@ internal static class JournalTrail
     private static bool IsAbout(in JournalEntry entry, string name)
     {
         var isRoutine = entry.Type is "ACKNOWLEDGE" or "HEARTBEAT" && entry.Task != name;
-        if (isRoutine || entry.Reason == Reconciliation)
+        if (isRoutine || entry.IsReconciliation)
         {
             return false;
         }
@@ -201,7 +200,7 @@ internal static class JournalTrail
     }
 
     private static bool IsStateOf(in JournalEntry entry, string task) =>
-        entry.Task == task && entry.State is not null && entry.Reason != Reconciliation;
+        entry.Task == task && entry.State is not null && !entry.IsReconciliation;
 
     /// <summary>Whether the entry is about the agent or framework itself, not about its tasks or
     /// calls.</summary>

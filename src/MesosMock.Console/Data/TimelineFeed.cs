@@ -1,3 +1,6 @@
+using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
+
 namespace MesosMock.Console.Data;
 
 /// <summary>
@@ -8,8 +11,6 @@ namespace MesosMock.Console.Data;
 /// <param name="rowsMax">Maximum number of rows; the oldest are dropped.</param>
 internal sealed class TimelineFeed(int rowsMax)
 {
-    private const string Update = "UPDATE";
-
     // Maximum number of remembered task states; beyond it, some updates appear twice.
     private const int StatesMax = 20_000;
 
@@ -162,8 +163,8 @@ internal sealed class TimelineFeed(int rowsMax)
         var (state, isDrawn) = LastOf(entry);
 
         // A TASK_ERROR is never retried: another one is about another task with the same ID.
-        var isRetry = state == entry.State && state != "TASK_ERROR";
-        var wasReportedByDraw = isDrawn && IsProblem(entry.State);
+        var isRetry = state == entry.State && entry.TaskState != TaskState.Error;
+        var wasReportedByDraw = isDrawn && IsProblem(entry);
         return isRetry || wasReportedByDraw;
     }
 
@@ -172,7 +173,7 @@ internal sealed class TimelineFeed(int rowsMax)
 
     private void RememberUpdate(in JournalEntry entry)
     {
-        var awaitsDrawnOutcome = LastOf(entry).IsDrawn && !IsProblem(entry.State);
+        var awaitsDrawnOutcome = LastOf(entry).IsDrawn && !IsProblem(entry);
         Remember(entry, entry.State, awaitsDrawnOutcome);
     }
 
@@ -187,7 +188,7 @@ internal sealed class TimelineFeed(int rowsMax)
     }
 
     private static bool IsDrawnProblem(in JournalEntry entry) =>
-        entry is { Kind: JournalKind.Draw, State: not "TASK_FINISHED" };
+        entry is { Kind: JournalKind.Draw, TaskState: not TaskState.Finished };
 
     private static bool IsImportant(in JournalEntry entry)
     {
@@ -202,7 +203,7 @@ internal sealed class TimelineFeed(int rowsMax)
             case JournalKind.Draw:
                 return IsDrawnProblem(entry);
             default:
-                return entry is { Kind: JournalKind.Event, Type: "ERROR" };
+                return entry is { EventType: EventType.Error };
         }
     }
 
@@ -212,14 +213,14 @@ internal sealed class TimelineFeed(int rowsMax)
         IsUpdate(entry) || entry.Kind is JournalKind.Draw or JournalKind.Refusal;
 
     private static bool IsUpdate(in JournalEntry entry) =>
-        entry is { Kind: JournalKind.Event, Type: Update, Reason: not "REASON_RECONCILIATION" };
+        entry is { EventType: EventType.Update, IsReconciliation: false };
 
     /// <summary>Whether an update is more than a step on the way to TASK_RUNNING.</summary>
     private static bool IsNotable(in JournalEntry entry) => IsUpdate(entry)
-        && (IsProblem(entry.State)
-            || entry.State is "TASK_RUNNING" or "TASK_FINISHED" or "TASK_KILLED");
+        && (IsProblem(entry)
+            || entry.TaskState is TaskState.Running or TaskState.Finished or TaskState.Killed);
 
-    private static bool IsProblem(string? state) =>
-        state is not ("TASK_STAGING" or "TASK_STARTING" or "TASK_RUNNING" or "TASK_KILLING"
-            or "TASK_FINISHED" or "TASK_KILLED" or null);
+    private static bool IsProblem(in JournalEntry entry) => entry.State is not null
+        && entry.TaskState is not (TaskState.Staging or TaskState.Starting or TaskState.Running
+            or TaskState.Killing or TaskState.Finished or TaskState.Killed);
 }

@@ -1,4 +1,5 @@
 using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
 using MesosMock.Simulation.Journal;
 
 namespace MesosMock.Scenarios.Export;
@@ -88,7 +89,7 @@ internal sealed class PastRun
             case { Kind: JournalKind.Note }:
                 ObserveNote(entry);
                 break;
-            case { Kind: JournalKind.Event, Type: "SUBSCRIBED" }:
+            case { EventType: EventType.Subscribed }:
                 Add(ChangeKind.Subscribed, entry);
                 break;
             case { Kind: JournalKind.Event, Task: { } task, State: { } state }:

@@ -433,10 +433,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     {
         var isOwn = Name is not null && entry.Framework == Name;
         _recorder.Observe(entry, isOwn);
-        _hasOperations |=
-            isOwn && entry.Type == EnumNames<EventType>.Name(EventType.UpdateOperationStatus);
-        if (entry.Kind == JournalKind.Fault
-            && entry.State == EnumNames<FaultMoment>.Name(FaultMoment.Fired))
+        _hasOperations |= isOwn && entry.EventType == EventType.UpdateOperationStatus;
+        if (entry.FaultMoment == FaultMoment.Fired)
         {
             _faults.Add(entry.Type);
         }

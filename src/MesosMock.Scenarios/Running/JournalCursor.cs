@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
 using MesosMock.Simulation.Journal;
 using MesosMock.Simulation.Selectors;
 using Finding = MesosMock.Simulation.Lint.Finding;
@@ -138,9 +140,9 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
 
     private static bool IsRelevant(JournalEntry entry) => entry.Kind switch
     {
-        JournalKind.Call => entry.Type is not ("ACKNOWLEDGE" or "DECLINE"),
-        JournalKind.Event => entry.Type is not ("OFFERS" or "HEARTBEAT")
-            && entry.State is not ("TASK_STAGING" or "TASK_STARTING"),
+        JournalKind.Call => entry.CallType is not (CallType.Acknowledge or CallType.Decline),
+        JournalKind.Event => entry.EventType is not (EventType.Offers or EventType.Heartbeat)
+            && entry.TaskState is not (TaskState.Staging or TaskState.Starting),
         JournalKind.Stream => entry.StreamChange != StreamChange.SubscribeAttempted,
         JournalKind.Action or JournalKind.Fault or JournalKind.Refusal
             or JournalKind.End or JournalKind.Lint => true,
@@ -170,8 +172,8 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
             entry = entry with { Agent = SelectorMatcher.Suffix(agent) };
         }
 
-        var namesOffer = entry is { Kind: JournalKind.Call, Type: "ACCEPT" }
-            or { Kind: JournalKind.Event, Type: "RESCIND" };
+        var namesOffer = entry is { CallType: CallType.Accept }
+            or { EventType: EventType.Rescind };
         if (namesOffer && entry.Detail is { } offer)
         {
             entry = entry with { Detail = SelectorMatcher.Suffix(offer) };

@@ -103,8 +103,7 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
         {
             AddUpTo(_marks, new Moment(at, entry.Text), MarksMax);
         }
-        else if (entry is { Kind: JournalKind.Fault, Type: not Failover }
-            && entry.State == EnumNames<FaultMoment>.Name(FaultMoment.Expired))
+        else if (entry is { FaultMoment: FaultMoment.Expired, Type: not Failover })
         {
             AddUpTo(_marks, new Moment(at, $"{entry.Type} ends"), MarksMax);
         }

@@ -66,7 +66,7 @@ internal sealed record WireLog(IReadOnlyList<JournalEntry> Entries, Instant Star
     private static bool Concerns(JournalEntry entry, string? name) => entry.Kind switch
     {
         JournalKind.Action => true,
-        JournalKind.Fault => entry.State == WireEntries.Fired,
+        JournalKind.Fault => entry.FaultMoment == FaultMoment.Fired,
         JournalKind.Call or JournalKind.Refusal or JournalKind.Event or JournalKind.Stream
             or JournalKind.End => entry.Framework is null || entry.Framework == name,
 
@@ -89,8 +89,6 @@ internal sealed record WireLog(IReadOnlyList<JournalEntry> Entries, Instant Star
 /// <summary>Questions about the entries of a <see cref="WireLog"/>.</summary>
 internal static class WireEntries
 {
-    public static string Fired { get; } = EnumNames<FaultMoment>.Name(FaultMoment.Fired);
-
     public static bool IsCall(this JournalEntry entry, string type) =>
         entry.Kind == JournalKind.Call && entry.Type == type;
 

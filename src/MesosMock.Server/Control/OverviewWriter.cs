@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
 using MesosMock.Simulation.State;
 
 namespace MesosMock.Server.Control;
@@ -73,17 +74,19 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
     /// <summary>Leaves out the routine of a healthy cluster, which would hide the rest.</summary>
     private static bool IsRelevant(JournalEntry entry) => entry.Kind switch
     {
-        JournalKind.Call => entry.Type is "KILL" or "TEARDOWN" or "SHUTDOWN",
-        JournalKind.Event => entry.Type is "FAILURE" or "ERROR" || IsRelevantUpdate(entry),
+        JournalKind.Call =>
+            entry.CallType is CallType.Kill or CallType.Teardown or CallType.Shutdown,
+        JournalKind.Event =>
+            entry.EventType is EventType.Failure or EventType.Error || IsRelevantUpdate(entry),
         JournalKind.Note => entry.Type != ProcessEntries.Type,
         JournalKind.Refusal or JournalKind.Fault or JournalKind.End or JournalKind.Lint => true,
         _ => false,
     };
 
     private static bool IsRelevantUpdate(JournalEntry entry) =>
-        entry.Type is "UPDATE"
-        && entry.Reason is not "REASON_RECONCILIATION"
-        && entry.State is not ("TASK_STAGING" or "TASK_STARTING");
+        entry.EventType is EventType.Update
+        && !entry.IsReconciliation
+        && entry.TaskState is not (TaskState.Staging or TaskState.Starting);
 
     /// <summary>Shortens a text, since frameworks choose names of any length.</summary>
     private static string Clip(string text)

@@ -23,6 +23,9 @@ public static class EnumNames<T>
     private static readonly Dictionary<T, string> Long =
         Short.ToDictionary(pair => pair.Key, pair => Prefix + pair.Value);
 
+    private static readonly Dictionary<string, T> ByName =
+        Long.ToDictionary(pair => pair.Value, pair => pair.Key, StringComparer.Ordinal);
+
     /// <summary>All names without their common prefix, in the order of their numbers.</summary>
     public static IReadOnlyList<string> All { get; } = [.. Values.Distinct().Select(Upper)];
 
@@ -69,6 +72,10 @@ public static class EnumNames<T>
 
         return hasPrefix ? [.. near.Select(name => Prefix + name)] : near;
     }
+
+    /// <summary>The value with exactly this wire name; null if there is none.</summary>
+    internal static T? Find(string? name) =>
+        name is not null && ByName.TryGetValue(name, out var value) ? value : null;
 
     private static IReadOnlyList<string> NamesSharingWordsWith(string text)
     {

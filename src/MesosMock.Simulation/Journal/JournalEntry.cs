@@ -1,5 +1,7 @@
 using System.Globalization;
 using System.Text;
+using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Journal;
 
@@ -66,6 +68,27 @@ public readonly record struct JournalEntry
 
     /// <summary>What a note about an action or an agent says; null for other entries.</summary>
     internal NoteContent? Content { get; init; }
+
+    /// <summary>The type of a scheduler's call; null for other entries, such as refusals.</summary>
+    internal CallType? CallType => Kind == JournalKind.Call ? EnumNames<CallType>.Find(Type) : null;
+
+    /// <summary>The type of an event for a scheduler; null for other entries.</summary>
+    internal EventType? EventType =>
+        Kind == JournalKind.Event ? EnumNames<EventType>.Find(Type) : null;
+
+    /// <summary>The task's state; null without one.</summary>
+    internal TaskState? TaskState => EnumNames<TaskState>.Find(State);
+
+    /// <summary>Whether the entry is a status update that answers a reconciliation.</summary>
+    internal bool IsReconciliation =>
+        EnumNames<TaskStatusReason>.Find(Reason) == TaskStatusReason.Reconciliation;
+
+    /// <summary>What happened to a fault rule; null for other entries.</summary>
+    internal FaultMoment? FaultMoment =>
+        Kind == JournalKind.Fault ? EnumNames<FaultMoment>.Find(State) : null;
+
+    /// <summary>The number of a fault rule; null for other entries.</summary>
+    internal int? RuleNumber => Kind == JournalKind.Fault ? Count : null;
 }
 
 /// <summary>Snapshots have the numbers of these values, so a new one goes to the end.</summary>

@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1;
+
 namespace MesosMock.Simulation.Stories;
 
 /// <summary>Traces the entries of the journal back to the actions that have caused them.</summary>
@@ -78,7 +80,7 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
     /// <summary>If a doomed task has failed, forgets it and returns the story behind it.</summary>
     private StoryDraft? TakeStoryOfFailedLaunch(in JournalEntry entry)
     {
-        var isFailure = entry.State is "TASK_FAILED" or "TASK_GONE" or "TASK_LOST";
+        var isFailure = entry.TaskState is TaskState.Failed or TaskState.Gone or TaskState.Lost;
         if (!isFailure || entry.Task is not { } task)
         {
             return null;
@@ -95,13 +97,12 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
             return null;
         }
 
-        if (entry.Kind == JournalKind.Fault && !_actionsByEntry.ContainsKey(entry.Cause))
+        if (entry.RuleNumber is { } ruleNumber && !_actionsByEntry.ContainsKey(entry.Cause))
         {
-            var ruleNumber = entry.Count;
             return _storiesByRule.GetValueOrDefault(ruleNumber);
         }
 
-        if (entry.Kind == JournalKind.Draw && entry.State is { } state && state != "TASK_FINISHED")
+        if (entry is { Kind: JournalKind.Draw, State: { } state, TaskState: not TaskState.Finished })
         {
             // A ratio has the name of the state that it draws, such as task_failed.
             return FindByRatio(key => key.Name.Equals(state, StringComparison.OrdinalIgnoreCase))

@@ -1,4 +1,6 @@
 using System.Globalization;
+using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Stories;
 
@@ -38,8 +40,8 @@ internal sealed class FailureCount
     {
         var isOfStream = entry.Kind == JournalKind.End;
         var isUpdate = entry is { Kind: JournalKind.Event, Task: not null, State: not null };
-        var isUsualState = entry.State is "TASK_STAGING" or "TASK_STARTING" or "TASK_RUNNING"
-            or "TASK_KILLING" or "TASK_FINISHED";
+        var isUsualState = entry.TaskState is TaskState.Staging or TaskState.Starting
+            or TaskState.Running or TaskState.Killing or TaskState.Finished;
         var isOfTask = isUpdate && !isUsualState;
         if (!isOfStream && !isOfTask)
         {
@@ -64,7 +66,8 @@ internal sealed class FailureCount
     /// <summary>Takes any entry: a stream or a lost task may be back.</summary>
     public void Observe(in JournalEntry entry)
     {
-        var isBack = entry.Type == "SUBSCRIBED" || entry.State == "TASK_RUNNING";
+        var isBack =
+            entry.EventType == EventType.Subscribed || entry.TaskState == TaskState.Running;
         if (_open.Count > 0 && entry.Kind == JournalKind.Event && isBack)
         {
             var back = new Failure(entry.Framework, entry.Task, entry.Time);

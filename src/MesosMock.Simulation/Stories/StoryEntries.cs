@@ -1,3 +1,6 @@
+using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
+
 namespace MesosMock.Simulation.Stories;
 
 /// <summary>What an entry of the journal means for stories.</summary>
@@ -7,7 +10,7 @@ internal static class StoryEntries
     public static bool IsChange(in JournalEntry entry) => entry.Kind switch
     {
         JournalKind.Stream or JournalKind.End or JournalKind.Note => true,
-        JournalKind.Event => entry.Type is "UPDATE" or "SUBSCRIBED",
+        JournalKind.Event => entry.EventType is EventType.Update or EventType.Subscribed,
         _ => false,
     };
 
@@ -20,10 +23,10 @@ internal static class StoryEntries
     };
 
     /// <summary>Whether an update without a known cause is more than a task's usual life.</summary>
-    public static bool IsRelevant(in JournalEntry update, bool isKnown) => update.State switch
+    public static bool IsRelevant(in JournalEntry update, bool isKnown) => update.TaskState switch
     {
-        "TASK_STAGING" or "TASK_STARTING" or "TASK_KILLING" => false,
-        "TASK_RUNNING" or "TASK_KILLED" or "TASK_FINISHED" => isKnown,
+        TaskState.Staging or TaskState.Starting or TaskState.Killing => false,
+        TaskState.Running or TaskState.Killed or TaskState.Finished => isKnown,
         _ => true,
     };
 }

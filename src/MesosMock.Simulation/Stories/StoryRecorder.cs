@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1.Scheduler;
+
 namespace MesosMock.Simulation.Stories;
 
 /// <summary>
@@ -425,7 +427,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
             return;
         }
 
-        if (text.Kind == StoryStepKind.Cluster || entry.Type == "RESCIND")
+        if (text.Kind == StoryStepKind.Cluster || entry.EventType == EventType.Rescind)
         {
             return;
         }

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Stories;
 
@@ -168,20 +169,20 @@ internal sealed partial record StepText(
         return entry switch
         {
             { Kind: JournalKind.Event } => OfEvent(entry, arrives ? $"told {who}:" : "not told:"),
-            { Kind: JournalKind.Call, Type: "KILL" } => OfCall($"{who} killed", entry.Task ?? ""),
-            { Kind: JournalKind.Call, Type: "RECONCILE" } =>
+            { CallType: CallType.Kill } => OfCall($"{who} killed", entry.Task ?? ""),
+            { CallType: CallType.Reconcile } =>
                 OfCall($"{who} sent RECONCILE") with { IsReconciliation = true },
-            { Kind: JournalKind.Call, Type: "TEARDOWN" or "SHUTDOWN" or "SUBSCRIBE" } =>
+            { CallType: CallType.Teardown or CallType.Shutdown or CallType.Subscribe } =>
                 OfCall($"{who} sent {entry.Type}"),
             { Kind: JournalKind.Refusal } =>
                 OfCall($"{who} sent {entry.Type}, and got {entry.Detail}"),
             { StreamChange: StreamChange.ClosedByClient, Framework: not null } =>
                 OfCall($"{who} closed its stream"),
             { Kind: JournalKind.End } => new(StoryStepKind.Told, $"the stream of {who} ended"),
-            { Kind: JournalKind.Fault, State: "FIRED", Type: not Failover } =>
-                new(StoryStepKind.Cluster, $"fault {entry.Count} {entry.Type} fired"),
-            { Kind: JournalKind.Fault, State: "EXPIRED", Type: not Failover } =>
-                new(StoryStepKind.Cluster, $"fault {entry.Count} {entry.Type} is over"),
+            { FaultMoment: FaultMoment.Fired, Type: not Failover } =>
+                new(StoryStepKind.Cluster, $"fault {entry.RuleNumber} {entry.Type} fired"),
+            { FaultMoment: FaultMoment.Expired, Type: not Failover } =>
+                new(StoryStepKind.Cluster, $"fault {entry.RuleNumber} {entry.Type} is over"),
             { Agent: { } agent, Content: AgentChange change } => OfAgent(agent, change),
             { Kind: JournalKind.Note, Type: JournalEntry.OfMaster, Detail: { } text } =>
                 new(StoryStepKind.Cluster, ShortenMasterIds(text)),
@@ -208,17 +209,15 @@ internal sealed partial record StepText(
             {
                 NamesTaskState = true,
             },
-        { Type: "RESCIND" } => new(StoryStepKind.Told, $"{prefix} RESCIND of", entry.Detail ?? "")
-        {
-            Noun = "offer",
-        },
-        { Type: "FAILURE" } =>
+        { EventType: EventType.Rescind } =>
+            new(StoryStepKind.Told, $"{prefix} RESCIND of", entry.Detail ?? "") { Noun = "offer" },
+        { EventType: EventType.Failure } =>
             new(StoryStepKind.Told, $"{prefix} FAILURE of", entry.Detail ?? entry.Agent ?? "")
             {
                 Noun = entry.Detail is null ? "agent" : "executor",
             },
-        { Type: "ERROR" } => new(StoryStepKind.Told, $"{prefix} ERROR {entry.Detail}"),
-        { Type: "MESSAGE" or "INVERSE_OFFERS" } =>
+        { EventType: EventType.Error } => new(StoryStepKind.Told, $"{prefix} ERROR {entry.Detail}"),
+        { EventType: EventType.Message or EventType.InverseOffers } =>
             new(StoryStepKind.Told, $"{prefix} {entry.Type}"),
         _ => null,
     };

@@ -119,8 +119,7 @@ internal sealed class EntryCondition(
     private bool IsKind(in JournalEntry entry) => kind switch
     {
         JournalKind.Event => entry.Kind is JournalKind.Event or JournalKind.Publish,
-        JournalKind.Fault =>
-            entry.Kind == kind && entry.State == EnumNames<FaultMoment>.Name(FaultMoment.Fired),
+        JournalKind.Fault => entry.FaultMoment == FaultMoment.Fired,
         _ => entry.Kind == kind,
     };
 

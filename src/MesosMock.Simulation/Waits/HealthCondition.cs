@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1;
+
 namespace MesosMock.Simulation.Waits;
 
 /// <summary>The key <c>healthy</c> of <c>[framework]</c> in a run. Its events and calls count from
@@ -8,7 +10,7 @@ internal sealed class HealthCondition
     private readonly WaitFacts _facts;
 
     // The live tasks that were launched after the failure, with their last reported states.
-    private readonly Dictionary<string, string?> _newTasks = [];
+    private readonly Dictionary<string, TaskState?> _newTasks = [];
 
     /// <param name="text">An expression without a problem.</param>
     /// <param name="simulator">The cluster.</param>
@@ -37,8 +39,8 @@ internal sealed class HealthCondition
 
     public void Observe(in JournalEntry entry)
     {
-        if (entry is not { Kind: JournalKind.Event, Task: { } task, State: { } state }
-            || TryCountUpdate(task, state))
+        if (entry is not { Kind: JournalKind.Event, Task: { } task, State: not null }
+            || TryCountUpdate(task, entry.TaskState))
         {
             _expression.Observe(entry);
         }
@@ -60,14 +62,14 @@ internal sealed class HealthCondition
 
     /// <summary>An older task also finishes if its framework hangs, so its progress does not count.
     /// Nor does a repeated update.</summary>
-    private bool TryCountUpdate(string task, string state)
+    private bool TryCountUpdate(string task, TaskState? state)
     {
         var isNews = _newTasks.TryGetValue(task, out var before) && before != state;
-        var isLive = state is "TASK_STAGING" or "TASK_STARTING" or "TASK_RUNNING";
+        var isLive = state is TaskState.Staging or TaskState.Starting or TaskState.Running;
         if (!isLive)
         {
             _newTasks.Remove(task);
-            return isNews || state != "TASK_FINISHED";
+            return isNews || state != TaskState.Finished;
         }
 
         if (isNews)

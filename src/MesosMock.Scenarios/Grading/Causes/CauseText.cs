@@ -1,3 +1,4 @@
+using MesosMock.Protocol.V1;
 using MesosMock.Simulation.Journal;
 using MesosMock.Simulation.Master;
 
@@ -6,8 +7,6 @@ namespace MesosMock.Scenarios.Grading;
 /// <summary>Says what the framework did wrong, and what to change.</summary>
 internal sealed class CauseText(Cause cause)
 {
-    private const string Unreachable = "TASK_UNREACHABLE";
-
     public string Title => cause.Alternative?.Mistake.Kind switch
     {
         null => MainTitle,
@@ -176,7 +175,7 @@ internal sealed class CauseText(Cause cause)
                 remedy += $" Send REVIVE then, since your {Obstacle} keeps offers away.";
             }
 
-            return Messages.Any(update => update.State == Unreachable)
+            return Messages.Any(update => update.TaskState == TaskState.Unreachable)
                 ? $"{remedy} If it waits for unreachable tasks by design, state "
                     + $"{FrameworkDesign.UnreachableWaitKey} in [{FrameworkDesign.Table}]."
                 : remedy;

@@ -1,3 +1,4 @@
+using MesosMock.Protocol.V1;
 using MesosMock.Simulation.Journal;
 
 namespace MesosMock.Scenarios.Grading;
@@ -45,7 +46,8 @@ internal sealed class TaskEnds
 
     /// <summary>Whether an update says that its task has ended, or may have.</summary>
     public static bool IsEnd(JournalEntry update) =>
-        update.State is not ("TASK_STAGING" or "TASK_STARTING" or "TASK_RUNNING" or "TASK_KILLING");
+        update.TaskState is not (TaskState.Staging or TaskState.Starting or TaskState.Running
+            or TaskState.Killing);
 
     private void Observe(JournalEntry entry)
     {
@@ -99,7 +101,7 @@ internal sealed class TaskEnds
     {
         var isMissed = _result.Problem?.Tasks.Contains(_work[task]) ?? false;
         var hasJobs = _result.Played is { Framework.HasJobs: true };
-        return update.State == "TASK_FINISHED" && hasJobs && !isMissed;
+        return update.TaskState == TaskState.Finished && hasJobs && !isMissed;
     }
 
     private void ObserveLaunch(string task)
