@@ -1,6 +1,6 @@
 using MesosMock.Protocol.V1;
 
-namespace MesosMock.Simulation.Journal;
+namespace MesosMock.Simulation.Judging;
 
 /// <summary>
 /// Sorts tasks into pieces of work: what a task is for, whatever its id. That is its name, else the
