@@ -1,5 +1,3 @@
-using MesosMock.Simulation.Journal;
-
 namespace MesosMock.Scenarios.Grading;
 
 /// <summary>Gets to know a framework: its kind, its replicas, and the rules that it always breaks.

@@ -1,3 +1,4 @@
+using MesosMock.Protocol.V1.Scheduler;
 using MesosMock.Simulation;
 using MesosMock.Simulation.Journal;
 using MesosMock.Simulation.Master;
@@ -89,11 +90,9 @@ internal sealed record WireLog(IReadOnlyList<JournalEntry> Entries, Instant Star
 /// <summary>Questions about the entries of a <see cref="WireLog"/>.</summary>
 internal static class WireEntries
 {
-    public static bool IsCall(this JournalEntry entry, string type) =>
-        entry.Kind == JournalKind.Call && entry.Type == type;
+    public static bool Is(this JournalEntry entry, CallType type) => entry.CallType == type;
 
-    public static bool IsEvent(this JournalEntry entry, string type) =>
-        entry.Kind == JournalKind.Event && entry.Type == type;
+    public static bool Is(this JournalEntry entry, EventType type) => entry.EventType == type;
 
     /// <returns>Null if none matches.</returns>
     public static JournalEntry? Earliest(

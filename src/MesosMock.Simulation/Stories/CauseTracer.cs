@@ -102,7 +102,8 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
             return _storiesByRule.GetValueOrDefault(ruleNumber);
         }
 
-        if (entry is { Kind: JournalKind.Draw, State: { } state, TaskState: not TaskState.Finished })
+        if (entry is { Kind: JournalKind.Draw, State: { } state }
+            && entry.TaskState != TaskState.Finished)
         {
             // A ratio has the name of the state that it draws, such as task_failed.
             return FindByRatio(key => key.Name.Equals(state, StringComparison.OrdinalIgnoreCase))

@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1.Scheduler;
+
 namespace MesosMock.Scenarios.Grading;
 
 /// <summary>The checks that show one mistake.</summary>
@@ -67,7 +69,7 @@ internal sealed record Cause(IReadOnlyList<Blame> Checks, IReadOnlyList<TaskEnd>
             && (found.Last?.Reason is not null || other.Last?.State == found.Last?.State));
         var revivesAnyway = all.Find(other => other.Mistake.Kind == MistakeKind.IgnoredState
             && other.Last is { } update
-            && other.Result.Wire.After(update).Any(entry => entry.IsCall("REVIVE")));
+            && other.Result.Wire.After(update).Any(entry => entry.Is(CallType.Revive)));
         var sameSort = all.Find(other => other.Mistake.Kind == MistakeKind.IgnoredSort
             && EndOf(other) == EndOf(found));
         Mistake?[] wider = mistake.Kind switch

@@ -1,3 +1,4 @@
+using MesosMock.Protocol.V1.Scheduler;
 using MesosMock.Simulation.Journal;
 
 namespace MesosMock.Scenarios.Grading;
@@ -89,7 +90,8 @@ internal sealed record Blame(CheckResult Result, Mistake Mistake, JournalEntry? 
 
     /// <summary>Whether it has subscribed in this check, and sent no RECONCILE since.</summary>
     public bool LacksReconcile =>
-        Result.Wire.Entries.Latest(one => one.IsEvent("SUBSCRIBED") || one.IsCall("RECONCILE"))
+        Result.Wire.Entries.Latest(
+            one => one.Is(EventType.Subscribed) || one.Is(CallType.Reconcile))
             is { Kind: JournalKind.Event };
 
     /// <summary>The few entries that lead to <see cref="Last"/>, and end with it.</summary>
@@ -112,16 +114,16 @@ internal sealed record Blame(CheckResult Result, Mistake Mistake, JournalEntry? 
     {
         var before = Result.Wire.UpTo(last).SkipLast(1).ToList();
         var related = before
-            .Where(entry => entry.IsEvent("UPDATE") && TaskEnds.IsEnd(entry))
-            .Where(update => update.Task == last.Task || last.IsCall("ACCEPT"));
+            .Where(entry => entry.Is(EventType.Update) && TaskEnds.IsEnd(entry))
+            .Where(update => update.Task == last.Task || last.Is(CallType.Accept));
         JournalEntry?[] latest =
         [
             before.Latest(entry => entry.Kind == JournalKind.Fault),
             before.Latest(entry => entry.Kind == JournalKind.Note),
             before.Latest(entry => entry.Kind == JournalKind.End
                 || entry.StreamChange == StreamChange.ClosedByClient),
-            before.Latest(entry => entry.IsEvent("SUBSCRIBED")),
-            before.Latest(entry => entry.IsEvent("ERROR")),
+            before.Latest(entry => entry.Is(EventType.Subscribed)),
+            before.Latest(entry => entry.Is(EventType.Error)),
         ];
         return
         [

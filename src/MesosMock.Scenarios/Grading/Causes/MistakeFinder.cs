@@ -1,3 +1,4 @@
+using MesosMock.Protocol.V1.Scheduler;
 using MesosMock.Simulation.Journal;
 using MesosMock.Simulation.Master;
 
@@ -26,14 +27,14 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
 
     private IEnumerable<ProvenFinding> Findings => result.Findings.Where(proven => !proven.IsLate);
 
-    private JournalEntry? LastSubscribed => Entries.Latest(entry => entry.IsEvent("SUBSCRIBED"));
+    private JournalEntry? LastSubscribed => Entries.Latest(entry => entry.Is(EventType.Subscribed));
 
     private bool HasSubscribedAgain => LastSubscribed is { } subscribed
         && (subscribed.Time - Wire.Start).TotalSeconds >= result.Timeline.FirstFailure?.At;
 
     private Blame HeldOffers => Found(
         MistakeKind.HeldOffers,
-        Entries.Latest(entry => entry.IsEvent(Timeline.Offers)) ?? Entries.Earliest(IsAction));
+        Entries.Latest(entry => entry.Is(EventType.Offers)) ?? Entries.Earliest(IsAction));
 
     public Blame Find()
     {
@@ -72,7 +73,7 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         var forbidden = result.Played?.Steps
             .FirstOrDefault(step => step is { Verdict: Verdict.Fail, Step.Verb: Verb.Never });
         var call = forbidden?.Step.AwaitedCall is { } type
-            ? Entries.Latest(entry => entry.IsCall(type))
+            ? Entries.Latest(entry => entry.Kind == JournalKind.Call && entry.Type == type)
             : null;
         var mistake = new Mistake(MistakeKind.Other)
         {
@@ -127,10 +128,10 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         var burst = Entries.Where(IsInbound)
             .Where(one => one.Sequence > lastCall?.Sequence || last.Time - one.Time <= BurstTime)
             .ToList();
-        return burst.Latest(entry => entry.IsEvent("ERROR") || entry.Kind == JournalKind.Refusal)
+        return burst.Latest(entry => entry.Is(EventType.Error) || entry.Kind == JournalKind.Refusal)
             ?? burst.Latest(entry => entry.Kind == JournalKind.End)
-            ?? burst.Latest(entry => entry.IsEvent("UPDATE") && TaskEnds.IsEnd(entry))
-            ?? burst.Latest(entry => entry.IsEvent("UPDATE"))
+            ?? burst.Latest(entry => entry.Is(EventType.Update) && TaskEnds.IsEnd(entry))
+            ?? burst.Latest(entry => entry.Is(EventType.Update))
             ?? burst.First(entry => last.Time - entry.Time <= BurstTime);
     }
 
@@ -200,7 +201,7 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
     {
         var since = LastSubscribed is { } subscribed ? [.. Wire.After(subscribed)] : Entries;
         var attempt = since.Latest(entry =>
-            entry.IsCall("SUBSCRIBE") || entry.StreamChange == StreamChange.SubscribeAttempted);
+            entry.Is(CallType.Subscribe) || entry.StreamChange == StreamChange.SubscribeAttempted);
         if (attempt is { } tried && Wire.After(tried).Earliest(IsFault) is { } fault)
         {
             return Found(MistakeKind.NoSubscribe, fault, fault.Type);
@@ -215,7 +216,7 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
     {
         var live = Tasks.Where(lane => lane.Stretches is [.., { Phase: Phase.Well }]).ToList();
         var kill = Entries.Latest(
-            entry => entry.IsCall("KILL") && live.Exists(lane => lane.Name == entry.Task));
+            entry => entry.Is(CallType.Kill) && live.Exists(lane => lane.Name == entry.Task));
         if (kill is not null)
         {
             return Found(MistakeKind.NoSecondKill, kill);
@@ -228,7 +229,7 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
             return FindNeedlessLaunch();
         }
 
-        var news = Wire.After(returned.Update).Earliest(entry => entry.IsEvent("UPDATE")
+        var news = Wire.After(returned.Update).Earliest(entry => entry.Is(EventType.Update)
             && entry.Task == returned.Update.Task && !TaskEnds.IsEnd(entry));
         return news is null
             ? Found(MistakeKind.NoImplicitReconcile, LastSubscribed)
@@ -249,7 +250,7 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         }
 
         // After an ERROR, the mistake is that it went on at all.
-        if (Wire.UpTo(accept).Any(entry => entry.IsEvent("ERROR")))
+        if (Wire.UpTo(accept).Any(entry => entry.Is(EventType.Error)))
         {
             return DescribeSymptom() with { Last = accept };
         }
@@ -265,7 +266,7 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
 
     private Blame FindNeedlessKill(IReadOnlyList<string> tasks)
     {
-        var kill = Entries.Earliest(entry => entry.IsCall("KILL") && tasks.Contains(entry.Task));
+        var kill = Entries.Earliest(entry => entry.Is(CallType.Kill) && tasks.Contains(entry.Task));
         return HasSubscribedAgain
             ? Found(MistakeKind.KillAtSubscribe, kill)
             : Found(MistakeKind.NeedlessKill, kill, result.Fault);
@@ -305,19 +306,19 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
 
     private Blame? FindUnreportedEnd()
     {
-        var reported = Entries.Where(entry => entry.IsEvent("UPDATE") && TaskEnds.IsEnd(entry))
+        var reported = Entries.Where(entry => entry.Is(EventType.Update) && TaskEnds.IsEnd(entry))
             .Select(update => update.Task)
             .ToHashSet();
         var gone =
             Tasks.Where(lane => lane.Stretches is [.., { Phase: Phase.Ended or Phase.Away }]);
-        var hasLeft = Entries.Any(entry => entry.IsCall("TEARDOWN"));
+        var hasLeft = Entries.Any(entry => entry.Is(CallType.Teardown));
         if (hasLeft || gone.All(lane => reported.Contains(lane.Name)))
         {
             return null;
         }
 
         var since = LastSubscribed is { } subscribed ? [.. Wire.After(subscribed)] : Entries;
-        var calls = since.Where(entry => entry.IsCall("RECONCILE")).ToList();
+        var calls = since.Where(entry => entry.Is(CallType.Reconcile)).ToList();
         return calls.Latest(call => call.Count > 0) is { } unanswered
             ? Found(MistakeKind.NoSecondReconcile, unanswered)
             : Found(MistakeKind.NoExplicitReconcile, calls.Latest(_ => true) ?? LastSubscribed);
@@ -328,19 +329,21 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
     {
         var later = Wire.After(end.First).ToList();
         var halfTime = ((end.First.Time - Wire.Start).TotalSeconds + result.Timeline.Seconds) / 2;
-        var offers = later.Latest(entry => entry.IsEvent(Timeline.Offers));
+        var offers = later.Latest(entry => entry.Is(EventType.Offers));
         var hasLateOffers = (offers?.Time - Wire.Start)?.TotalSeconds > halfTime;
 
         // A REVIVE before a launch, or the first after SUBSCRIBED, may have had another reason.
-        var other = later.Latest(entry => entry.IsCall("ACCEPT") || entry.IsEvent("SUBSCRIBED"));
-        var revives = Wire.After(other ?? end.First).Count(entry => entry.IsCall("REVIVE"));
+        var other = later.Latest(
+            entry => entry.Is(CallType.Accept) || entry.Is(EventType.Subscribed));
+        var revives = Wire.After(other ?? end.First).Count(entry => entry.Is(CallType.Revive));
         var wantsOffers = revives > (other is null ? 0 : 1);
         if (hasLateOffers || !wantsOffers)
         {
             return null;
         }
 
-        var refusal = later.Latest(entry => entry.IsCall("DECLINE") || entry.IsCall("SUPPRESS"));
+        var refusal = later.Latest(
+            entry => entry.Is(CallType.Decline) || entry.Is(CallType.Suppress));
         return Wire.OwnObstacle switch
         {
             null => null,
@@ -361,9 +364,9 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         }
 
         var dropped = HasSubscribedAgain ? FindDroppedWork(update).Mistake : null;
-        var revive = later.Latest(entry => entry.IsCall("REVIVE"));
+        var revive = later.Latest(entry => entry.Is(CallType.Revive));
         var hasOffers = later.Exists(
-            entry => entry.IsEvent(Timeline.Offers) && entry.Time - end.First.Time > BackoffTime);
+            entry => entry.Is(EventType.Offers) && entry.Time - end.First.Time > BackoffTime);
         var everRevives = revive is not null || handled.Any(other => other.HasRevived);
         if (Wire.NeedsRevive && !hasOffers && !everRevives)
         {
@@ -372,7 +375,7 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
 
         // A REVIVE shows that it wants to launch, unless that was for another task or stream.
         var hasOtherReason =
-            later.Exists(entry => entry.IsCall("ACCEPT") || entry.IsEvent("SUBSCRIBED"));
+            later.Exists(entry => entry.Is(CallType.Accept) || entry.Is(EventType.Subscribed));
 
         // Some frameworks revive on a timer, so the offers must also have changed.
         var hasLostAgent = result.Timeline.Lanes.Any(lane => lane.Kind == LaneKind.Agent);
@@ -394,9 +397,9 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
             : Found(MistakeKind.IgnoredReason, update);
     }
 
-    private bool IsAnsweredRevive(JournalEntry call) => call.IsCall("REVIVE") && Wire.After(call)
+    private bool IsAnsweredRevive(JournalEntry call) => call.Is(CallType.Revive) && Wire.After(call)
         .TakeWhile(entry => entry.Time - call.Time <= BackoffTime)
-        .Any(entry => entry.IsEvent(Timeline.Offers));
+        .Any(entry => entry.Is(EventType.Offers));
 
     private Blame FindDroppedWork(JournalEntry update)
     {
@@ -424,7 +427,7 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         }
 
         var offers = Wire.After(slowest.First).Earliest(entry =>
-            entry.IsEvent(Timeline.Offers) && entry.Time - slowest.First.Time > BackoffTime);
+            entry.Is(EventType.Offers) && entry.Time - slowest.First.Time > BackoffTime);
         var hasWaitedForOffers = offers?.Time - slowest.First.Time > accept.Time - offers?.Time;
         return hasWaitedForOffers && !handled.Any(other => other.HasRevived)
             ? Found(MistakeKind.NoRevive, slowest.First)

@@ -1,4 +1,5 @@
 using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
 using MesosMock.Simulation.Journal;
 
 namespace MesosMock.Scenarios.Grading;
@@ -51,20 +52,20 @@ internal sealed class TaskEnds
 
     private void Observe(JournalEntry entry)
     {
-        if (entry.IsCall("ACCEPT") && entry.Operations != default)
+        if (entry.Is(CallType.Accept) && entry.Operations != default)
         {
             _accept = entry;
             UnconfirmedAccept = entry;
         }
-        else if (entry.IsCall("REVIVE"))
+        else if (entry.Is(CallType.Revive))
         {
             _lastRevive = entry.Sequence;
         }
-        else if (entry.IsCall("KILL") && entry.Task is { } killed)
+        else if (entry.Is(CallType.Kill) && entry.Task is { } killed)
         {
             _unwanted.Add(killed);
         }
-        else if (entry.IsEvent("UPDATE") && entry.Task is { } task)
+        else if (entry.Is(EventType.Update) && entry.Task is { } task)
         {
             ObserveUpdate(task, entry);
         }

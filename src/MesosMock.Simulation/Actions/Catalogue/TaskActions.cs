@@ -26,7 +26,7 @@ internal sealed class TaskAction(ActionInfo info)
         {
             Role = ActionRole.Failure,
             StoryTitle = (targets, line) =>
-                $"force {EnumNames<TaskState>.ShortName(line.Arguments.State("state"))} "
+                $"force {EnumNames<TaskState>.ShortName(line.Arguments.State(State))} "
                 + $"on {targets}",
             Parameters =
             [
