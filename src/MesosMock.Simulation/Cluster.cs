@@ -175,8 +175,8 @@ public sealed class Cluster
         _simulator.Actions.Check(lines);
 
     /// <summary>For each action line, what it would do; null where that is not certain.</summary>
-    internal IReadOnlyList<string?> Predict(IReadOnlyList<string> lines) =>
-        _simulator.Actions.Foretell(lines);
+    internal IReadOnlyList<string?> Forecast(IReadOnlyList<string> lines) =>
+        _simulator.Actions.Forecast(lines);
 
     private static CallReply Ok(ReplyContent content) => CallReply.Done with { Content = content };
 
@@ -236,7 +236,7 @@ public sealed class Cluster
             case Command.Check { Lines: var lines }:
                 return Ok(new ReplyContent.Checks(Check(lines)));
             case Command.Foretell { Lines: var lines }:
-                return Ok(new ReplyContent.Forecasts(Predict(lines)));
+                return Ok(new ReplyContent.Forecasts(Forecast(lines)));
             case Command.Act act:
                 return _simulator.Actions.Act(act.Line);
             default:

@@ -578,7 +578,7 @@ public sealed class MockCluster : IAsyncDisposable
 
     internal RunningFramework Keep(RunningFramework framework)
     {
-        _supervisor.Adopt(framework.Process);
+        _supervisor.Supervise(framework.Process);
         Expectations.Frameworks.Enqueue(framework);
         return framework;
     }

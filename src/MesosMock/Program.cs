@@ -1,6 +1,6 @@
 using MesosMock.Server.Processes;
 
-AddressSpace.Conserve();
+AddressSpace.LimitMallocArenas();
 if (AddressSpace.FindProblem() is { } problem)
 {
     AddressSpace.WriteError($"{CommandLineProgram.Name}: {problem}");

@@ -131,7 +131,7 @@ internal sealed class ConsoleApp
         Focus(pane);
         if (isFirstVisit && Deck.Board.FindSelection() is { } selection)
         {
-            pane.Adopt(selection);
+            pane.ApplySelection(selection);
         }
     }
 

@@ -47,7 +47,7 @@ internal abstract class Pane(char number, string title)
 
     /// <summary>Selects the row that belongs to another pane's selection, if it is listed.
     /// </summary>
-    public virtual void Adopt(Selection selection)
+    public virtual void ApplySelection(Selection selection)
     {
     }
 

@@ -101,7 +101,7 @@ internal sealed record RatioRow(string Name, string Key, string Meaning)
     public bool IsInterval => this == AgentInterval || this == LossInterval;
 
     /// <summary>The other ratios with which it shares 100%.</summary>
-    public IEnumerable<RatioRow> Rivals
+    public IEnumerable<RatioRow> CompetingRatios
     {
         get
         {

@@ -168,7 +168,7 @@ internal sealed class RatioValues(TimeProvider time)
     /// <summary>Sets a ratio, limited to what the others leave of 100%.</summary>
     public void Set(RatioRow row, int value, ConsoleContext context)
     {
-        var takenByOthers = row.Rivals.Sum(WholeOf);
+        var takenByOthers = row.CompetingRatios.Sum(WholeOf);
         var hint = row.IsShare ? "+ takes from the others" : "lower another one first";
         var room = Whole - takenByOthers;
         var fitting = Math.Clamp(value, 0, room);

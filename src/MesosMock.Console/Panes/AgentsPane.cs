@@ -95,7 +95,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
     public override Selection? FindSelection() =>
         View is { } view ? Selection.Of(Model.Targets(), view) : null;
 
-    public override void Adopt(Selection selection)
+    public override void ApplySelection(Selection selection)
     {
         if (selection.Agents is [var agent, ..])
         {

@@ -47,7 +47,7 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
     public override Selection? FindSelection() =>
         View is { } view ? Selection.Of(Model.Targets(), view) : null;
 
-    public override void Adopt(Selection selection)
+    public override void ApplySelection(Selection selection)
     {
         if (selection.Frameworks is [var id, ..])
         {

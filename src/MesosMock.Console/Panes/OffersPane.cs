@@ -58,7 +58,7 @@ internal sealed class OffersPane : TablePane<OfferRow>
         return Selection.Of(listed, view) with { Offers = [.. outstanding] };
     }
 
-    public override void Adopt(Selection selection)
+    public override void ApplySelection(Selection selection)
     {
         if (selection.Offers is [var offer, ..])
         {

@@ -113,7 +113,7 @@ internal sealed class TasksPane : TablePane<TaskView>
     public override Selection? FindSelection() =>
         View is { } view ? Selection.Of(Model.Targets(), view) : null;
 
-    public override void Adopt(Selection selection)
+    public override void ApplySelection(Selection selection)
     {
         if (selection.Tasks is [var task, ..])
         {

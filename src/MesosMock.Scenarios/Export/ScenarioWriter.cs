@@ -327,7 +327,7 @@ internal static class ScenarioWriter
             return [Table(("after", pause), ("expect", healthy), ("within", LimitOf(view)))];
         }
 
-        var cures = string.Join(", ", CuresOf(obstacle, view).Select(Quote));
+        var cures = string.Join(", ", RemediesOf(obstacle, view).Select(Quote));
         return
         [
             Comment($"unclear without the next step: {obstacle.Text}"),
@@ -338,7 +338,7 @@ internal static class ScenarioWriter
 
     /// <summary>The actions that let a framework recover. They heal all faults, since a fault may
     /// have another number next time, and a doubt names only the first obstacle.</summary>
-    private static IEnumerable<string> CuresOf(Doubt obstacle, ClusterView view)
+    private static IEnumerable<string> RemediesOf(Doubt obstacle, ClusterView view)
     {
         yield return Doubt.HealAll;
         foreach (var item in view.ActiveChanges)

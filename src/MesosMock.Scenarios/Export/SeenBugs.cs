@@ -209,7 +209,7 @@ internal sealed class SeenBugs
     }
 
     /// <summary>How long after its action a story's problem began.</summary>
-    private static TimeSpan FindOnset(ActionStory story)
+    private static TimeSpan FindProblemStart(ActionStory story)
     {
         var firstEvent =
             story.Steps.FirstOrDefault(step => step.IsCaused && step.Kind == StoryStepKind.Told);
@@ -243,7 +243,7 @@ internal sealed class SeenBugs
             .Select(time => time - end)
             .Where(span => span <= PlannedMax);
         var stories = _written.Select(step => step.Story).OfType<ActionStory>();
-        var untilProblems = stories.Select(story => story.Time + FindOnset(story) - end);
+        var untilProblems = stories.Select(story => story.Time + FindProblemStart(story) - end);
         var pausesForChanges = untilPlannedChanges.Concat(untilProblems)
             .Where(span => span > TimeSpan.Zero)
             .Select(span => span + Moment);

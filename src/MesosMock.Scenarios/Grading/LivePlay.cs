@@ -318,7 +318,7 @@ internal sealed class LivePlay(
         var others = before.Frameworks.Where(other => other.IsConnected && other.Id != id);
         if (others.Any(other => other.Info.Name == name))
         {
-            return Doubt.OfNamesake(name ?? "");
+            return Doubt.OfSameName(name ?? "");
         }
 
         var isDecidedByJudge = result.Problem is not null;

@@ -107,7 +107,7 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     }
 
     /// <summary>Takes on a process that a test has started, and that the test ends.</summary>
-    public void Adopt(SchedulerProcess process)
+    public void Supervise(SchedulerProcess process)
     {
         lock (_lock)
         {

@@ -92,7 +92,7 @@ internal sealed class ActionHandlers(EndpointServices services)
 
         string[] given = [.. lines.EnumerateArray().Select(line => line.GetString() ?? "")];
         var reasons = await services.Loop.ReadAsync(cluster => cluster.FindRefusals(given));
-        var forecasts = await services.Loop.ReadAsync(cluster => cluster.Predict(given));
+        var forecasts = await services.Loop.ReadAsync(cluster => cluster.Forecast(given));
         var refusals = given
             .Zip(reasons, (line, reason) => RefuseIfForbidden(line) ?? reason)
             .ToList();

@@ -19,7 +19,7 @@ internal sealed class ClusterConsole(ClusterLoop loop)
         Post(() => loop.ReadAsync(cluster => cluster.Check(lines)), take);
 
     public void Foretell(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
-        Post(() => loop.ReadAsync(cluster => cluster.Predict(lines)), take);
+        Post(() => loop.ReadAsync(cluster => cluster.Forecast(lines)), take);
 
     public void Act(string line, Action<CallReply> take) =>
         Post(() => loop.PostAsync(new Command.Act(line)), take);

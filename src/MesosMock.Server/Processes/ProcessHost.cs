@@ -18,7 +18,7 @@ internal sealed class ProcessHost : IAsyncDisposable
     private readonly ILogger _logger;
     private readonly ProcessTrees _trees;
     private readonly Fetcher _fetcher;
-    private readonly CheckRunner _checks;
+    private readonly TaskCheckRunner _checks;
     private readonly Lock _stopping = new();
 
     // The work directory; null if the user keeps it.

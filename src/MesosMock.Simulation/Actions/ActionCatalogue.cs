@@ -189,7 +189,7 @@ internal abstract class ClusterAction
     /// What the action would do now, in a few words such as <c>restarts S2: 4 tasks run on</c>;
     /// null if that is uncertain, or it would be refused. Changes nothing and makes no random draw.
     /// </summary>
-    public virtual string? Foretell(ActionContext context) => null;
+    public virtual string? ForecastOf(ActionContext context) => null;
 
     public static ActionParameter Required(string name, ParameterType type, string help) =>
         new(name, type, help) { IsPositional = true, IsRequired = true };
@@ -306,7 +306,7 @@ internal abstract class TargetedAction<T>(
         return appliesToAny ? null : ActionRefusal.FromReason(Refuse(found[0], context));
     }
 
-    public sealed override string? Foretell(ActionContext context)
+    public sealed override string? ForecastOf(ActionContext context)
     {
         var (found, refusal) = context.FindTargets<T>(Kind);
         if (refusal is not null)

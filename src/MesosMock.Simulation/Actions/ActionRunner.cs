@@ -63,8 +63,8 @@ internal sealed class ActionRunner(Simulator simulator)
         Ask(lines, static (action, context) => action.WhyNot(context));
 
     /// <summary>What each line would do now; null if that is uncertain.</summary>
-    public IReadOnlyList<string?> Foretell(IReadOnlyList<string> lines) =>
-        Ask(lines, static (action, context) => action.Foretell(context));
+    public IReadOnlyList<string?> Forecast(IReadOnlyList<string> lines) =>
+        Ask(lines, static (action, context) => action.ForecastOf(context));
 
     /// <summary>Runs a line as a part of another action.</summary>
     public ActionOutcome Run(string line, long sequence)

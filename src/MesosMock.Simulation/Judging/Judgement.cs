@@ -206,7 +206,7 @@ internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLin
 
     public static Doubt OfOtherAction(string action) => new(DoubtKind.OtherAction, action);
 
-    public static Doubt OfNamesake(string name) => new(DoubtKind.SameName, name);
+    public static Doubt OfSameName(string name) => new(DoubtKind.SameName, name);
 
     public static Doubt Of(ActiveChange change) => new(DoubtKind.FaultActive, change.Text);
 

@@ -60,7 +60,7 @@ internal sealed class Judges(Simulator simulator)
             RestartDeadline(watched);
         }
 
-        AddNewcomers(learnsWork && takesCensus);
+        AddNewFrameworks(learnsWork && takesCensus);
     }
 
     /// <summary>An action has run, so the limits begin anew.</summary>
@@ -108,7 +108,7 @@ internal sealed class Judges(Simulator simulator)
             _watched.RemoveAll(watched => IsGoneWithoutBlame(watched.Judge));
         }
 
-        AddNewcomers(learnsWork: false);
+        AddNewFrameworks(learnsWork: false);
         return Verdicts.Worst(_watched.ConvertAll(Decide));
     }
 
@@ -117,7 +117,7 @@ internal sealed class Judges(Simulator simulator)
     private Expectation ExpectationOf(Framework framework) =>
         new() { IsBystander = _watched is [var first, ..] && first.Judge.Framework != framework };
 
-    private void AddNewcomers(bool learnsWork)
+    private void AddNewFrameworks(bool learnsWork)
     {
         var judged = All.Select(judge => judge.Framework.Id).ToHashSet();
         foreach (var framework in simulator.FrameworkTable.Known)

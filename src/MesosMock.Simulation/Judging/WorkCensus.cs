@@ -84,7 +84,7 @@ internal sealed class WorkCensus
     }
 
     /// <summary>What a later census is to take for granted.</summary>
-    public KnownWork Learn() => new(_isPieceByKey, _nameless.Count(Runs));
+    public KnownWork ToKnownWork() => new(_isPieceByKey, _nameless.Count(Runs));
 
     /// <summary>The ids of the running tasks of the piece of work that has the most.</summary>
     public IReadOnlyList<string> FindCopies()

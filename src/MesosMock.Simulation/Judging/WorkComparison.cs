@@ -48,7 +48,7 @@ internal sealed class WorkComparison
         if (learnsWork)
         {
             var census = TakeCensus(ofServices: true);
-            Known = census.Learn();
+            Known = census.ToKnownWork();
             Naming = census.Naming;
         }
 

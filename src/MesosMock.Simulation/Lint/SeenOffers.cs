@@ -22,14 +22,14 @@ internal sealed class SeenOffers(WatchedFramework framework)
     public SeenOffer? Find(OfferId id)
     {
         ref var offer = ref Locate(id);
-        return Unsafe.IsNullRef(ref offer) ? null : WithCurrentFate(offer);
+        return Unsafe.IsNullRef(ref offer) ? null : WithCurrentState(offer);
     }
 
     /// <summary>Finds the record of an offer that the master has.</summary>
     public SeenOffer? Find(Offer known)
     {
         ref var offer = ref _currentMaster.Locate(known.Number);
-        return Unsafe.IsNullRef(ref offer) ? null : WithCurrentFate(offer);
+        return Unsafe.IsNullRef(ref offer) ? null : WithCurrentState(offer);
     }
 
     public void OnEvent(in SeenEvent seen)
@@ -49,13 +49,13 @@ internal sealed class SeenOffers(WatchedFramework framework)
         }
         else if (seen.Event.Rescind is { OfferId: var id })
         {
-            Close(id, seen.IsGenuine ? OfferFate.Rescinded : OfferFate.Unknown, seen.Entry);
+            Close(id, seen.IsGenuine ? SeenOfferState.Rescinded : SeenOfferState.Unknown, seen.Entry);
         }
     }
 
     public void OnCall(in SeenCall seen)
     {
-        var fate = FateAfter(seen);
+        var fate = StateAfter(seen);
         foreach (var id in OffersOf(seen.Call))
         {
             // The framework may repeat a call that a fault took, whatever it has learnt since.
@@ -64,16 +64,16 @@ internal sealed class SeenOffers(WatchedFramework framework)
     }
 
     /// <summary>The end of a subscription is the end of its offers.</summary>
-    public void VoidAll() => _endedSubscriptions++;
+    public void InvalidateAll() => _endedSubscriptions++;
 
-    private static OfferFate FateAfter(in SeenCall seen)
+    private static SeenOfferState StateAfter(in SeenCall seen)
     {
         if (!seen.IsAccepted)
         {
-            return OfferFate.Unknown;
+            return SeenOfferState.Unknown;
         }
 
-        return seen.Accept is null ? OfferFate.Declined : OfferFate.Accepted;
+        return seen.Accept is null ? SeenOfferState.Declined : SeenOfferState.Accepted;
     }
 
     private static Repeated<OfferId> OffersOf(Call call) => call.Type switch
@@ -83,12 +83,12 @@ internal sealed class SeenOffers(WatchedFramework framework)
         _ => [],
     };
 
-    private SeenOffer WithCurrentFate(in SeenOffer offer)
+    private SeenOffer WithCurrentState(in SeenOffer offer)
     {
         var hasSubscriptionEnded = offer.Subscription != _endedSubscriptions;
-        if (offer.Fate == OfferFate.Open && hasSubscriptionEnded)
+        if (offer.State == SeenOfferState.Open && hasSubscriptionEnded)
         {
-            return offer with { Fate = OfferFate.Void };
+            return offer with { State = SeenOfferState.Void };
         }
 
         return offer;
@@ -121,7 +121,7 @@ internal sealed class SeenOffers(WatchedFramework framework)
         return ref Unsafe.NullRef<SeenOffer>();
     }
 
-    private void Close(OfferId id, OfferFate fate, long entry, bool replaces = false)
+    private void Close(OfferId id, SeenOfferState fate, long entry, bool replaces = false)
     {
         ref var offer = ref Locate(id);
         if (Unsafe.IsNullRef(ref offer))
@@ -129,9 +129,9 @@ internal sealed class SeenOffers(WatchedFramework framework)
             return;
         }
 
-        if (replaces || WithCurrentFate(offer).Fate == OfferFate.Open)
+        if (replaces || WithCurrentState(offer).State == SeenOfferState.Open)
         {
-            offer = offer with { Fate = fate, FateAt = framework.Now, FateEntry = entry };
+            offer = offer with { State = fate, StateAt = framework.Now, StateEntry = entry };
         }
     }
 
@@ -199,14 +199,14 @@ internal readonly record struct SeenOffer(AgentId Agent, TimeSpan At, long Entry
     /// <summary>Whether a fault has changed it or made it up.</summary>
     public bool IsDisturbed { get; init; }
 
-    public OfferFate Fate { get; init; }
+    public SeenOfferState State { get; init; }
 
-    public TimeSpan FateAt { get; init; }
+    public TimeSpan StateAt { get; init; }
 
-    public long FateEntry { get; init; }
+    public long StateEntry { get; init; }
 }
 
-internal enum OfferFate
+internal enum SeenOfferState
 {
     Open,
     Accepted,

@@ -184,7 +184,7 @@ internal sealed class WatchedFramework
         // A scheduler that a fault runs acts in the framework's name.
         HasUnseenHistory |= Record.IsPhantom;
         Array.ForEach(_rules, rule => rule.OnEnded(stream));
-        Offers.VoidAll();
+        Offers.InvalidateAll();
     }
 
     public void OnTick(SeenStream stream)

@@ -15,7 +15,7 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
     private readonly Dictionary<int, StoryDraft> _storiesByRule = [];
 
     // The stories by the ids of launched tasks that their faults are going to fail.
-    private readonly Dictionary<string, StoryDraft> _doomed = [];
+    private readonly Dictionary<string, StoryDraft> _storiesByFailingTask = [];
 
     public void Add(StoryDraft story)
     {
@@ -47,14 +47,14 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
 
     public void OnLaunch(ClusterTask task)
     {
-        if (_storiesByRule.Values.FirstOrDefault(story => story.Cause.Dooms(task)) is { } cause)
+        if (_storiesByRule.Values.FirstOrDefault(story => story.Cause.WillFail(task)) is { } cause)
         {
-            if (_doomed.Count >= CausesMax)
+            if (_storiesByFailingTask.Count >= CausesMax)
             {
-                _doomed.Clear();
+                _storiesByFailingTask.Clear();
             }
 
-            _doomed[task.Id.Value] = cause;
+            _storiesByFailingTask[task.Id.Value] = cause;
         }
     }
 
@@ -86,7 +86,7 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
             return null;
         }
 
-        return _doomed.Remove(task, out var story) ? story : null;
+        return _storiesByFailingTask.Remove(task, out var story) ? story : null;
     }
 
     /// <summary>The action that the journal gives as an entry's cause; null for none.</summary>

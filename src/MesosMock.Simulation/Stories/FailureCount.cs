@@ -71,7 +71,7 @@ internal sealed class FailureCount
         if (_open.Count > 0 && entry.Kind == JournalKind.Event && isBack)
         {
             var back = new Failure(entry.Framework, entry.Task, entry.Time);
-            MendIfFound(_open.FindIndex(back.IsSame), entry.Time);
+            MarkRecovered(_open.FindIndex(back.IsSame), entry.Time);
         }
     }
 
@@ -93,13 +93,13 @@ internal sealed class FailureCount
             index = _open.FindIndex(open => open.Framework == name && open.Task is not null);
         }
 
-        MendIfFound(index, task.LaunchedAt);
+        MarkRecovered(index, task.LaunchedAt);
     }
 
     private static string Seconds(TimeSpan span) =>
         span.TotalSeconds.ToString("0.0", CultureInfo.InvariantCulture);
 
-    private void MendIfFound(int index, Instant time)
+    private void MarkRecovered(int index, Instant time)
     {
         if (index < 0)
         {

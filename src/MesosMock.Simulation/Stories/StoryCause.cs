@@ -76,7 +76,7 @@ internal sealed class StoryCause(Simulator simulator)
 
     /// <summary>Whether it ends a task that has just been launched. The journal gives the launch
     /// as the cause of that.</summary>
-    public bool Dooms(ClusterTask task) =>
+    public bool WillFail(ClusterTask task) =>
         Rules.Any(rule => rule.Fault is AgentBlackHole hole && hole.FailsLaunchesAt(task.Agent));
 
     /// <summary>The fault or the ratio that will hit again; null for none.</summary>

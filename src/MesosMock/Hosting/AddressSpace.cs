@@ -61,7 +61,7 @@ internal static partial class AddressSpace
     }
 
     /// <summary>Under a limit, keeps glibc from reserving 64 MB for each new thread.</summary>
-    public static void Conserve()
+    public static void LimitMallocArenas()
     {
         if (SoftLimit(ReadLimits(), Row) is null or "unlimited")
         {

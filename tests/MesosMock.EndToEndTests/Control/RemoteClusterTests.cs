@@ -62,7 +62,7 @@ public sealed class RemoteClusterTests
         var done = await looker.ActAsync("agents partition agent(S1) --return-after 90s");
         var refused = await looker.ActAsync("agents heal agent(S0)");
         var reasons = await looker.CheckAsync("panic", "agents kill agent(S7)");
-        var forecasts = await looker.ForetellAsync(
+        var forecasts = await looker.ForecastAsync(
             "agents kill agent(S0)", "agents kill agent(S7)");
 
         var result = Assert.IsType<ReplyContent.Action>(done.Content).Result;
@@ -235,7 +235,7 @@ public sealed class RemoteClusterTests
         public Task<IReadOnlyList<string?>> CheckAsync(params string[] lines) =>
             AskAsync<IReadOnlyList<string?>>(take => Cluster.Check(lines, take));
 
-        public Task<IReadOnlyList<string?>> ForetellAsync(params string[] lines) =>
+        public Task<IReadOnlyList<string?>> ForecastAsync(params string[] lines) =>
             AskAsync<IReadOnlyList<string?>>(take => Cluster.Foretell(lines, take));
 
         public ValueTask DisposeAsync() => Cluster.DisposeAsync();

@@ -82,7 +82,7 @@ public sealed class ForecastTests
     [InlineData("tasks kill task:web-1", "ends web-1 as TASK_KILLED")]
     [InlineData("tasks force task:web-* FAILED", "tells that 4 tasks are TASK_FAILED")]
     public void A_line_is_put_into_words_before_it_is_done(string line, string expected) =>
-        Assert.Equal(expected, Foretell(line));
+        Assert.Equal(expected, Forecast(line));
 
     [Theory]
     [InlineData("agents kill agent:S9")]
@@ -92,14 +92,14 @@ public sealed class ForecastTests
     [InlineData("agents reactivate agent:S0")]
     [InlineData("panic")]
     public void Nothing_is_said_of_what_is_refused_or_left_to_chance(string line) =>
-        Assert.Null(Foretell(line));
+        Assert.Null(Forecast(line));
 
     [Fact]
     public void A_kill_is_foretold_for_tasks_under_a_rule_too()
     {
         var cluster = new Stories.HandRun().Cluster;
 
-        Assert.Equal("ends 3 tasks as TASK_KILLED", cluster.Predict(["tasks kill all"])[0]);
+        Assert.Equal("ends 3 tasks as TASK_KILLED", cluster.Forecast(["tasks kill all"])[0]);
     }
 
     [Fact]
@@ -111,10 +111,10 @@ public sealed class ForecastTests
                 TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(99)),
         };
 
-        Assert.Null(Foretell("agents partition agent:S0"));
+        Assert.Null(Forecast("agents partition agent:S0"));
         Assert.EndsWith(
             " when the master gives it up",
-            Foretell("agents partition agent:S0 --return-after never"));
+            Forecast("agents partition agent:S0 --return-after never"));
     }
 
     [Fact]
@@ -126,14 +126,14 @@ public sealed class ForecastTests
 
         Assert.Equal(
             "tells that late-0 is TASK_FAILED once web has acknowledged TASK_STARTING",
-            Foretell("tasks force task:late-0 FAILED"));
-        Assert.Equal("tells that late-0 is TASK_LOST", Foretell("tasks force task:late-0 LOST"));
+            Forecast("tasks force task:late-0 FAILED"));
+        Assert.Equal("tells that late-0 is TASK_LOST", Forecast("tasks force task:late-0 LOST"));
     }
 
     [Fact]
     public void What_is_foretold_of_an_agent_happens()
     {
-        var words = Foretell("agents partition agent:S0");
+        var words = Forecast("agents partition agent:S0");
         _cluster.Act("agents partition agent:S0");
         _cluster.Advance(1);
 
@@ -180,7 +180,7 @@ public sealed class ForecastTests
             refuseSeconds: name is null && framework == _web ? 0 : 1000);
     }
 
-    private string? Foretell(string line) => Assert.Single(Assert.IsType<ReplyContent.Forecasts>(
+    private string? Forecast(string line) => Assert.Single(Assert.IsType<ReplyContent.Forecasts>(
         _cluster.Apply(new Command.Foretell([line])).Content).Texts);
 
     private sealed class OlderConsole : IClusterConsole

@@ -25,5 +25,5 @@ public sealed class PartitionTimeTests
 
     [Fact]
     public void A_random_time_has_no_forecast() =>
-        Assert.Null(Assert.Single(_cluster.Cluster.Predict([Line])));
+        Assert.Null(Assert.Single(_cluster.Cluster.Forecast([Line])));
 }

@@ -56,7 +56,7 @@ public sealed class WorkConditionTests
     {
         _world.Launch(lost, "web");
         _world.Launch(other, "web", agent: 1);
-        var known = new WorkCensus(_world.Cluster.Simulator, _ => true).Learn();
+        var known = new WorkCensus(_world.Cluster.Simulator, _ => true).ToKnownWork();
         _world.Act(Partition);
         _world.Launch(replacement, "web", agent: 1);
         _world.Framework.Kill(other);

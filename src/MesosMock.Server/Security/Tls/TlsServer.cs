@@ -147,7 +147,7 @@ internal sealed class TlsServer
         try
         {
             var refusal =
-                await ShakeHandsAsync(connection, tls.Ssl, stopping).ConfigureAwait(false);
+                await RunHandshakeAsync(connection, tls.Ssl, stopping).ConfigureAwait(false);
             if (refusal is not null)
             {
                 _log.Write(peer, refusal);
@@ -179,7 +179,7 @@ internal sealed class TlsServer
     }
 
     /// <returns>Why it has failed; null if it has not.</returns>
-    private async Task<Refusal?> ShakeHandsAsync(
+    private async Task<Refusal?> RunHandshakeAsync(
         ConnectionContext connection, SslStream ssl, CancellationToken cancellationToken)
     {
         Refusal? certificateRefusal = null;

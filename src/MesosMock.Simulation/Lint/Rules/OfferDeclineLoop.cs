@@ -44,7 +44,7 @@ internal sealed class OfferDeclineLoop : FrameworkRule
         // A framework of many roles gets as many offers of one agent at a time.
         foreach (var id in offerIds ?? [])
         {
-            if (Framework.Offers.Find(id) is not { Fate: OfferFate.Open } offer)
+            if (Framework.Offers.Find(id) is not { State: SeenOfferState.Open } offer)
             {
                 continue;
             }

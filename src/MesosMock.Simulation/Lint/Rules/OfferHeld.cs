@@ -58,7 +58,7 @@ internal sealed class OfferHeld : FrameworkRule
             }
 
             var found = Framework.Offers.Find(offer);
-            if (found is not { Fate: OfferFate.Open } seen || seen.IsDisturbed)
+            if (found is not { State: SeenOfferState.Open } seen || seen.IsDisturbed)
             {
                 continue;
             }

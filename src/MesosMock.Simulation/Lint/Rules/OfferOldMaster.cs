@@ -18,7 +18,7 @@ internal sealed class OfferOldMaster : FrameworkRule
     {
         foreach (var id in seen.Accept?.OfferIds ?? [])
         {
-            if (Framework.Offers.Find(id) is { Fate: OfferFate.Void } offer
+            if (Framework.Offers.Find(id) is { State: SeenOfferState.Void } offer
                 && Framework.Stream is { } stream
                 && stream.Id == seen.StreamId
                 && Framework.HasReceived(stream.SubscribedAt))

@@ -19,14 +19,14 @@ internal sealed class OfferRescinded : FrameworkRule
     {
         foreach (var id in seen.Accept?.OfferIds ?? [])
         {
-            if (Framework.Offers.Find(id) is { Fate: OfferFate.Rescinded } offer
-                && Framework.HasReceived(offer.FateAt))
+            if (Framework.Offers.Find(id) is { State: SeenOfferState.Rescinded } offer
+                && Framework.HasReceived(offer.StateAt))
             {
                 var name = Short(id.Value);
                 Report(
                     name,
-                    $"{Name} used offer {name}, rescinded {Text(Now - offer.FateAt)} before",
-                    offer.FateEntry,
+                    $"{Name} used offer {name}, rescinded {Text(Now - offer.StateAt)} before",
+                    offer.StateEntry,
                     seen.Entry);
             }
         }

@@ -19,14 +19,14 @@ internal sealed class OfferTwice : FrameworkRule
         foreach (var id in seen.Accept?.OfferIds ?? [])
         {
             if (Framework.Offers.Find(id)
-                is { Fate: OfferFate.Accepted or OfferFate.Declined, IsDisturbed: false } offer)
+                is { State: SeenOfferState.Accepted or SeenOfferState.Declined, IsDisturbed: false } offer)
             {
                 var name = Short(id.Value);
-                var verb = offer.Fate == OfferFate.Accepted ? "accepted" : "declined";
+                var verb = offer.State == SeenOfferState.Accepted ? "accepted" : "declined";
                 Report(
                     name,
                     $"{Name} used offer {name} after it had {verb} it",
-                    offer.FateEntry,
+                    offer.StateEntry,
                     seen.Entry);
             }
         }

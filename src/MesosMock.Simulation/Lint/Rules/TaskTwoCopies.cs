@@ -6,7 +6,7 @@ internal sealed class TaskTwoCopies : FrameworkRule
 {
     private static readonly TimeSpan SearchInterval = Seconds(5);
 
-    private readonly Dictionary<SeenTask, Comeback> _returned = [];
+    private readonly Dictionary<SeenTask, TaskReturn> _returned = [];
     private readonly RecentMap<(TimeSpan At, long Entry)?> _losses = new();
     private TimeSpan _searchedAt;
 
@@ -52,7 +52,7 @@ internal sealed class TaskTwoCopies : FrameworkRule
         else if (wasMissing && seen.IsGenuine && status.State == TaskState.Running)
         {
             var (at, entry) = _losses.Find(task.Id.Value) ?? (task.StateSince, task.StateEntry);
-            _returned[task] = new Comeback(at, entry, Now, seen.Entry);
+            _returned[task] = new TaskReturn(at, entry, Now, seen.Entry);
         }
     }
 
@@ -125,7 +125,7 @@ internal sealed class TaskTwoCopies : FrameworkRule
 
     /// <summary>The one other live task of a key, if no two ever shared the key.</summary>
     private SeenTask? FindReplacement(
-        SeenTask old, Comeback back, string? key, Dictionary<string, SeenTask[]> pairs)
+        SeenTask old, TaskReturn back, string? key, Dictionary<string, SeenTask[]> pairs)
     {
         var tasksOfKey = pairs.GetValueOrDefault(key ?? "", []);
         var others = tasksOfKey.Where(task => task != old).ToArray();
@@ -159,6 +159,6 @@ internal sealed class TaskTwoCopies : FrameworkRule
     private bool Runs(SeenTask task) =>
         task.State == TaskState.Running && Framework.Tasks.FindRunning(task) is not null;
 
-    private readonly record struct Comeback(
+    private readonly record struct TaskReturn(
         TimeSpan LostAt, long LostEntry, TimeSpan At, long Entry);
 }

@@ -4,7 +4,7 @@ using System.Net.Sockets;
 namespace MesosMock.Server.Processes;
 
 /// <summary>Runs the checks and health checks of real tasks.</summary>
-internal sealed class CheckRunner(ProcessTrees trees) : IDisposable
+internal sealed class TaskCheckRunner(ProcessTrees trees) : IDisposable
 {
     // The results of a TCP check.
     private const int Connected = 0;
