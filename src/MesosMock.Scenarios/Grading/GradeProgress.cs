@@ -67,7 +67,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     /// <summary>Says how long the whole run will take, before the framework is known.</summary>
     public void OnStart()
     {
-        var isStated = _plan.Design is { Healthy: not null } or { Replicas: not null };
+        var isStated = !_plan.Design.NeedsLearning();
         var startsAllEarly = isStated && _plan.Profile != Profile.Full && _jobs >= _pending.Count;
         var time = DescribeTime(startsAllEarly ? TimeSpan.Zero : ObservingTime);
         OnNote($"{Counts.Of(_plan.Checks.Count, "check")} will take {time}");
