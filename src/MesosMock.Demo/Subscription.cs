@@ -193,7 +193,7 @@ internal sealed class Subscription : IDisposable
         }
         else if (message.Contains("removed", StringComparison.OrdinalIgnoreCase))
         {
-            _log($"{FrameworkId} is worth nothing any more: everything is launched anew");
+            _log($"{FrameworkId} was removed: all tasks are launched again");
             FrameworkId = null;
         }
 

@@ -279,7 +279,7 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
         }
         else if (!_kills.Contains(taskId))
         {
-            log($"{taskId} runs, and nobody wants it: it is killed");
+            log($"{taskId} runs but is not needed: it is killed");
             _kills.Add(taskId, agentId, now);
         }
     }

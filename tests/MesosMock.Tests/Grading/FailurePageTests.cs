@@ -8,7 +8,7 @@ public sealed class FailurePageTests
     private const string Head = """
         # Failures
 
-        One failure can have four names, because there are four ways to cause it. Each of these
+        There are three ways to cause a failure, and each has its own name for it. Each of these
         lines partitions agents of a running mock:
 
         <!-- shows: fault 1 added -->
@@ -21,7 +21,7 @@ public sealed class FailurePageTests
 
         The first is an [action](CONTROL.md), which happens now. The second adds a
         [fault](FAULTS.md), which fires by a rule. The third sets a [ratio](CONTROL.md#ratios),
-        which hits at random. The fourth way is a [check](GRADE.md), which also judges your
+        which hits at random. A [check](GRADE.md) uses them, and also judges your
         framework: `mesosmock grade --only agent-returns -- ./scheduler '{url}'`.
 
         Their defaults can differ. The master notices `agents partition` after 1 s, and

@@ -65,7 +65,7 @@ internal sealed partial class HandshakeLog(
                 $"{TrustAdvice}, and use a host name that the certificate has");
         }
 
-        return new("the handshake went wrong", text.ReplaceLineEndings(" "));
+        return new("the handshake failed", text.ReplaceLineEndings(" "));
     }
 
     /// <summary>Logs a failed connection, unless its cause was logged a moment ago.</summary>
@@ -88,7 +88,9 @@ internal sealed partial class HandshakeLog(
     private Refusal CertificateRefusal(string cause, string remedy) =>
         certificates.Flaw == CertificateFlaw.None
             ? new(cause, remedy)
-            : new("it refuses the certificate", "it is right: a fault has put a flaw into it");
+            : new(
+                "it refuses the certificate",
+                "expected, because a fault has made the certificate invalid");
 
     [LoggerMessage(
         ServerLog.HandshakeFailedId,

@@ -75,7 +75,7 @@ internal sealed class AddFault : ClusterAction
     {
         var options = context.Simulator.Options;
         var fault = rule.Definition;
-        var text = $"fault {rule.Number} added: {fault.Title}";
+        var text = $"fault {rule.Number} added: {RecordedTitles.Of(fault)}";
         if (options.Capacity == CapacityMode.Infinite && fault.NeedsFiniteCapacity is { } part)
         {
             text += $"; {part} {FiniteCapacity.Hint}";

@@ -9,7 +9,7 @@ internal sealed class AgentReturnNewId : AgentFault
     {
         Id = "agent.return-new-id",
         Rank = 10,
-        Title = "The same host comes back as another agent",
+        Title = "A host comes back with a new agent id",
         Keywords = "reboot, reimage, node replacement",
         Target = FaultTargetKind.Agent,
         Does = "The agent exits, and its host registers as a new agent with the old reservations "

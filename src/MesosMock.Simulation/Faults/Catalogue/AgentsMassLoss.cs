@@ -17,7 +17,7 @@ internal sealed class AgentsMassLoss : AgentFault
     {
         Id = "agents.mass-loss",
         Rank = 36,
-        Title = "A large part of the agents is lost",
+        Title = "Many agents become unreachable",
         Keywords = "rack failure, zone outage, AZ outage, power outage, data center down",
         Target = FaultTargetKind.Agent,
         Does = "Many agents are partitioned and marked unreachable, one after the other. Each "

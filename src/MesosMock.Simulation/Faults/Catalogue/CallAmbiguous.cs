@@ -12,7 +12,7 @@ internal sealed class CallAmbiguous : CallFault
     {
         Id = "call.ambiguous",
         Rank = 44,
-        Title = "Nobody knows whether the call was carried out",
+        Title = "A call fails, but may have been carried out",
         Keywords = "lost response, gateway timeout, retry, idempotency",
         Target = FaultTargetKind.Call,
         Does = "A call gets a connection reset, a 500 or no answer instead of its 202. The "

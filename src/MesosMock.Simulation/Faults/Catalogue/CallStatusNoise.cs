@@ -22,7 +22,7 @@ internal sealed class CallStatusNoise : CallFault, ISubscribeFault
     {
         Id = "call.status-noise",
         Rank = 45,
-        Title = "Calls are refused with statuses of proxies",
+        Title = "Calls get the HTTP errors of a proxy",
         Keywords = "HTTP error, 5xx, 502, 503, bad gateway, rate limit, load balancer",
         Target = FaultTargetKind.Call,
         Does = "A call, even SUBSCRIBE, is refused as by a proxy: with a 4xx or 5xx, a Retry-After "

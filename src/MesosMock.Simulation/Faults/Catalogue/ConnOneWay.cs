@@ -14,7 +14,7 @@ internal sealed class ConnOneWay : Fault, IActiveFault
     {
         Id = "conn.one-way",
         Rank = 20,
-        Title = "The master believes that the framework is gone",
+        Title = "A one-way partition disconnects the framework",
         Keywords = "asymmetric network partition, netsplit",
         Target = FaultTargetKind.Framework,
         Does = "The master marks the framework disconnected and starts its failover timeout, but "

@@ -19,7 +19,7 @@ internal sealed class ConnReset : Fault, IActiveFault
     {
         Id = "conn.reset",
         Rank = 18,
-        Title = "The stream breaks off",
+        Title = "The event stream is reset",
         Keywords = "connection reset, broken pipe, ECONNRESET, flaky network",
         Target = FaultTargetKind.Framework,
         Does = "The stream is reset or closed. Calls get 403 'Framework is not subscribed' until "

@@ -22,7 +22,7 @@ internal sealed class ConnSilent : Fault, IActiveFault, ICallFault
     {
         Id = "conn.silent",
         Rank = 4,
-        Title = "The stream stays open and nothing comes",
+        Title = "The event stream stays open but is silent",
         Keywords = "half-open connection, missed heartbeats, firewall timeout",
         Target = FaultTargetKind.Framework,
         Does = "The connection is half-open: the stream stays open, but carries no events and no "

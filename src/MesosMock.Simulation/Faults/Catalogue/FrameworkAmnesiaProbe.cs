@@ -20,7 +20,7 @@ internal sealed class FrameworkAmnesiaProbe : Fault, IEventFault
     {
         Id = "framework.amnesia-probe",
         Rank = 11,
-        Title = "The stream breaks off while the framework learns its id",
+        Title = "The event stream closes around SUBSCRIBED",
         Keywords = "lost framework id, duplicate registration",
         Target = FaultTargetKind.Framework,
         Does = "The master registers the framework, but the stream closes before, during or right "

@@ -6,7 +6,7 @@ internal sealed class FrameworkRemoved : Fault, IActiveFault
     {
         Id = "framework.removed",
         Rank = 6,
-        Title = "The framework's id is worth nothing any more",
+        Title = "The master removes the framework",
         Keywords = "failover timeout, teardown, stale framework id",
         Target = FaultTargetKind.Framework,
         Does = "The framework is removed, as after its failover timeout: its stream ends and its "

@@ -22,7 +22,7 @@ internal sealed class KillLost : UpdateFault, IKillFault
     {
         Id = "kill.lost",
         Rank = 8,
-        Title = "A KILL is taken, and nothing happens",
+        Title = "A KILL is accepted but has no effect",
         Keywords = "packet loss, message loss, unkillable task",
         Target = FaultTargetKind.Task,
         Does = "A KILL gets 202, but the task keeps running. Or the task is killed, but its update "

@@ -18,7 +18,7 @@ internal sealed class KillSlow : Fault, IKillFault
     {
         Id = "kill.slow",
         Rank = 28,
-        Title = "A killed task takes its time",
+        Title = "A task is slow to exit after a KILL",
         Keywords = "slow shutdown, grace period, ignored SIGTERM",
         Target = FaultTargetKind.Task,
         Does = "After a KILL, the task runs until its grace period ends, or longer. It may end as "

@@ -17,7 +17,7 @@ internal sealed class LaunchDuplicateId : Fault, ILaunchFault
     {
         Id = "launch.duplicate-id",
         Rank = 25,
-        Title = "Task ids are remembered for ever",
+        Title = "A reused task id is refused",
         Keywords = "id reuse, id collision, name conflict",
         Target = FaultTargetKind.Task,
         Does = "A launch with any task id that was used before gets TASK_ERROR 'Task has duplicate "

@@ -16,7 +16,7 @@ internal sealed class MasterBadRedirect : MasterFault
     {
         Id = "master.bad-redirect",
         Rank = 38,
-        Title = "Redirects go in a circle, or nowhere",
+        Title = "Redirects loop or have an invalid location",
         Keywords = "redirect loop, 307, DNS failure",
         Target = FaultTargetKind.Master,
         Does = "With location = loop, every master, even the leader, redirects to the next one; a "

@@ -36,7 +36,7 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
     {
         Id = "master.failover",
         Rank = 3,
-        Title = "Another master leads",
+        Title = "The master fails over",
         Keywords = "leader election, leader change, master crash, master restart",
         Target = FaultTargetKind.Master,
         Does = "All streams break, and a master with a new id takes over: a follower, or else a "

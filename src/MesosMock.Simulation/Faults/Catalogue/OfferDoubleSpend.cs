@@ -11,7 +11,7 @@ internal sealed class OfferDoubleSpend : Fault, ICallFault
     {
         Id = "offer.double-spend",
         Rank = 26,
-        Title = "The answer to an ACCEPT takes its time",
+        Title = "The response to an ACCEPT is delayed",
         Keywords = "race condition, offer reuse, latency",
         Target = FaultTargetKind.Call,
         Does = "An ACCEPT is carried out at once, but answered late. A second ACCEPT of the same "

@@ -12,7 +12,7 @@ internal sealed class ReadCut : ReadFault
     {
         Id = "read.cut",
         Rank = 68,
-        Title = "The state of the cluster is cut off",
+        Title = "State endpoints send truncated responses",
         Keywords = "truncated response, partial response",
         Target = FaultTargetKind.Endpoint,
         Does = "The response to a read breaks off, as when a master loses its leadership and "

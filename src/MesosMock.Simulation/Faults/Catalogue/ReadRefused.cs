@@ -19,7 +19,7 @@ internal sealed class ReadRefused : ReadFault
     {
         Id = "read.refused",
         Rank = 70,
-        Title = "The state of the cluster is refused",
+        Title = "State endpoints refuse requests",
         Keywords = "HTTP error, 503, API unavailable",
         Target = FaultTargetKind.Endpoint,
         Does = "A read gets 503 \"No leader elected\", or another error status.",

@@ -9,7 +9,7 @@ internal sealed class ReadSlow : ReadFault
     {
         Id = "read.slow",
         Rank = 67,
-        Title = "The state of the cluster comes late",
+        Title = "State endpoints respond slowly",
         Keywords = "latency, slow API, slow endpoint",
         Target = FaultTargetKind.Endpoint,
         Does = "The response is late, as from a master with many readers. This affects /state, "

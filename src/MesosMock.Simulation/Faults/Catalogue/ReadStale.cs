@@ -14,7 +14,7 @@ internal sealed class ReadStale : ReadFault
     {
         Id = "read.stale",
         Rank = 69,
-        Title = "An older state of the cluster is shown",
+        Title = "State endpoints return stale data",
         Keywords = "stale read, stale cache, eventual consistency",
         Target = FaultTargetKind.Endpoint,
         Does = "Reads return the state from the time when the rule was armed, refreshed "

@@ -22,7 +22,7 @@ internal sealed class ReconUnknownTask : Fault, ICallFault
     {
         Id = "recon.unknown-task",
         Rank = 14,
-        Title = "Reconciliation reveals tasks that nobody knows",
+        Title = "Reconciliation reports unknown tasks",
         Keywords = "orphan task, zombie task, leaked task",
         Target = FaultTargetKind.Framework,
         Does = "An implicit RECONCILE is answered with the framework's tasks, and then with "

@@ -16,7 +16,7 @@ internal sealed class SubscribeMute : Fault, IStreamFault
     {
         Id = "subscribe.mute",
         Rank = 48,
-        Title = "A subscription that says nothing",
+        Title = "SUBSCRIBED comes late or never",
         Keywords = "handshake timeout, registration timeout",
         Target = FaultTargetKind.Framework,
         Does = "SUBSCRIBE gets 200 and its headers, but SUBSCRIBED comes late or never. Until then "

@@ -9,7 +9,7 @@ internal sealed class TaskHealthFlap : Fault, ITaskStageFault
     {
         Id = "task.health-flap",
         Rank = 53,
-        Title = "The health of tasks turns over",
+        Title = "Task health flaps",
         Keywords = "flapping, unhealthy, health check, liveness probe",
         Target = FaultTargetKind.Task,
         Does = "A running task and its successors alternate between healthy and unhealthy. A task "

@@ -20,7 +20,7 @@ internal sealed class TaskStuckStaging : Fault, ITaskStageFault
     {
         Id = "task.stuck-staging",
         Rank = 13,
-        Title = "A task stages for ever, or much too long",
+        Title = "A task is stuck in staging",
         Keywords = "slow image pull, docker pull, registry down, pending task",
         Target = FaultTargetKind.Task,
         Does = "The task stays in TASK_STAGING or TASK_STARTING. Then it continues, or fails with "

@@ -9,7 +9,7 @@ internal sealed class TlsExpire : MasterFault
     {
         Id = "tls.expire",
         Rank = 72,
-        Title = "The certificate runs out",
+        Title = "The TLS certificate expires",
         Keywords = "expired certificate, SSL error, handshake failure",
         Target = FaultTargetKind.Master,
         Does = "New connections to masters and agents get an expired or otherwise invalid "

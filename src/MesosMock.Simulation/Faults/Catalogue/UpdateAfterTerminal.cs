@@ -19,7 +19,7 @@ internal sealed class UpdateAfterTerminal : UpdateFault
     {
         Id = "update.after-terminal",
         Rank = 29,
-        Title = "An update after the end",
+        Title = "A status update follows the terminal one",
         Keywords = "late update, stale update, resurrection",
         Target = FaultTargetKind.Event,
         Does = "After its terminal update, a task gets one more update, as running or with another "

@@ -34,7 +34,7 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
     {
         Id = "update.duplicate",
         Rank = 5,
-        Title = "The same update comes again",
+        Title = "A status update is duplicated",
         Keywords = "at least once, redelivery, idempotency, duplicate messages",
         Target = FaultTargetKind.Event,
         Does = "An UPDATE is sent again with the same uuid. By default this happens even after its "

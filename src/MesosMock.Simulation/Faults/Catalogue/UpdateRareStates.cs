@@ -36,7 +36,7 @@ internal sealed class UpdateRareStates : Fault, ITaskStageFault
     {
         Id = "update.rare-states",
         Rank = 17,
-        Title = "States and reasons that frameworks forget",
+        Title = "Tasks get rare states and reasons",
         Keywords = "unexpected state, unknown enum",
         Target = FaultTargetKind.Task,
         Does = "A running task ends with a rare state and reason. The non-terminal TASK_KILLING, "

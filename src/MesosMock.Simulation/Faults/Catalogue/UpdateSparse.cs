@@ -16,7 +16,7 @@ internal sealed class UpdateSparse : UpdateFault
     {
         Id = "update.sparse",
         Rank = 21,
-        Title = "Updates that are legal but minimal",
+        Title = "Status updates lack optional fields",
         Keywords = "missing fields, null pointer, optional fields",
         Target = FaultTargetKind.Event,
         Does = "An UPDATE lacks optional fields. An update without a uuid needs no "

@@ -16,7 +16,7 @@ internal sealed class WireCorrupt : Fault, IEventFault
     {
         Id = "wire.corrupt",
         Rank = 41,
-        Title = "A record is spoilt",
+        Title = "A RecordIO record is corrupt",
         Keywords = "corruption, malformed message, garbage, parse error, truncated record",
         Target = FaultTargetKind.Event,
         Does = "A record has a wrong or unreadable length, a body that is not a message, invalid "

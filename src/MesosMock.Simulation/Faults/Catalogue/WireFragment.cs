@@ -18,7 +18,7 @@ internal sealed class WireFragment : Fault, IStreamFault
     {
         Id = "wire.fragment",
         Rank = 22,
-        Title = "Chunk boundaries anywhere",
+        Title = "RecordIO records are split across HTTP chunks",
         Keywords = "fragmentation, partial read, short read, chunked encoding",
         Target = FaultTargetKind.Framework,
         Does = "Records are split into chunks at any byte, or several records share a chunk. Both "

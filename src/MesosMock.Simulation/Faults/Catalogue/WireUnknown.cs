@@ -14,7 +14,7 @@ internal sealed class WireUnknown : Fault, IEventFault
     {
         Id = "wire.unknown",
         Rank = 40,
-        Title = "Fields and events that nobody knows",
+        Title = "Events have unknown fields or types",
         Keywords = "version skew, forward compatibility, upgrade",
         Target = FaultTargetKind.Event,
         Does = "An event has an unknown field or a null value, or follows an event of an unknown "

@@ -6,7 +6,7 @@ internal sealed class ZookeeperAway : MasterFault
     {
         Id = "zookeeper.away",
         Rank = 74,
-        Title = "ZooKeeper is away",
+        Title = "ZooKeeper is unreachable",
         Keywords = "zk outage, ZooKeeper down, session expiry, quorum loss",
         Target = FaultTargetKind.Master,
         Does = "The relay to ZooKeeper closes all connections, and each new one. Sessions of "

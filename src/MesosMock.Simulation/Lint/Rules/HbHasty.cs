@@ -47,7 +47,7 @@ internal sealed class HbHasty : FrameworkRule
         {
             Report(
                 NoSubject,
-                $"{Name} gives its master up after {Text(silence)} of silence; heartbeats come "
+                $"{Name} closes its stream after {Text(silence)} of silence; heartbeats come "
                     + $"every {Text(Simulator.Options.HeartbeatInterval)}",
                 earlierClose.Entry,
                 previous.EndEntry);

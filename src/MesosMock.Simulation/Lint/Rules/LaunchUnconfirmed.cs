@@ -84,7 +84,7 @@ internal sealed class LaunchUnconfirmed : FrameworkRule
             {
                 _unconfirmed.Remove(id);
                 var task = SubjectOf(id);
-                var message = $"{task} was launched {Text(Now - at)} ago, and never heard of";
+                var message = $"{task} was launched {Text(Now - at)} ago, and has had no update";
                 Report(task, message, entry);
             }
         }

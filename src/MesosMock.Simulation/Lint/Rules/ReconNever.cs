@@ -40,7 +40,7 @@ internal sealed class ReconNever : FrameworkRule
         if (Framework.Tasks.FindUnreportedEnd() is { } task)
         {
             var id = task.Id.Value;
-            Report(id, $"nobody told {Name} that {id} has ended", task.StateEntry);
+            Report(id, $"{Name} missed the terminal update of {id}", task.StateEntry);
             _quietSince = Now;
         }
     }

@@ -24,7 +24,7 @@ internal sealed class ReservationLeak : FrameworkRule
         Fires = "A framework reserves resources for a piece of work, although 3 reservations "
             + "that it made for earlier launches of that work were offered and are unused.",
         Spares = "Reservations that are used again, unreserved or turned into volumes; those of "
-            + "live tasks; those that are made in stock, without a launch.",
+            + "live tasks; those that are made in advance, without a launch.",
         Remedy = "Look for your reservation in the offers before you RESERVE again, and UNRESERVE "
             + "what you no longer need. A reservation outlives its task and its framework.",
         Source = "docs/reservation.md",

@@ -38,7 +38,7 @@ internal sealed class SubDeadId : AttemptRule
         _repeats++;
         if (_repeats >= RepeatsMin)
         {
-            var message = $"{Name} insists on an id that was removed";
+            var message = $"{Name} keeps subscribing with a removed id";
             Report(new Claim(id, message, _firstErrorEntry, attempt.Entry));
         }
     }

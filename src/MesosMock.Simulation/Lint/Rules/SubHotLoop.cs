@@ -23,7 +23,7 @@ internal sealed class SubHotLoop : AttemptRule
         Fires = "10 SUBSCRIBEs to one master fail in a row, less than 1 s apart. Redirects count "
             + "as failures once the framework has not followed one for 2 s.",
         Spares = "A subscription succeeded in between; the pauses have grown to 1 s; a redirect "
-            + "that is followed, or that a fault has spoilt.",
+            + "that is followed, or that a fault has corrupted.",
         Remedy = "Wait about 1 s, and double the pause after each failure, up to 15 s. Add "
             + "jitter.",
         Source = HttpApi,
