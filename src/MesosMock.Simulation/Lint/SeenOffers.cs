@@ -49,17 +49,18 @@ internal sealed class SeenOffers(WatchedFramework framework)
         }
         else if (seen.Event.Rescind is { OfferId: var id })
         {
-            Close(id, seen.IsGenuine ? SeenOfferState.Rescinded : SeenOfferState.Unknown, seen.Entry);
+            var state = seen.IsGenuine ? SeenOfferState.Rescinded : SeenOfferState.Unknown;
+            Close(id, state, seen.Entry);
         }
     }
 
     public void OnCall(in SeenCall seen)
     {
-        var fate = StateAfter(seen);
+        var state = StateAfter(seen);
         foreach (var id in OffersOf(seen.Call))
         {
             // The framework may repeat a call that a fault took, whatever it has learnt since.
-            Close(id, fate, seen.Entry, replaces: seen.IsIntercepted);
+            Close(id, state, seen.Entry, replaces: seen.IsIntercepted);
         }
     }
 
@@ -121,7 +122,7 @@ internal sealed class SeenOffers(WatchedFramework framework)
         return ref Unsafe.NullRef<SeenOffer>();
     }
 
-    private void Close(OfferId id, SeenOfferState fate, long entry, bool replaces = false)
+    private void Close(OfferId id, SeenOfferState state, long entry, bool replaces = false)
     {
         ref var offer = ref Locate(id);
         if (Unsafe.IsNullRef(ref offer))
@@ -131,7 +132,7 @@ internal sealed class SeenOffers(WatchedFramework framework)
 
         if (replaces || WithCurrentState(offer).State == SeenOfferState.Open)
         {
-            offer = offer with { State = fate, StateAt = framework.Now, StateEntry = entry };
+            offer = offer with { State = state, StateAt = framework.Now, StateEntry = entry };
         }
     }
 

@@ -39,8 +39,8 @@ internal sealed record Interference(InterferenceKind Kind, FaultName? Rule)
     public override string ToString()
     {
         var cause = Rule is null ? "a fault" : $"fault {Rule.Number} {Rule.FaultId}";
-        var fate = Kind.ToString().ToLowerInvariant();
-        return IsAtBreakpoint ? $"{fate} at a breakpoint" : $"{fate} by {cause}";
+        var outcome = Kind.ToString().ToLowerInvariant();
+        return IsAtBreakpoint ? $"{outcome} at a breakpoint" : $"{outcome} by {cause}";
     }
 
     private static InterferenceKind? KindForHeartbeat(StreamShape shape)

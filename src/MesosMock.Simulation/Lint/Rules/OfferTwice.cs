@@ -19,7 +19,8 @@ internal sealed class OfferTwice : FrameworkRule
         foreach (var id in seen.Accept?.OfferIds ?? [])
         {
             if (Framework.Offers.Find(id)
-                is { State: SeenOfferState.Accepted or SeenOfferState.Declined, IsDisturbed: false } offer)
+                is { State: SeenOfferState.Accepted or SeenOfferState.Declined } offer
+                && !offer.IsDisturbed)
             {
                 var name = Short(id.Value);
                 var verb = offer.State == SeenOfferState.Accepted ? "accepted" : "declined";
