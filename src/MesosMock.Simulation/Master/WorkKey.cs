@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using MesosMock.Protocol.V1;
 
-namespace MesosMock.Simulation.Judging;
+namespace MesosMock.Simulation.Master;
 
 /// <summary>
 /// What the tasks of a piece of work share: their name, or, if tasks of that name ran in parallel,
