@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1;
+
 namespace MesosMock.Simulation.Stories;
 
 /// <summary>Traces the entries of the journal back to the actions that have caused them.</summary>
@@ -13,7 +15,7 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
     private readonly Dictionary<int, StoryDraft> _storiesByRule = [];
 
     // The stories by the ids of launched tasks that their faults are going to fail.
-    private readonly Dictionary<string, StoryDraft> _doomed = [];
+    private readonly Dictionary<string, StoryDraft> _storiesByFailingTask = [];
 
     public void Add(StoryDraft story)
     {
@@ -45,14 +47,14 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
 
     public void OnLaunch(ClusterTask task)
     {
-        if (_storiesByRule.Values.FirstOrDefault(story => story.Cause.Dooms(task)) is { } cause)
+        if (_storiesByRule.Values.FirstOrDefault(story => story.Cause.WillFail(task)) is { } cause)
         {
-            if (_doomed.Count >= CausesMax)
+            if (_storiesByFailingTask.Count >= CausesMax)
             {
-                _doomed.Clear();
+                _storiesByFailingTask.Clear();
             }
 
-            _doomed[task.Id.Value] = cause;
+            _storiesByFailingTask[task.Id.Value] = cause;
         }
     }
 
@@ -78,13 +80,13 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
     /// <summary>If a doomed task has failed, forgets it and returns the story behind it.</summary>
     private StoryDraft? TakeStoryOfFailedLaunch(in JournalEntry entry)
     {
-        var isFailure = entry.State is "TASK_FAILED" or "TASK_GONE" or "TASK_LOST";
+        var isFailure = entry.TaskState is TaskState.Failed or TaskState.Gone or TaskState.Lost;
         if (!isFailure || entry.Task is not { } task)
         {
             return null;
         }
 
-        return _doomed.Remove(task, out var story) ? story : null;
+        return _storiesByFailingTask.Remove(task, out var story) ? story : null;
     }
 
     /// <summary>The action that the journal gives as an entry's cause; null for none.</summary>
@@ -95,13 +97,13 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
             return null;
         }
 
-        if (entry.Kind == JournalKind.Fault && !_actionsByEntry.ContainsKey(entry.Cause))
+        if (entry.RuleNumber is { } ruleNumber && !_actionsByEntry.ContainsKey(entry.Cause))
         {
-            var ruleNumber = entry.Count;
             return _storiesByRule.GetValueOrDefault(ruleNumber);
         }
 
-        if (entry.Kind == JournalKind.Draw && entry.State is { } state && state != "TASK_FINISHED")
+        if (entry is { Kind: JournalKind.Draw, State: { } state }
+            && entry.TaskState != TaskState.Finished)
         {
             // A ratio has the name of the state that it draws, such as task_failed.
             return FindByRatio(key => key.Name.Equals(state, StringComparison.OrdinalIgnoreCase))

@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1.Scheduler;
+
 namespace MesosMock.Simulation.Stories;
 
 /// <summary>
@@ -90,7 +92,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     /// <summary>An action is about to run, and may change what it is compared with.</summary>
     public void BeforeAction(ActionInfo info)
     {
-        if (!simulator.Journal.IsKept || !StoryStart.HasStory(info))
+        if (!simulator.Journal.IsKept || !info.HasStory)
         {
             return;
         }
@@ -425,7 +427,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
             return;
         }
 
-        if (text.Kind == StoryStepKind.Cluster || entry.Type == "RESCIND")
+        if (text.Kind == StoryStepKind.Cluster || entry.EventType == EventType.Rescind)
         {
             return;
         }

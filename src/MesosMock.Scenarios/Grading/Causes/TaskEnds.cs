@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
 using MesosMock.Simulation.Journal;
 
 namespace MesosMock.Scenarios.Grading;
@@ -45,24 +47,25 @@ internal sealed class TaskEnds
 
     /// <summary>Whether an update says that its task has ended, or may have.</summary>
     public static bool IsEnd(JournalEntry update) =>
-        update.State is not ("TASK_STAGING" or "TASK_STARTING" or "TASK_RUNNING" or "TASK_KILLING");
+        update.TaskState is not (TaskState.Staging or TaskState.Starting or TaskState.Running
+            or TaskState.Killing);
 
     private void Observe(JournalEntry entry)
     {
-        if (entry.IsCall("ACCEPT") && entry.Operations != default)
+        if (entry.Is(CallType.Accept) && entry.Operations != default)
         {
             _accept = entry;
             UnconfirmedAccept = entry;
         }
-        else if (entry.IsCall("REVIVE"))
+        else if (entry.Is(CallType.Revive))
         {
             _lastRevive = entry.Sequence;
         }
-        else if (entry.IsCall("KILL") && entry.Task is { } killed)
+        else if (entry.Is(CallType.Kill) && entry.Task is { } killed)
         {
             _unwanted.Add(killed);
         }
-        else if (entry.IsEvent("UPDATE") && entry.Task is { } task)
+        else if (entry.Is(EventType.Update) && entry.Task is { } task)
         {
             ObserveUpdate(task, entry);
         }
@@ -99,7 +102,7 @@ internal sealed class TaskEnds
     {
         var isMissed = _result.Problem?.Tasks.Contains(_work[task]) ?? false;
         var hasJobs = _result.Played is { Framework.HasJobs: true };
-        return update.State == "TASK_FINISHED" && hasJobs && !isMissed;
+        return update.TaskState == TaskState.Finished && hasJobs && !isMissed;
     }
 
     private void ObserveLaunch(string task)
