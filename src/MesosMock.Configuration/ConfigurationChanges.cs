@@ -6,7 +6,8 @@ namespace MesosMock.Configuration;
 internal sealed record ConfigurationChanges(
     IReadOnlyList<string> Live, IReadOnlyList<string> Restart)
 {
-    // Tables whose keys can all change during a run, and single such keys of other tables.
+    // Configuration tables whose keys can all change while the mock runs, and single such keys of
+    // other tables.
     private static readonly string[] LiveTables =
     [
         "emulation.task_state", "emulation.agent", "fault", "task_rule", "executor_rule",
@@ -27,10 +28,10 @@ internal sealed record ConfigurationChanges(
         "emulation.agent.delay_agent_registration",
     ];
 
-    /// <summary>Compares two versions.</summary>
+    /// <summary>Compares two versions of a configuration.</summary>
     /// <param name="before">The previous version.</param>
     /// <param name="after">The new version.</param>
-    /// <param name="running">The version at the start: a value that is the same there needs no
+    /// <param name="running">The version at startup: a value that equals its startup value needs no
     /// restart.</param>
     public static ConfigurationChanges Between(
         IReadOnlyList<ConfigurationRow> before,

@@ -8,12 +8,12 @@ namespace MesosMock.Demo;
 /// a start for your own framework.
 /// </summary>
 /// <remarks>
-/// Read it in this order: <see cref="Subscription"/> subscribes and stays subscribed,
+/// Read the code in this order: <see cref="Subscription"/> subscribes and stays subscribed,
 /// <see cref="OfferMatcher"/> accepts and declines offers, and <see cref="TaskTracker"/>
-/// acknowledges updates, reconciles, and replaces lost tasks. <see cref="SavedFramework"/> is what
-/// outlives a crash. For a cluster in production: <see cref="MasterFinder"/> finds the leader,
-/// <see cref="LeaderWatch"/> notices a deposed one, and <see cref="ClientAccess"/> has TLS and
-/// credentials.
+/// acknowledges updates, reconciles, and replaces lost tasks. <see cref="SavedFramework"/> is the
+/// state that survives a crash. For a cluster in production: <see cref="MasterFinder"/> finds the
+/// leader, <see cref="LeaderWatch"/> detects a deposed leader, and <see cref="ClientAccess"/> has
+/// TLS and credentials.
 /// </remarks>
 public sealed class DemoFramework
 {
@@ -25,10 +25,11 @@ public sealed class DemoFramework
     private readonly OfferMatcher _offers;
 
     /// <summary>Creates the framework.</summary>
-    /// <param name="options">Its settings.</param>
+    /// <param name="options">The framework's settings.</param>
     /// <param name="log">Gets a line for each step, with the reason; null for no log.</param>
-    /// <param name="handler">Sends its requests; null for the default handler. It must do the
-    /// TLS of <see cref="DemoOptions.Access"/> by itself, and should follow no redirect.</param>
+    /// <param name="handler">Sends the framework's requests; null for the default handler. The
+    /// handler must apply the TLS settings of <see cref="DemoOptions.Access"/> itself, and should
+    /// not follow redirects.</param>
     /// <exception cref="ArgumentException">The credential cannot be read.</exception>
     /// <exception cref="IOException">The saved state cannot be read.</exception>
     /// <exception cref="JsonException">The saved state is damaged.</exception>
@@ -38,7 +39,7 @@ public sealed class DemoFramework
     {
     }
 
-    /// <summary>Creates the framework with a clock that a test moves.</summary>
+    /// <summary>Creates the framework with a clock that a test advances.</summary>
     internal DemoFramework(
         DemoOptions options, Action<string>? log, HttpMessageHandler? handler, TimeProvider time)
     {
@@ -61,7 +62,7 @@ public sealed class DemoFramework
         _offers = new OfferMatcher(workload, _tasks, options);
     }
 
-    /// <summary>Runs until it is cancelled.</summary>
+    /// <summary>Runs the framework until it is cancelled.</summary>
     /// <param name="cancellationToken">Stops the framework. Its tasks keep running.</param>
     /// <returns>A task that completes when the framework is stopped.</returns>
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -87,7 +88,7 @@ public sealed class DemoFramework
     public void Restart(string service) =>
         _loop.Post(() => _tasks.Restart(service, _loop.Now));
 
-    /// <summary>Completes when all that is queued so far is done.</summary>
+    /// <summary>Completes when all the work queued so far is done.</summary>
     internal Task WhenIdleAsync() => _loop.PostAsync(() => { });
 
     // Streams stay open; calls have a timeout of their own.
@@ -159,7 +160,7 @@ public sealed class DemoFramework
         outbox.Send(Calls.AcceptInverseOffers(ids), repeats: true);
     }
 
-    /// <summary>Does what is due, several times per second.</summary>
+    /// <summary>Runs the work that is due, several times per second.</summary>
     private void Tick(Subscription subscription)
     {
         subscription.Tick();

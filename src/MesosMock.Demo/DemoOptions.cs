@@ -17,18 +17,18 @@ public sealed record DemoOptions
     /// <value>Default none.</value>
     public IReadOnlyList<Uri> OtherMasters { get; init; } = [];
 
-    /// <summary>
-    /// Replaces the host in redirects, for masters on one computer whose own name leads elsewhere.
-    /// </summary>
-    /// <value>Default null: the host stays.</value>
+    /// <summary>Replaces the host in redirects, for masters on one computer whose host name
+    /// resolves elsewhere.</summary>
+    /// <value>Default null: the host is unchanged.</value>
     public string? RedirectHost { get; init; }
 
-    /// <summary>Whom the framework trusts, and how it proves who it is.</summary>
+    /// <summary>The framework's TLS trust settings and credentials.</summary>
     /// <value>Default: the system's authorities, and no credential.</value>
     public ClientAccess Access { get; init; } = new();
 
-    /// <summary>The principal in its FrameworkInfo, by which ACLs judge it.</summary>
-    /// <value>Default null: that of the credential, or none.</value>
+    /// <summary>The principal in the FrameworkInfo, which ACLs use to authorize the
+    /// framework.</summary>
+    /// <value>Default null: the credential's principal, or none.</value>
     public string? Principal { get; init; }
 
     /// <summary>Name of the framework.</summary>
@@ -52,8 +52,8 @@ public sealed record DemoOptions
     public int BatchSlots { get; init; } = 3;
 
     /// <summary>
-    /// Folder in which the framework keeps its ID, its launches and the kills that it owes, so that
-    /// it survives a crash. It stops with an exception if it cannot read or write there.
+    /// Folder in which the framework keeps its ID, its launches and its pending kills, so that it
+    /// survives a crash. The framework stops with an exception if it cannot read or write there.
     /// </summary>
     /// <value>Default null: nothing is stored, and each start is a new framework.</value>
     public string? StateDirectory { get; init; }

@@ -23,10 +23,10 @@ internal sealed class EventLoop(TimeProvider time, double pace)
     /// <summary>Time on the loop's clock since the start.</summary>
     public TimeSpan Now => time.GetElapsedTime(_start) * pace;
 
-    /// <summary>Queues an action.</summary>
+    /// <summary>Queues a callback on the event loop.</summary>
     public void Post(Action action) => _actions.Writer.TryWrite(action);
 
-    /// <summary>Queues an action and waits until it has run.</summary>
+    /// <summary>Queues a callback on the event loop and waits until it has run.</summary>
     public Task PostAsync(Action action)
     {
         var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -38,7 +38,7 @@ internal sealed class EventLoop(TimeProvider time, double pace)
         return done.Task;
     }
 
-    /// <summary>Runs queued actions until cancelled.</summary>
+    /// <summary>Runs queued callbacks until cancelled.</summary>
     public async Task RunAsync(Action tick, CancellationToken cancellationToken)
     {
         var pause = TickPause / pace;

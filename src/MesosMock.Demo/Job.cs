@@ -29,7 +29,7 @@ internal sealed class Job(string name, bool isService)
     /// <summary>The current task; null if there is none.</summary>
     public TrackedTask? Current { get; set; }
 
-    /// <summary>Number of its launches so far.</summary>
+    /// <summary>Number of launches of the job so far.</summary>
     public int Attempts { get; set; }
 
     public bool IsDone { get; set; }

@@ -1,9 +1,10 @@
 namespace MesosMock.Demo;
 
 /// <summary>
-/// Notices a master that has lost the lead and does not know it (split brain). It still sends
-/// heartbeats and accepts calls, so only the other masters can tell. But the one that disagrees may
-/// be the deposed one, so ours is left only if it does not answer a RECONCILE either.
+/// Detects a master that has lost leadership without knowing it (split brain). That master still
+/// sends heartbeats and accepts calls, so only the other masters reveal it. But a master that
+/// disagrees may itself be the deposed one, so we leave our master only if it does not answer a
+/// RECONCILE either.
 /// </summary>
 /// <param name="client">Asks the masters.</param>
 /// <param name="loop">Runs everything in order.</param>
@@ -28,7 +29,7 @@ internal sealed class LeaderWatch(MasterClient client, EventLoop loop, double pa
         _rival = null;
     }
 
-    /// <summary>Asks the other masters when ours has been quiet for a while.</summary>
+    /// <summary>Asks the other masters who leads when ours has been quiet for a while.</summary>
     /// <returns>The master that leads instead of ours; null if ours seems to lead.</returns>
     public Uri? PollForSuccessor(Outbox outbox)
     {
@@ -68,7 +69,7 @@ internal sealed class LeaderWatch(MasterClient client, EventLoop loop, double pa
             _rival = rival;
             if (rival is not null)
             {
-                // If our master still works, its answer makes OnEvent forget the rival.
+                // If our master still works, its answer makes OnEvent forget the rival leader.
                 outbox.Send(Calls.Reconcile([]));
             }
         });

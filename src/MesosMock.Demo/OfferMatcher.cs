@@ -58,8 +58,8 @@ internal sealed class OfferMatcher(Workload workload, TaskTracker tasks, DemoOpt
         _nextRevive = now + _revives.Next();
     }
 
-    /// <summary>Accepts the offers with jobs on them. If a job fits on none, declines the others to
-    /// get larger ones.</summary>
+    /// <summary>Accepts the offers with jobs on them. If a job fits on no offer, declines the
+    /// remaining offers to get larger ones.</summary>
     private void LaunchJobs(Outbox outbox, TimeSpan now)
     {
         var isRoomMissing = false;
@@ -83,8 +83,8 @@ internal sealed class OfferMatcher(Workload workload, TaskTracker tasks, DemoOpt
         }
     }
 
-    /// <summary>Places a job on the best offer with room: prefers agents without maintenance,
-    /// without crashes, and with few of our tasks.</summary>
+    /// <summary>Places a job on the best offer with enough free resources: prefers agents without
+    /// maintenance, without crashes, and with few of our tasks.</summary>
     private bool TryPlace(Job job, TimeSpan now)
     {
         // False sorts before true.

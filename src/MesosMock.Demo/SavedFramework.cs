@@ -3,7 +3,8 @@ using System.Text.Json.Serialization;
 
 namespace MesosMock.Demo;
 
-/// <summary>What the framework needs after a crash. The master tells it the task states.</summary>
+/// <summary>The state that the framework needs after a crash. Task states come from the
+/// master.</summary>
 /// <param name="FrameworkId">The ID to subscribe with.</param>
 /// <param name="Batches">Number of batch jobs so far.</param>
 /// <param name="Jobs">The jobs that are not done.</param>

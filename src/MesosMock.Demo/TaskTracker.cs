@@ -11,7 +11,7 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
     private static readonly TimeSpan PauseMin = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(15);
 
-    // Wait this long before asking, because an update may be on its way.
+    // Wait this long before reconciling a task, because an update may be on its way.
     private static readonly TimeSpan ReconcileDelay = TimeSpan.FromSeconds(1);
 
     // A task that ran this long before it failed does not count as a crash.
@@ -24,7 +24,8 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
     private string? _savedJson;
     private TimeSpan _nextImplicitReconcile;
 
-    /// <summary>The ID under which the tasks were launched; null before the first.</summary>
+    /// <summary>The framework ID under which the tasks were launched; null until there is
+    /// one.</summary>
     public string? FrameworkId { get; private set; }
 
     public AgentCrashes Crashes { get; } = new();
@@ -60,7 +61,8 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
         }
     }
 
-    /// <summary>Stores what <see cref="Restore"/> needs, if there is a folder for it.</summary>
+    /// <summary>Saves the state that <see cref="Restore"/> needs, if a state folder is
+    /// configured.</summary>
     public void Save()
     {
         if (options.StateDirectory is { } directory)
@@ -73,7 +75,7 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
                 FrameworkId, workload.Batches, [.. jobs], [.. tasks], _kills.ToDictionary());
             var json = saved.ToJson();
 
-            // Most updates change nothing, and a disk is slow.
+            // Most status updates do not change the saved state, and a disk is slow.
             if (json != _savedJson)
             {
                 SavedFramework.Write(directory, json);
@@ -125,7 +127,8 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
         var uuid = status.Text("uuid");
         if (uuid is null || agentId is null)
         {
-            // Such an update, for example an answer to RECONCILE, cannot be acknowledged.
+            // An update without a UUID or an agent ID, for example an answer to RECONCILE, cannot
+            // be acknowledged.
             OnState(taskId, agentId, status, now);
             Save();
             return;
@@ -139,7 +142,8 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
             Save();
         }
 
-        // Acknowledge duplicates and unknown tasks, too: the agent retries until then.
+        // Acknowledge duplicates and unknown tasks, too: the agent retries until the update is
+        // acknowledged.
         outbox.Send(Calls.Acknowledge(taskId, agentId, uuid), repeats: true);
     }
 

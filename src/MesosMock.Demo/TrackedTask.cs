@@ -2,8 +2,8 @@ namespace MesosMock.Demo;
 
 /// <summary>What the framework knows about a task.</summary>
 /// <param name="id">ID of the task.</param>
-/// <param name="job">The job that it runs.</param>
-/// <param name="agentId">ID of its agent.</param>
+/// <param name="job">The job that the task runs.</param>
+/// <param name="agentId">ID of the task's agent.</param>
 /// <param name="since">Time of the launch.</param>
 internal sealed class TrackedTask(string id, Job job, string agentId, TimeSpan since)
 {
@@ -65,7 +65,8 @@ internal static class TaskStates
         "TASK_DROPPED" or "TASK_GONE" or "TASK_GONE_BY_OPERATOR" => TaskPhase.Ended,
         "TASK_UNREACHABLE" => TaskPhase.Missing,
 
-        // In reconciliation this answer is final; in any other update the task may still return.
+        // In reconciliation TASK_LOST and TASK_UNKNOWN are final; in any other update the task may
+        // still return.
         "TASK_LOST" or "TASK_UNKNOWN" =>
             reason == Reconciliation ? TaskPhase.Ended : TaskPhase.Missing,
         _ => null,

@@ -57,7 +57,7 @@ public static class WireCodec
     /// <param name="format">The encoding.</param>
     /// <param name="message">The message, if the body is valid.</param>
     /// <param name="error">Mesos's error for the body, if it is invalid.</param>
-    /// <returns>Whether the body is such a message with all its required fields.</returns>
+    /// <returns>Whether the body is a message of this type with all its required fields.</returns>
     public static bool TryRead<T>(
         ReadOnlySpan<byte> body,
         WireFormat format,

@@ -6,8 +6,9 @@ using System.Text.Json.Nodes;
 
 namespace MesosMock.Server;
 
-/// <summary>What a client on this computer needs to reach a server of this process.</summary>
-/// <param name="options">What the server was started with.</param>
+/// <summary>The settings that a client on this computer needs to reach a server of this
+/// process.</summary>
+/// <param name="options">The options that the server was started with.</param>
 /// <param name="server">The server.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ClientSetup(MasterServerOptions options, MasterServer server) : IDisposable
@@ -18,9 +19,8 @@ public sealed class ClientSetup(MasterServerOptions options, MasterServer server
     public IReadOnlyList<string> Masters { get; } =
         [.. server.EndPoints.Select(endPoint => UrlOf(server, endPoint))];
 
-    /// <summary>
-    /// The file of the mock's authority, or of the user's own certificate; null without TLS.
-    /// </summary>
+    /// <summary>The file of the mock's certificate authority, or of the user's own certificate;
+    /// null without TLS.</summary>
     /// <exception cref="IOException">A temporary file is needed and cannot be written.</exception>
     public string? CaFile => field ??= GetOrWriteCaFile();
 

@@ -2,9 +2,9 @@ namespace MesosMock.Server;
 
 /// <summary>The settings that a framework's process gets in its command and environment.</summary>
 /// <param name="Masters">The URLs of all masters, without a slash at the end.</param>
-/// <param name="CaFile">The file of the authority to trust; null for none.</param>
+/// <param name="CaFile">The file of the certificate authority to trust; null for none.</param>
 /// <param name="CertFile">The file of a client certificate; null for none.</param>
-/// <param name="KeyFile">The file of its key; null if it is in that file.</param>
+/// <param name="KeyFile">The private key's file; null if <c>CertFile</c> contains the key.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FrameworkSettings(
     IReadOnlyList<string> Masters, string? CaFile, string? CertFile, string? KeyFile = null)
@@ -15,7 +15,7 @@ public sealed record FrameworkSettings(
         where setting.Value is not null
         select KeyValuePair.Create($"MESOSMOCK_{setting.Name.ToUpperInvariant()}", setting.Value);
 
-    /// <summary>What only some runs have, such as <c>state_dir</c>.</summary>
+    /// <summary>Settings that only some runs have, such as <c>state_dir</c>.</summary>
     internal (string Name, string? Value)[] More { get; init; } = [];
 
     private (string Name, string? Value)[] Values =>
@@ -28,9 +28,8 @@ public sealed record FrameworkSettings(
         .. More,
     ];
 
-    /// <summary>
-    /// Fills in places such as <c>{ca_file}</c>. Other braces stay, since a command may have JSON.
-    /// </summary>
+    /// <summary>Fills in placeholders such as <c>{ca_file}</c>. Other braces stay, since a command
+    /// may contain JSON.</summary>
     public string Fill(string text)
     {
         foreach (var (name, value) in Values)

@@ -24,8 +24,9 @@ internal static class LoopbackNames
             return cluster;
         }
 
-        // If neither works the addresses stay, since they resolve and differ. With 127.0.0.1 for
-        // all agents, a framework could not spread its tasks over hosts.
+        // If neither the addresses nor the substitute names work, the addresses stay, since they
+        // resolve and differ. With 127.0.0.1 for all agents, a framework could not spread its tasks
+        // over hosts.
         if (isLocal(FirstOf(AgentTexts.Loopback)) || !isLocal(FirstOf(Substitute)))
         {
             return cluster;

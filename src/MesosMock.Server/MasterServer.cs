@@ -10,8 +10,8 @@ namespace MesosMock.Server;
 public sealed class MasterServer : IAsyncDisposable
 {
     /// <summary>
-    /// The most open connections; further ones are closed at once. Since a connection waits for the
-    /// reply to its call, this also bounds the loop's mailbox.
+    /// The maximum number of open connections; further connections are closed at once. Since a
+    /// connection waits for the reply to its call, this also bounds the loop's mailbox.
     /// </summary>
     public const int ConnectionsMax = 65_536;
 
@@ -51,7 +51,7 @@ public sealed class MasterServer : IAsyncDisposable
     /// </summary>
     public IReadOnlyList<IPEndPoint> EndPoints { get; }
 
-    /// <summary>The scheme of its URLs: <c>http</c> or <c>https</c>.</summary>
+    /// <summary>The scheme of the server's URLs: <c>http</c> or <c>https</c>.</summary>
     public string Scheme => _services.Options.Tls.Scheme;
 
     /// <summary>
@@ -59,7 +59,8 @@ public sealed class MasterServer : IAsyncDisposable
     /// </summary>
     public string? Authority => _web.Tls?.Authority;
 
-    /// <summary>A certificate that it accepts from clients; null if it asks for none.</summary>
+    /// <summary>A client certificate that the server accepts; null if the server asks for
+    /// none.</summary>
     public PemCertificate? ClientCertificate => _web.Tls?.ClientCertificate;
 
     /// <summary>Where the control API listens if it has its own listener; else null.</summary>
@@ -83,7 +84,7 @@ public sealed class MasterServer : IAsyncDisposable
     /// <summary>The totals of the run; read them after <see cref="StopAsync"/>.</summary>
     public ClusterSummary Summary => _services.Loop.Summary;
 
-    /// <summary>What the linter had found when <see cref="StopAsync"/> was called.</summary>
+    /// <summary>The linter's findings at the time <see cref="StopAsync"/> was called.</summary>
     public LintView Findings { get; private set; } = LintView.Off;
 
     /// <summary>
@@ -161,7 +162,8 @@ public sealed class MasterServer : IAsyncDisposable
             await web.StartMasterAsync(socket, application).ConfigureAwait(false);
         }
 
-        // From here on the server owns what was opened, and a failed start disposes the server.
+        // From here on the server owns the opened resources, and a failed start disposes the
+        // server.
         opened.Release();
         var server = opened.Add(new MasterServer(endPoints, web, services, log, stopping));
         await server.StartOtherListenersAsync().ConfigureAwait(false);
@@ -188,7 +190,8 @@ public sealed class MasterServer : IAsyncDisposable
     /// <param name="afterTurn">Called within the turn: it must be quick, and only read.</param>
     public void Watch(Action<Cluster> afterTurn) => _services.Waits.Observer = afterTurn;
 
-    /// <summary>Makes the loop take a turn, in which the cluster does what is due.</summary>
+    /// <summary>Makes the loop take a turn, in which the cluster runs the work that is
+    /// due.</summary>
     public void Tick() => _services.Loop.Tick();
 
     /// <summary>Reads the cluster in a turn of its own.</summary>
@@ -228,7 +231,8 @@ public sealed class MasterServer : IAsyncDisposable
     {
         EndJumps();
 
-        // Findings are read before the streams end, for which frameworks are not to blame.
+        // Read the findings before the streams are closed, because frameworks are not to blame for
+        // that.
         var hasReadFindings = Findings.IsEnabled;
         if (_services.Loop.Lint is not null && !hasReadFindings && !Fault.IsCompleted)
         {
@@ -241,7 +245,7 @@ public sealed class MasterServer : IAsyncDisposable
             await _zooKeeper.DisposeAsync().ConfigureAwait(false);
         }
 
-        // Processes end before their agents go, which would make executors complain.
+        // End the processes before their agents stop; otherwise executors would report errors.
         if (_services.Loop.Processes is { } processes)
         {
             await processes.DisposeAsync().ConfigureAwait(false);
@@ -260,7 +264,8 @@ public sealed class MasterServer : IAsyncDisposable
     /// <inheritdoc cref="ClusterLoop.EndJumps"/>
     internal void EndJumps() => _services.Loop.EndJumps();
 
-    /// <summary>Replaces an older record, since nothing can stop the start any more.</summary>
+    /// <summary>Replaces an older record file, since nothing can stop the server's start any
+    /// more.</summary>
     internal void BeginRecord() => _log?.Begin();
 
     /// <summary>A child process that is starting holds a copy of the old server's socket.</summary>
@@ -289,7 +294,8 @@ public sealed class MasterServer : IAsyncDisposable
         return [.. sockets];
     }
 
-    /// <summary>Tells the cluster what only its host knows.</summary>
+    /// <summary>Completes the cluster's options with the values that only the server
+    /// knows.</summary>
     private static ClusterOptions Complete(MasterServerOptions options, IPEndPoint[] endPoints)
     {
         var addressed = LoopbackNames.Complete(options.Cluster) with
@@ -409,7 +415,8 @@ public sealed class MasterServer : IAsyncDisposable
                 await StartControlAsync(own, _web.Tls, options.ControlToken).ConfigureAwait(false);
         }
 
-        // No fault closes the API's own listener, but one can break its certificate.
+        // No fault closes the control API's own listener, but a fault can break the listener's
+        // certificate.
         var needsSpare = !options.HasControlListener
             || options.Tls.IsEnabled
             || options.SpareControlToken is not null;

@@ -8,8 +8,8 @@ namespace MesosMock.Server;
 
 /// <summary>The port of a web server. Unlike Kestrel's own listener, it can refuse connections for
 /// a while, and keep the open ones.</summary>
-/// <param name="bound">A socket from <see cref="Bind"/>, which it owns.</param>
-/// <param name="connections">Wraps accepted sockets; it owns that, too.</param>
+/// <param name="bound">A socket from <see cref="Bind"/>, which the listener owns.</param>
+/// <param name="connections">Wraps accepted sockets; the listener owns this object, too.</param>
 /// <param name="logger">Gets the errors of the socket.</param>
 internal sealed class PortListener(
     Socket bound, SocketConnectionContextFactory connections, ILogger logger)
@@ -94,7 +94,8 @@ internal sealed class PortListener(
             catch (SocketException error) when (error.SocketErrorCode
                 is not (SocketError.OperationAborted or SocketError.ConnectionAborted))
             {
-                // As without file descriptors, when the next try would fail at once, too.
+                // This happens, for example, when file descriptors run out, and an immediate retry
+                // would fail, too.
                 _errors.Add(error);
                 await Task.Delay(SocketErrors.RetryPause, cancellationToken).ConfigureAwait(false);
             }
@@ -139,8 +140,11 @@ internal sealed class PortListener(
         }
     }
 
-    /// <summary>While it refuses, a socket that is only bound keeps the port from other programs.
-    /// Not on macOS, which would drop connections to it instead of refusing them.</summary>
+    /// <summary>
+    /// While the listener refuses connections, a socket that is only bound keeps other programs
+    /// from taking the port. This is not done on macOS, which would drop connections to that socket
+    /// instead of refusing them.
+    /// </summary>
     private Socket? Listen()
     {
         lock (_lock)

@@ -1,6 +1,7 @@
 namespace MesosMock.Server;
 
-/// <summary>What a server opens while it starts. A start that fails closes all of it.</summary>
+/// <summary>The resources that a server opens while it starts. A failed start closes them
+/// all.</summary>
 internal sealed class StartupResources : IAsyncDisposable
 {
     private readonly Stack<object?> _parts = new();
@@ -12,10 +13,10 @@ internal sealed class StartupResources : IAsyncDisposable
         return part;
     }
 
-    /// <summary>Forgets all parts, since somebody else owns them now.</summary>
+    /// <summary>Forgets all resources, since their ownership has been transferred.</summary>
     public void Release() => _parts.Clear();
 
-    /// <summary>Closes the parts, the newest first.</summary>
+    /// <summary>Closes the resources, the newest first.</summary>
     public async ValueTask DisposeAsync()
     {
         while (_parts.TryPop(out var part))

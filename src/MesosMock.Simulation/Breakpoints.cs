@@ -16,13 +16,15 @@ internal sealed class Breakpoints(Simulator simulator)
 
     public IReadOnlyList<Breakpoint> All => _all;
 
-    /// <summary>Whether time is paused, and counts towards no limit of a framework.</summary>
+    /// <summary>Whether time is paused, and does not count towards any limit of a
+    /// framework.</summary>
     public bool IsStopped { get; private set; }
 
-    /// <summary>The breakpoint at which the cluster stands; null for none.</summary>
+    /// <summary>The breakpoint at which the cluster is stopped; null for none.</summary>
     public Breakpoint? Current { get; private set; }
 
-    /// <summary>Grows whenever time must not advance beyond the present moment.</summary>
+    /// <summary>Counts the cluster's stops: it grows whenever time must not advance beyond the
+    /// present moment.</summary>
     public long Stops { get; private set; }
 
     public BreakView View => new(
@@ -30,7 +32,8 @@ internal sealed class Breakpoints(Simulator simulator)
         Current?.Number,
         FindHitOfNext() is not null);
 
-    /// <returns>Why it is refused; null if it is the last of <see cref="All"/> now.</returns>
+    /// <returns>Why the breakpoint is refused; null if it was added to the end of
+    /// <see cref="All"/>.</returns>
     public ActionRefusal? Add(string text)
     {
         if (!WaitExpression.TryParse(text, out var expression, out var error))
@@ -60,9 +63,10 @@ internal sealed class Breakpoints(Simulator simulator)
         return null;
     }
 
-    /// <summary>Removes breakpoints. If the cluster stands at one of them, it goes on.</summary>
+    /// <summary>Removes breakpoints. If the cluster is stopped at one of them, it
+    /// continues.</summary>
     /// <param name="number">Null for all.</param>
-    /// <returns>How many were removed.</returns>
+    /// <returns>How many breakpoints were removed.</returns>
     public int Remove(int? number)
     {
         var count = _all.RemoveAll(breakpoint => number is null || breakpoint.Number == number);
@@ -84,8 +88,8 @@ internal sealed class Breakpoints(Simulator simulator)
         }
     }
 
-    /// <summary>Delivers the waiting messages and resumes time, unless one is another hit.
-    /// </summary>
+    /// <summary>Delivers the waiting messages and resumes time, unless a message hits a breakpoint
+    /// again.</summary>
     public void GoOn()
     {
         while (simulator.Messages.NextStopped is { } next)
@@ -107,7 +111,7 @@ internal sealed class Breakpoints(Simulator simulator)
         Current = null;
     }
 
-    /// <returns>Whether the event is kept from the framework.</returns>
+    /// <returns>Whether the event is withheld from the framework.</returns>
     public bool TryTake(Framework framework, Event message, RecordDamage? damage)
     {
         if (_all.Count == 0 && Current is null)
@@ -129,7 +133,7 @@ internal sealed class Breakpoints(Simulator simulator)
         return true;
     }
 
-    /// <returns>Whether the call is kept from the master.</returns>
+    /// <returns>Whether the call is withheld from the master.</returns>
     public bool TryTake(Framework framework, Call call)
     {
         if (_all.Count == 0 || !TryHold(framework, new TrafficMessage.OfScheduler(call)))
@@ -142,7 +146,8 @@ internal sealed class Breakpoints(Simulator simulator)
         return true;
     }
 
-    /// <summary>Counts what cannot be held. Other messages are counted on their way.</summary>
+    /// <summary>Counts the journal entries that are not holdable messages. Holdable messages are
+    /// counted in transit.</summary>
     public void OnJournalEntry(in JournalEntry entry)
     {
         if (_all.Count == 0 || MessageHeld.CanHold(entry))
@@ -195,7 +200,7 @@ internal sealed class Breakpoints(Simulator simulator)
         }
         else if (isFirst)
         {
-            // A step in time ends at the next message.
+            // A step of simulated time ends at the next call or event.
             Stop();
         }
 
@@ -235,15 +240,16 @@ internal sealed class Breakpoint(
 
     public string Text => text;
 
-    /// <summary>Whether the expression held at the last look.</summary>
+    /// <summary>Whether the expression was true when it was last evaluated.</summary>
     public bool IsMet { get; private set; }
 
-    /// <summary>The updates that were dropped here with their retries.</summary>
+    /// <summary>The status updates that were dropped at this breakpoint, along with their
+    /// retries.</summary>
     public HashSet<Protocol.Bytes> LostUpdates { get; } = [];
 
     public BreakpointView View => new(number, text, _hits, LostUpdates.Count);
 
-    /// <summary>Takes the first look.</summary>
+    /// <summary>Evaluates the expression for the first time.</summary>
     /// <returns>Why the expression cannot be a breakpoint; null if it can.</returns>
     public string? Arm()
     {
@@ -266,7 +272,7 @@ internal sealed class Breakpoint(
 
     public void Observe(in JournalEntry entry) => expression.Observe(entry);
 
-    /// <summary>Counts a message on its way; true if that makes the expression true.</summary>
+    /// <summary>Counts a message in transit; true if that makes the expression true.</summary>
     public bool TryHit(in JournalEntry message, IEnumerable<string> taskIds)
     {
         var isCounted = false;
@@ -278,7 +284,7 @@ internal sealed class Breakpoint(
         return isCounted && TryHit();
     }
 
-    /// <summary>Whether the expression has become true since the last look.</summary>
+    /// <summary>Whether the expression has become true since it was last evaluated.</summary>
     public bool TryHit()
     {
         var wasMet = IsMet;

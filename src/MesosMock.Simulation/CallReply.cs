@@ -64,8 +64,8 @@ public abstract record ReplyContent
     public sealed record Figures(ClusterFigures Values) : ReplyContent;
 
     /// <summary>An answer that is corrupted on its way to the caller.</summary>
-    /// <param name="Spoil">How it is corrupted.</param>
-    /// <param name="After">Real time to wait before that.</param>
+    /// <param name="Spoil">How the answer is corrupted.</param>
+    /// <param name="After">Real time to wait before the corruption takes effect.</param>
     /// <param name="RetryAfter">The value of the Retry-After header; null for no header.</param>
     /// <param name="IsHtml">Whether the text is the HTML page of a proxy.</param>
     public sealed record Spoilt(
@@ -74,14 +74,14 @@ public abstract record ReplyContent
         TimeSpan? RetryAfter = null,
         bool IsHtml = false) : ReplyContent;
 
-    /// <summary>The usual answer is cut off.</summary>
-    /// <param name="Share">How much of it comes, from 0 to 1.</param>
-    /// <param name="End">How it ends.</param>
+    /// <summary>The usual answer is truncated.</summary>
+    /// <param name="Share">The share of the answer that is sent, from 0 to 1.</param>
+    /// <param name="End">How the truncated answer ends.</param>
     public sealed record CutShort(double Share, AnswerEnd End) : ReplyContent;
 
     /// <summary>The usual answer, but about an earlier moment.</summary>
-    /// <param name="Cluster">The cluster then.</param>
-    /// <param name="Groups">The master's metrics then.</param>
+    /// <param name="Cluster">The cluster at the earlier moment.</param>
+    /// <param name="Groups">The master's metrics at the earlier moment.</param>
     public sealed record Older(ClusterView Cluster, IReadOnlyList<MetricGroup> Groups)
         : ReplyContent;
 
@@ -94,14 +94,14 @@ public abstract record ReplyContent
     /// <summary>What an agent knew when the command was handled.</summary>
     public sealed record Agent(AgentProcessView Process) : ReplyContent;
 
-    /// <summary>For each line, why it is not possible now; null if it is possible.</summary>
+    /// <summary>For each action line, why it is not possible now; null if it is possible.</summary>
     public sealed record Checks(IReadOnlyList<string?> Reasons) : ReplyContent;
 
-    /// <summary>For each line, what it would do; null where that is not certain.</summary>
+    /// <summary>For each action line, what it would do; null where that is not certain.</summary>
     public sealed record Forecasts(IReadOnlyList<string?> Texts) : ReplyContent;
 }
 
-/// <summary>How an answer ends that is cut off.</summary>
+/// <summary>How a truncated answer ends.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum AnswerEnd
 {
@@ -111,7 +111,7 @@ public enum AnswerEnd
     /// <summary>The connection is reset.</summary>
     Rst,
 
-    /// <summary>The answer looks whole.</summary>
+    /// <summary>The truncated answer looks complete to the client.</summary>
     Short,
 }
 
@@ -125,6 +125,6 @@ public enum ReplySpoil
     /// <summary>No answer comes. The connection stays open and is reset in the end.</summary>
     Hang,
 
-    /// <summary>The connection is reset instead.</summary>
+    /// <summary>The connection is reset instead of an answer.</summary>
     Reset,
 }

@@ -32,10 +32,10 @@ public sealed class Cluster
     /// <summary>The id of the leading master, derived from the seed.</summary>
     public string MasterId => _simulator.Ids.MasterId;
 
-    /// <summary>The masters; another object after each change, and cheap to read.</summary>
+    /// <summary>The masters; a new object after each change, and cheap to read.</summary>
     public MasterView Master => _simulator.Master;
 
-    /// <summary>What faults do to their HTTP; another object after each change.</summary>
+    /// <summary>How faults affect the masters' HTTP; a new object after each change.</summary>
     public HttpFaults HttpFaults => _simulator.Masters.HttpFaults;
 
     /// <summary>Totals since the start; cheap to read.</summary>
@@ -85,10 +85,11 @@ public sealed class Cluster
     /// <param name="instant">The new time; one before <see cref="Now"/> changes nothing.</param>
     public void AdvanceTo(Instant instant) => AdvanceTo(instant, isInterrupted: null);
 
-    /// <summary>The same, but it stays at the current timer once it is interrupted.</summary>
+    /// <summary>Advances the time, but stops at the current timer once it is interrupted.</summary>
     internal void AdvanceTo(Instant instant, Func<bool>? isInterrupted)
     {
-        // Observers without a real clock look at each run, and get this many for their verdicts.
+        // Observers without a real clock poll at each run, and get this many runs for their
+        // verdicts.
         const int IdleRunsMax = 3600;
         var idleRuns = 0;
         var end = instant;
@@ -160,7 +161,7 @@ public sealed class Cluster
     /// <inheritdoc cref="LeaderElection.StateOf"/>
     internal ReplyContent.Older ViewMaster(int number) => _simulator.Masters.StateOf(number);
 
-    /// <summary>What an agent knows itself; null for an unknown agent.</summary>
+    /// <summary>A snapshot of an agent's own state; null for an unknown agent.</summary>
     internal AgentProcessView? ViewAgent(Protocol.V1.AgentId id) =>
         _simulator.AgentTable.TryFind(id, out var agent)
             ? new AgentProcessView(agent, _simulator)
@@ -281,7 +282,8 @@ public sealed class Cluster
     {
         var (streamId, call) = command;
 
-        // A fault that hits this call leaves its interference here, and the command takes it along.
+        // A fault that hits this call stores its interference here, from where it is copied to the
+        // command.
         _simulator.Faults.Interference = null;
         var reply = SchedulerCalls.Handle(call, streamId, _simulator, command.Principal);
         command.Interference = _simulator.Faults.Interference;

@@ -26,6 +26,7 @@ public sealed record ClusterSummary(
     long TasksRefused,
     long FaultsFired)
 {
-    /// <summary>Actions that were carried out; questions do not count.</summary>
+    /// <summary>The number of actions that were carried out; those that only query do not
+    /// count.</summary>
     internal long Actions { get; init; }
 }

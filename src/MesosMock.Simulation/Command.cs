@@ -13,9 +13,8 @@ public abstract record Command
     {
     }
 
-    /// <summary>
-    /// Whether the command has no influence on a run, and so is in no journal and no record.
-    /// </summary>
+    /// <summary>Whether the command has no influence on the cluster, and so is in no journal and no
+    /// record file.</summary>
     public bool OnlyReads() =>
         this is Read or View or PrepareView or ViewAgent or ViewMaster or Check or Foretell
             or Observe;
@@ -37,8 +36,9 @@ public abstract record Command
     public sealed record Knock(Call Call) : Command;
 
     /// <summary>
-    /// Asks what happens to a request that only reads. Only used while
-    /// <see cref="Effect.AskBeforeRead"/> requires it. 202 without content means nothing.
+    /// Asks what faults do to a request that only reads. Only used while
+    /// <see cref="Effect.AskBeforeRead"/> requires it. 202 without content means that they do
+    /// nothing.
     /// </summary>
     /// <param name="Endpoint">One of <see cref="ReadEndpoints.All"/>.</param>
     public sealed record Ask(string Endpoint) : Command;
@@ -46,10 +46,8 @@ public abstract record Command
     /// <summary>The same as <see cref="Ask"/>, for a request to an agent.</summary>
     internal sealed record AskAtAgent(string Endpoint, string Agent) : Command;
 
-    /// <summary>
-    /// Agents tell of frameworks and tasks of an earlier master, as after its failover. The
-    /// frameworks have not subscribed to this one.
-    /// </summary>
+    /// <summary>Agents report frameworks and tasks of an earlier master, as after its failover. The
+    /// frameworks have not subscribed to this master.</summary>
     /// <param name="State">Frameworks, executors and tasks, in one command or several.</param>
     public sealed record Inherit(Protocol.V1.Master.GetStateResponse State) : Command;
 
@@ -58,7 +56,7 @@ public abstract record Command
     /// <param name="Call">The call; validated except against the cluster's state.</param>
     public sealed record Scheduler(string? StreamId, Call Call) : Command
     {
-        /// <summary>Who was authenticated; null if nobody was.</summary>
+        /// <summary>The authenticated principal; null if there is none.</summary>
         public string? Principal { get; init; }
 
         /// <summary>What a fault did to the call, once it is applied; null for nothing.</summary>
@@ -71,22 +69,20 @@ public abstract record Command
     /// </summary>
     public sealed record Operator(Protocol.V1.Master.Call Call) : Command
     {
-        /// <summary>Who was authenticated; null if nobody was.</summary>
+        /// <summary>The authenticated principal; null if there is none.</summary>
         public string? Principal { get; init; }
     }
 
-    /// <summary>A scheduler made a call to a master that leads no more, and does not know it.
-    /// </summary>
-    /// <param name="Master">The number of that master.</param>
-    /// <param name="StreamId">As of <see cref="Subscribe"/> or <see cref="Scheduler"/>.</param>
+    /// <summary>A scheduler made a call to a master that no longer leads and does not know
+    /// it.</summary>
+    /// <param name="Master">The number of the deposed master.</param>
+    /// <param name="StreamId">As in <see cref="Subscribe"/> or <see cref="Scheduler"/>.</param>
     /// <param name="Call">The call, which may be SUBSCRIBE.</param>
     public sealed record AtDeposed(int Master, string? StreamId, Call Call) : Command;
 
-    /// <summary>
-    /// Requests what a master that does not lead shows. Changes nothing; answered with
-    /// <see cref="ReplyContent.Older"/>.
-    /// </summary>
-    /// <param name="Master">The number of that master.</param>
+    /// <summary>Requests the state that a non-leading master shows. Changes nothing; answered with
+    /// <see cref="ReplyContent.Older"/>.</summary>
+    /// <param name="Master">The number of the non-leading master.</param>
     public sealed record ViewMaster(int Master) : Command;
 
     /// <summary>Reads metrics or figures. Changes nothing.</summary>
@@ -117,10 +113,8 @@ public abstract record Command
         internal ViewPreparation? Progress { get; set; }
     }
 
-    /// <summary>
-    /// Requests a snapshot of what one agent knows itself. Changes nothing; answered with
-    /// <see cref="ReplyContent.Agent"/>.
-    /// </summary>
+    /// <summary>Requests a snapshot of one agent's own state. Changes nothing; answered with
+    /// <see cref="ReplyContent.Agent"/>.</summary>
     public sealed record ViewAgent(AgentId AgentId) : Command;
 
     /// <summary>
@@ -142,19 +136,20 @@ public abstract record Command
     /// <param name="Options">The new configuration, validated as at a start.</param>
     public sealed record Reconfigure(LiveOptions Options) : Command;
 
-    /// <summary>Shows the linter a request that the web server knows more of. Changes nothing.
-    /// </summary>
+    /// <summary>Passes the linter details of a request that only the web server knows. Changes
+    /// nothing.</summary>
     public sealed record Observe(SeenRequest Request) : Command;
 
     /// <summary>
-    /// Writes a finding into the journal. It is a command, and so part of a record, because it
-    /// takes a number there, and later lines such as <c>undo 12</c> depend on these numbers.
+    /// Writes a lint finding into the journal. It is a command, and so part of a record file,
+    /// because it takes a journal number, and later action lines such as <c>undo 12</c> depend on
+    /// these numbers.
     /// </summary>
-    /// <param name="Rule">The id of its rule.</param>
-    /// <param name="Severity">How bad it is.</param>
+    /// <param name="Rule">The id of the finding's rule.</param>
+    /// <param name="Severity">The finding's severity.</param>
     /// <param name="Framework">The framework's name.</param>
     /// <param name="Message">What happened.</param>
-    /// <param name="Cause">The last entry of its evidence; 0 for none.</param>
+    /// <param name="Cause">The last entry of the finding's evidence; 0 for none.</param>
     public sealed record Report(
         string Rule, Severity Severity, string Framework, string Message, long Cause) : Command
     {
@@ -173,17 +168,17 @@ public abstract record Command
     internal sealed record ExecutorStreamClosed(string StreamId) : Command;
 
     /// <summary>The host has carried out an <see cref="Effect.StartProcess"/>.</summary>
-    /// <param name="Process">The number in that effect.</param>
+    /// <param name="Process">The process number from the StartProcess effect.</param>
     /// <param name="Id">The process id; 0 for a program that could not be executed.</param>
     internal sealed record ProcessStarted(long Process, int Id) : Command;
 
-    /// <summary>A process has ended with all that it had started, or it never started.</summary>
-    /// <param name="Process">The number in its <see cref="Effect.StartProcess"/>.</param>
+    /// <summary>A process has ended with all its descendants, or it never started.</summary>
+    /// <param name="Process">The process number from <see cref="Effect.StartProcess"/>.</param>
     /// <param name="Status">The raw wait status.</param>
-    /// <param name="Failure">Why it was not started; null if it was.</param>
-    /// <param name="IsOfFetch">Whether the failure is that of a URI.</param>
-    /// <param name="LastError">The last line of its stderr; empty unless it exited with an error.
-    /// </param>
+    /// <param name="Failure">Why the process was not started; null if it was.</param>
+    /// <param name="IsOfFetch">Whether the failure occurred while fetching a URI.</param>
+    /// <param name="LastError">The last line of the process's stderr; empty unless it exited with
+    /// an error.</param>
     internal sealed record ProcessEnded(
         long Process,
         int Status,
@@ -205,7 +200,7 @@ public abstract record Command
     }
 
     /// <summary>The host has carried out an <see cref="Effect.RunCheck"/>.</summary>
-    /// <param name="Number">The number in that effect.</param>
+    /// <param name="Number">The check number from the RunCheck effect.</param>
     /// <param name="Result">
     /// The exit code of a command, the status of an HTTP response, or for TCP 0 if it connected and
     /// 1 if not. Null if the check gave no result in time.
@@ -214,12 +209,13 @@ public abstract record Command
 
     /// <summary>A stand-in for <c>mesos-agent</c> has started.</summary>
     /// <param name="Listener">Where the agent listens, which also tells agents apart.</param>
-    /// <param name="Settings">What its flags say.</param>
-    /// <param name="Saved">What its work directory has from an earlier start.</param>
+    /// <param name="Settings">The settings from the stand-in's flags.</param>
+    /// <param name="Saved">The state in the agent's work directory from an earlier start.</param>
     internal sealed record StartAgent(
         AgentEndPoint Listener, StandInSettings Settings, SavedAgentState Saved) : Command;
 
-    /// <summary>Something has happened to the process of such a stand-in.</summary>
+    /// <summary>Something has happened to the process of a stand-in for
+    /// <c>mesos-agent</c>.</summary>
     internal sealed record SignalAgent(AgentEndPoint Listener, AgentSignal Signal) : Command;
 
     /// <summary>A test skips time in which nothing happens; see <see cref="OutageTimers"/>.
@@ -256,9 +252,8 @@ public abstract record Command
 
     /// <summary>An operator drains an agent.</summary>
     /// <param name="AgentId">The agent.</param>
-    /// <param name="MaxGracePeriod">
-    /// Upper limit for the kill grace period of its tasks; null for no limit.
-    /// </param>
+    /// <param name="MaxGracePeriod">Upper limit for the kill grace period of the agent's tasks;
+    /// null for no limit.</param>
     /// <param name="MarkGone">Whether the agent is marked gone once it is drained.</param>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public sealed record DrainAgent(AgentId AgentId, TimeSpan? MaxGracePeriod, bool MarkGone)
@@ -269,9 +264,9 @@ public abstract record Command
     public sealed record SetAgentActive(AgentId AgentId, bool IsActive) : Command;
 
     /// <summary>An executor process exits by itself.</summary>
-    /// <param name="FrameworkId">Its framework.</param>
-    /// <param name="AgentId">Its agent.</param>
-    /// <param name="ExecutorId">Its id; for a command task, the task's id.</param>
+    /// <param name="FrameworkId">The executor's framework.</param>
+    /// <param name="AgentId">The executor's agent.</param>
+    /// <param name="ExecutorId">The executor's id; for a command task, the task's id.</param>
     /// <param name="Status">The raw wait status: exit code times 256, or the signal.</param>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public sealed record EndExecutor(

@@ -19,7 +19,8 @@ public abstract record Effect
     /// <summary>Changes how an open stream is written from now on.</summary>
     public sealed record Shape(string StreamId, StreamShape Form) : Effect
     {
-        /// <summary>The rule that changes the stream most; null for the usual shape.</summary>
+        /// <summary>The fault rule that most changes how the stream is written; null if none
+        /// does.</summary>
         internal FaultName? Rule { get; init; }
     }
 
@@ -28,21 +29,19 @@ public abstract record Effect
     /// </summary>
     public sealed record Cut(string StreamId, StreamCut How) : Effect;
 
-    /// <summary>
-    /// Whether a SUBSCRIBE must ask first (<see cref="Command.Knock"/>) before it is answered.
-    /// </summary>
+    /// <summary>Whether the server must ask the simulator for faults (<see cref="Command.Knock"/>)
+    /// before it answers a SUBSCRIBE.</summary>
     public sealed record AskBeforeSubscribe(bool IsWanted) : Effect;
 
-    /// <summary>
-    /// Whether a request that only reads must ask first (<see cref="Command.Ask"/>).
-    /// </summary>
+    /// <summary>Whether the server must ask the simulator for faults (<see cref="Command.Ask"/>)
+    /// before it answers a read-only request.</summary>
     public sealed record AskBeforeRead(bool IsWanted) : Effect;
 
     /// <summary>Something happened to a fault rule.</summary>
     /// <param name="Rule">The number of the rule.</param>
-    /// <param name="FaultId">The id of its fault.</param>
+    /// <param name="FaultId">The id of the rule's fault.</param>
     /// <param name="Moment">What happened.</param>
-    /// <param name="Subject">What it happened to; empty for the rule itself.</param>
+    /// <param name="Subject">The affected subject; empty for the rule itself.</param>
     public sealed record Fault(
         int Rule, string FaultId, FaultMoment Moment, string Subject) : Effect;
 
@@ -68,8 +67,8 @@ public abstract record Effect
     /// cref="ClusterOptions.AgentPort"/>.
     /// </summary>
     /// <param name="AgentId">The agent.</param>
-    /// <param name="EndPoint">Where it listens.</param>
-    /// <param name="IsOpen">Whether it listens from now on.</param>
+    /// <param name="EndPoint">Where the agent listens.</param>
+    /// <param name="IsOpen">Whether the agent listens from now on.</param>
     public sealed record Listen(string AgentId, AgentEndPoint EndPoint, bool IsOpen) : Effect;
 
     /// <summary>Sends an event to a real executor.</summary>
@@ -80,7 +79,8 @@ public abstract record Effect
     /// </summary>
     internal sealed record EndExecutorStream(string StreamId) : Effect;
 
-    /// <summary>What the host does for real tasks. A replay carries out none of it.</summary>
+    /// <summary>Effects that the host carries out for real tasks. A replay carries out none of
+    /// them.</summary>
     internal abstract record OfProcesses : Effect;
 
     /// <summary>Makes a sandbox, fetches files into it, and starts a program there.</summary>
@@ -92,10 +92,10 @@ public abstract record Effect
         long Process, ProgramLaunch Program, IReadOnlyList<FileFetch> Fetches, int OutputBytesMax)
         : OfProcesses
     {
-        // Not public, since the digests of records cover the public properties.
+        // Not public, since the digests in the record of a run cover the public properties.
         internal IReadOnlyList<VolumeTarget> Volumes { get; init; } = [];
 
-        /// <summary>Real time for which the processes that it has started may outlive it.</summary>
+        /// <summary>Real time for which a process's descendants may outlive it.</summary>
         internal TimeSpan Linger { get; init; }
     }
 
@@ -133,10 +133,11 @@ public abstract record Effect
         /// <summary>The agent's id if the line is about one; null otherwise.</summary>
         public string? Agent { get; init; }
 
-        /// <summary>Whether the line reports which master leads.</summary>
+        /// <summary>Whether the log line reports which master leads.</summary>
         public bool IsOfMaster { get; init; }
 
-        /// <summary>What a line about an action or an agent says; null for other lines.</summary>
+        /// <summary>The content of a log line about an action or an agent; null for other
+        /// lines.</summary>
         internal NoteContent? Content { get; init; }
     }
 }

@@ -1,6 +1,6 @@
 namespace MesosMock.Simulation;
 
-/// <summary>The severity of a note.</summary>
+/// <summary>The severity of a line in the master's log.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum NoteLevel
 {

@@ -32,24 +32,26 @@ internal sealed class Observers
         }
     }
 
-    /// <summary>Null if the run has no linter.</summary>
+    /// <summary>The linter; null if it is off.</summary>
     public Linter? Linter { get; set; }
 
-    /// <summary>Null unless a test drives the mock.</summary>
+    /// <summary>The history of schedulers' calls; null unless a test drives the mock.</summary>
     public CallHistory? History { get; set; }
 
     public StoryRecorder Stories { get; }
 
     public AwaitedFramework Awaited { get; }
 
-    /// <summary>Null unless <c>[framework]</c> has the key <c>healthy</c>.</summary>
+    /// <summary>The stated health condition; null unless <c>[framework]</c> has the key
+    /// <c>healthy</c>.</summary>
     public HealthCondition? Health { get; }
 
     public RealTime RealTime { get; }
 
     public SchedulerWatch Scheduler { get; }
 
-    /// <summary>The host sets it before each turn; null without <c>--probe</c>.</summary>
+    /// <summary>The probe's result, which the host sets before each turn; null without
+    /// <c>--probe</c>.</summary>
     public ProbeResult? Probe { get; set; }
 
     /// <summary>Whether an observer waits for real time to pass.</summary>
@@ -101,7 +103,7 @@ internal sealed class Observers
     }
 
     /// <param name="action">The action that has run.</param>
-    /// <param name="result">What it did; null if it was refused.</param>
+    /// <param name="result">The action's result; null if it was refused.</param>
     public void OnActionEnded(ParsedAction action, ActionResult? result)
     {
         var repaired = result is null ? [] : _related.FindRepaired(action, result);

@@ -1,10 +1,12 @@
 namespace MesosMock.Simulation;
 
 /// <summary>A program that the host starts for a task, an executor or a check.</summary>
-/// <param name="File">Its path, or a name that the <c>PATH</c> of its environment leads to.</param>
-/// <param name="Arguments">Its arguments, with its own name first.</param>
-/// <param name="Directory">The sandbox that it starts in.</param>
-/// <param name="Environment">Its variables; of two with one name the later counts.</param>
+/// <param name="File">The program's path, or a name that is looked up in the <c>PATH</c> of its
+/// environment.</param>
+/// <param name="Arguments">The program's arguments, with its own name first.</param>
+/// <param name="Directory">The sandbox that the program starts in.</param>
+/// <param name="Environment">The program's environment variables; if a name repeats, the later
+/// value wins.</param>
 internal sealed record ProgramLaunch(
     string File,
     IReadOnlyList<string> Arguments,
@@ -13,18 +15,20 @@ internal sealed record ProgramLaunch(
 
 /// <summary>A file that the host puts into a sandbox, as in <c>CommandInfo.URI</c>.</summary>
 /// <param name="Uri">A path, or a URL of this computer.</param>
-/// <param name="Name">Its path in the sandbox; null for the last part of the URI.</param>
-/// <param name="IsExecutable">Whether it becomes executable.</param>
-/// <param name="IsExtracted">Whether it is unpacked if it is an archive.</param>
+/// <param name="Name">The file's path in the sandbox; null for the last part of the URI.</param>
+/// <param name="IsExecutable">Whether the file is made executable.</param>
+/// <param name="IsExtracted">Whether the file is unpacked if it is an archive.</param>
 internal sealed record FileFetch(string Uri, string? Name, bool IsExecutable, bool IsExtracted);
 
-/// <summary>What the link of a volume leads to.</summary>
+/// <summary>The target of a volume's symbolic link.</summary>
 /// <param name="Path">The file or folder.</param>
-/// <param name="IsOfHost">Whether it is the user's, and not one that the agent makes.</param>
+/// <param name="IsOfHost">Whether the target belongs to the user, and is not created by the
+/// agent.</param>
 internal sealed record VolumeTarget(string Path, bool IsOfHost);
 
-/// <summary>What a check looks at. Without a program and a URL it connects to the port.</summary>
-/// <param name="Timeout">Real time until it fails; zero for no limit.</param>
+/// <summary>The target of a real task's check. Without a program and a URL the check connects to
+/// the port.</summary>
+/// <param name="Timeout">Real time until the check fails; zero for no limit.</param>
 internal sealed record CheckTarget(TimeSpan Timeout)
 {
     /// <summary>The program of a command check; null for others.</summary>
@@ -40,19 +44,20 @@ internal sealed record CheckTarget(TimeSpan Timeout)
 
 internal enum ProcessSignal
 {
-    /// <summary>SIGTERM, then SIGCONT, for the process and all that it has started.</summary>
+    /// <summary>SIGTERM, then SIGCONT, for the process and all its descendants.</summary>
     Terminate,
 
     /// <summary>SIGTERM for the process alone.</summary>
     TerminateFirst,
 
-    /// <summary>SIGKILL for all. A process that has not started yet never does.</summary>
+    /// <summary>SIGKILL for the process and all its descendants. A process that has not started yet
+    /// never does.</summary>
     Kill,
 
-    /// <summary>SIGSTOP for all.</summary>
+    /// <summary>SIGSTOP for the process and all its descendants.</summary>
     Pause,
 
-    /// <summary>SIGCONT for all.</summary>
+    /// <summary>SIGCONT for the process and all its descendants.</summary>
     Resume,
 }
 
@@ -61,7 +66,8 @@ internal static class WaitStatus
 {
     public const int Killed = 9;
 
-    /// <summary>Something else has reaped the process.</summary>
+    /// <summary>The wait status is unknown, because something else has reaped the
+    /// process.</summary>
     public const int Unknown = -1;
 
     private const int SignalMask = 0x7F;

@@ -209,7 +209,7 @@ internal sealed class Simulator
 
     public OperatorSubscribers OperatorSubscribers { get; }
 
-    /// <summary>What readers of the cluster see now, to be shown later.</summary>
+    /// <summary>A snapshot of the cluster as readers see it now, to be shown later.</summary>
     public ReplyContent.Older Snapshot => new(new ClusterView(this), MetricsSnapshot.Of(this));
 
     /// <summary>
@@ -290,7 +290,8 @@ internal sealed class Simulator
         return refusal;
     }
 
-    /// <summary>A record has the host's answer, so that its replay gets the same.</summary>
+    /// <summary>The record of a run keeps the answer of the simulator's host, so that its replay
+    /// gets the same.</summary>
     public ActionRefusal? AskHost(Effect effect) =>
         ActionRefusal.FromReason(CarryOutNow?.Invoke(effect));
 
@@ -302,7 +303,7 @@ internal sealed class Simulator
             return refusal;
         }
 
-        // The host has done its part, but the digests of records include the effect.
+        // The file is already written, but the digests in the record of a run include the effect.
         Emit(effect);
         return null;
     }
@@ -358,7 +359,7 @@ internal sealed class Simulator
     public void Warn(string text) => Emit(new Effect.Note(NoteLevel.Warning, text));
 
     /// <summary>Warns that a feature has no effect if the capacity is infinite.</summary>
-    /// <param name="what">What it is, such as <c>Quota</c>.</param>
+    /// <param name="what">The feature's name, such as <c>Quota</c>.</param>
     public void WarnOfInfiniteCapacity(string what)
     {
         if (Options.Capacity == CapacityMode.Infinite)

@@ -10,7 +10,7 @@ public sealed class FaultActions
 
     internal FaultActions(ControlClient control) => _control = control;
 
-    /// <summary>Adds a rule.</summary>
+    /// <summary>Adds a fault rule.</summary>
     /// <param name="rule">The rule.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     /// <returns>The report; <see cref="ActionReport.FaultNumber"/> is the rule's number.</returns>
@@ -39,34 +39,34 @@ public sealed class FaultActions
             cancellationToken);
     }
 
-    /// <summary>Arms the rule: it can fire from now on.</summary>
+    /// <summary>Arms the fault rule: it can fire from now on.</summary>
     /// <param name="number">The rule's number.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> ArmAsync(int number, CancellationToken cancellationToken = default) =>
         _control.ActAsync("fault arm", new() { { "n", number } }, cancellationToken);
 
-    /// <summary>Fires the rule now, or at its next opportunity.</summary>
+    /// <summary>Fires the fault rule now, or at its next opportunity.</summary>
     /// <param name="number">The rule's number.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> FireAsync(
         int number, CancellationToken cancellationToken = default) =>
         _control.ActAsync("fault fire", new() { { "n", number } }, cancellationToken);
 
-    /// <summary>Stops the rule from firing. Its past effects stay.</summary>
+    /// <summary>Stops the fault rule from firing. Its past effects stay.</summary>
     /// <param name="number">The rule's number.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> DisarmAsync(
         int number, CancellationToken cancellationToken = default) =>
         _control.ActAsync("fault disarm", new() { { "n", number } }, cancellationToken);
 
-    /// <summary>Undoes the effects of the rule as far as possible.</summary>
+    /// <summary>Undoes the effects of the fault rule as far as possible.</summary>
     /// <param name="number">The rule's number.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> HealAsync(
         int number, CancellationToken cancellationToken = default) =>
         _control.ActAsync("fault heal", new() { { "n", number } }, cancellationToken);
 
-    /// <summary>Lists the rules in the report's text.</summary>
+    /// <summary>Lists the fault rules in the text of the returned report.</summary>
     /// <param name="cancellationToken">Cancels the request.</param>
     public Task<ActionReport> ListAsync(CancellationToken cancellationToken = default) =>
         _control.ActAsync("fault list", cancellationToken);
@@ -88,7 +88,7 @@ public sealed record FaultRule(string Fault)
     /// <value>0 to 1. Default null: 1.</value>
     public double? Probability { get; init; }
 
-    /// <summary>Number of opportunities to skip first.</summary>
+    /// <summary>Number of opportunities that the fault rule skips before it may fire.</summary>
     /// <value>0 and above. Default null: 0.</value>
     public int? Skip { get; init; }
 
@@ -109,7 +109,7 @@ public sealed record FaultRule(string Fault)
     public string? Every { get; init; }
 
     /// <summary>Simulated time until the fault heals.</summary>
-    /// <value>Default null: it does not heal by itself.</value>
+    /// <value>Default null: the fault does not heal by itself.</value>
     public TimeSpan? Lasting { get; init; }
 
     /// <summary>Whether firings are only recorded in the journal, without an effect.</summary>
@@ -137,7 +137,7 @@ public sealed class RatioActions
     /// <param name="key">For example <c>task_failed</c>.</param>
     /// <param name="value">0 to 1.</param>
     /// <param name="lasting">Simulated time until the change ends; null: permanent.</param>
-    /// <param name="then">Value after that time; null for the previous value.</param>
+    /// <param name="then">Value after the change ends; null for the previous value.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> SetAsync(
         string key,
@@ -150,7 +150,8 @@ public sealed class RatioActions
     /// <summary>Changes several ratios together, starting with the next random draw.</summary>
     /// <param name="values">Values from 0 to 1 by key, such as <c>task_failed</c>.</param>
     /// <param name="lasting">Simulated time until the change ends; null: permanent.</param>
-    /// <param name="then">Value of each after that time; null for the previous value.</param>
+    /// <param name="then">Value of each ratio after the change ends; null for the previous
+    /// value.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> SetAsync(
         Dictionary<string, double> values,
@@ -211,7 +212,7 @@ public sealed class RecordActions
         string file, CancellationToken cancellationToken = default) =>
         _control.ActAsync("record start", new() { { "file", file } }, cancellationToken);
 
-    /// <summary>Stops the recording and completes the file.</summary>
+    /// <summary>Stops recording the journal and completes the file.</summary>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> StopAsync(CancellationToken cancellationToken = default) =>
         _control.ActAsync("record stop", cancellationToken);
@@ -270,7 +271,7 @@ public sealed class MessageActions
     internal MessageActions(ControlClient control) => _control = control;
 
     /// <summary>Sets a breakpoint, which stops time and holds all messages at each hit.</summary>
-    /// <param name="expression">An expression of a wait, such as <c>call(KILL)</c>.</param>
+    /// <param name="expression">A wait expression, such as <c>call(KILL)</c>.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> BreakAsync(
         string expression, CancellationToken cancellationToken = default) =>
@@ -281,19 +282,20 @@ public sealed class MessageActions
     public Task<ActionReport> StepAsync(CancellationToken cancellationToken = default) =>
         _control.ActAsync("break step", cancellationToken);
 
-    /// <summary>Removes a breakpoint. If time is stopped at it, time goes on.</summary>
+    /// <summary>Removes a breakpoint. If time is stopped at that breakpoint, time
+    /// resumes.</summary>
     /// <param name="number">The breakpoint's number; null for all.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> ClearBreakAsync(
         int? number = null, CancellationToken cancellationToken = default) =>
         _control.ActAsync("break clear", new() { { "n", number } }, cancellationToken);
 
-    /// <summary>Lists the held messages in the report's text.</summary>
+    /// <summary>Lists the held calls and events in the text of the returned report.</summary>
     /// <param name="cancellationToken">Cancels the request.</param>
     public Task<ActionReport> ListAsync(CancellationToken cancellationToken = default) =>
         _control.ActAsync("messages list", cancellationToken);
 
-    /// <summary>Sends a held message on.</summary>
+    /// <summary>Forwards a held message.</summary>
     /// <param name="number">The message's number.</param>
     /// <param name="json">Message to send instead; null for the original.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>

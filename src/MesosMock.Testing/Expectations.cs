@@ -32,12 +32,13 @@ internal sealed class Expectations(ControlClient control, Uri url)
     /// <summary>The test that made the cluster; null if none did, as in a fixture.</summary>
     public string? Test { get; init; }
 
-    /// <summary>The frameworks that the cluster started. A failure shows their output.</summary>
+    /// <summary>The frameworks that the cluster started. The report of a failed expectation shows
+    /// their output.</summary>
     public ConcurrentQueue<RunningFramework> Frameworks { get; } = new();
 
     /// <summary>Waits until an expression holds.</summary>
-    /// <returns>The number of the journal's newest entry when it held.</returns>
-    /// <exception cref="ExpectationException">It did not hold in time.</exception>
+    /// <returns>The number of the journal's newest entry when the expression held.</returns>
+    /// <exception cref="ExpectationException">The expression did not hold in time.</exception>
     public async Task<long> HoldsAsync(
         string expression, TimeSpan? within, long? after, CancellationToken cancellationToken)
     {
@@ -63,7 +64,8 @@ internal sealed class Expectations(ControlClient control, Uri url)
     }
 
     /// <summary>Waits and checks that an expression does not hold.</summary>
-    /// <exception cref="ExpectationException">It held, or the journal is incomplete.</exception>
+    /// <exception cref="ExpectationException">The expression held, or the journal is
+    /// incomplete.</exception>
     public async Task NeverHoldsAsync(
         string expression, TimeSpan during, long? after, CancellationToken cancellationToken)
     {
@@ -94,7 +96,8 @@ internal sealed class Expectations(ControlClient control, Uri url)
         }
     }
 
-    /// <exception cref="ExpectationException">It has not recovered, or nothing was hit.</exception>
+    /// <exception cref="ExpectationException">The framework has not recovered, or the action hit no
+    /// target.</exception>
     public async Task RecoversAsync(
         string action, TimeSpan? within, CancellationToken cancellationToken)
     {
@@ -150,7 +153,7 @@ internal sealed class Expectations(ControlClient control, Uri url)
     }
 
     /// <returns>False if the mock is older than 0.5.0, and gives no verdict.</returns>
-    /// <exception cref="ExpectationException">The verdict is no pass.</exception>
+    /// <exception cref="ExpectationException">The verdict is not a pass.</exception>
     private async Task<bool> JudgeAsync(
         string? action, TimeSpan? timeout, CancellationToken cancellationToken)
     {

@@ -45,18 +45,17 @@ public sealed class MockCluster : IAsyncDisposable
     public Uri Url { get; }
 
     /// <summary>Addresses of all masters, beginning with <see cref="Url"/>. For a mock in another
-    /// process it has only that one.</summary>
+    /// process, the list has only that address.</summary>
     public IReadOnlyList<Uri> MasterUrls { get; private init; }
 
-    /// <summary>
-    /// The PEM file of the authority that clients must trust; null without TLS. That of a cluster
-    /// in this process is removed at its end.
-    /// </summary>
+    /// <summary>The PEM file of the certificate authority that clients must trust; null without
+    /// TLS. For a cluster in this process, the file is deleted when the cluster ends.</summary>
     public string? CaFile => Access.CaFile;
 
     /// <summary>
-    /// What a client needs: the authority, a client certificate, and the credential of
-    /// <c>demo</c> or else the first one. <see cref="ClientAccess.CreateClient"/> makes a client.
+    /// The client's access settings: the certificate authority, a client certificate, and the
+    /// credential of <c>demo</c> or else the first credential.
+    /// <see cref="ClientAccess.CreateClient"/> creates a client.
     /// </summary>
     public ClientAccess Access { get; private init; } = new();
 
@@ -86,7 +85,7 @@ public sealed class MockCluster : IAsyncDisposable
 
     internal Expectations Expectations { get; }
 
-    /// <summary>Null for a mock in another process.</summary>
+    /// <summary>The mock in this process; null for a mock in another process.</summary>
     internal SupervisedMock? Mock { get; }
 
     /// <summary>Starts a cluster in this process, on a free port of 127.0.0.1.</summary>
@@ -139,14 +138,16 @@ public sealed class MockCluster : IAsyncDisposable
     /// Connects to a mock in another process, such as <c>mesosmock --headless</c>. Expectations
     /// ignore what happened there before.
     /// </summary>
-    /// <param name="url">Address of its control API, usually the address of the master.</param>
+    /// <param name="url">Address of the mock's control API, usually the address of the
+    /// master.</param>
     /// <param name="options">Timeout, folder for journals, token and access; others are ignored.
     /// </param>
     /// <param name="cancellationToken">Cancels the request.</param>
     /// <returns>The cluster. Disposing it does not stop the mock.</returns>
     /// <exception cref="HttpRequestException">No server answers.</exception>
     /// <exception cref="ControlException">The server is not a mock.</exception>
-    /// <exception cref="ArgumentException">The options have a probe, or supervise.</exception>
+    /// <exception cref="ArgumentException">The options set a probe or enable
+    /// supervision.</exception>
     public static async Task<MockCluster> ConnectAsync(
         Uri url, MockClusterOptions? options = null, CancellationToken cancellationToken = default)
     {
@@ -163,7 +164,8 @@ public sealed class MockCluster : IAsyncDisposable
         var control = ControlClient.Create(url, access);
         try
         {
-            // This holds at once, and returns the number of the newest journal entry.
+            // This expression holds at once, so the wait returns the number of the newest journal
+            // entry.
             var now = await control.WaitAsync(
                 "count(agent(*)) >= 0", cancellationToken: cancellationToken).ConfigureAwait(false);
             var expectations = new Expectations(control, url)
@@ -207,13 +209,12 @@ public sealed class MockCluster : IAsyncDisposable
 
     /// <summary>Starts a framework's program, in the folder of the test project.</summary>
     /// <param name="program">A name on the search path, or a path.</param>
-    /// <param name="arguments">
-    /// <c>{url}</c> in them stands for the master's URL, such as <c>http://127.0.0.1:34567</c>. The
-    /// environment variable <c>MESOSMOCK_URL</c> has it, too. Likewise there are <c>{masters}</c>
-    /// (all URLs, with commas between), <c>{ca_file}</c>, <c>{cert_file}</c> and <c>{key_file}</c>.
-    /// In an argument without spaces, <c>{address}</c> is host and port, and <c>{port}</c> the
-    /// port alone. <c>{state_dir}</c> is a folder that lasts as long as the cluster.
-    /// </param>
+    /// <param name="arguments"><c>{url}</c> in the arguments stands for the master's URL, such as
+    /// <c>http://127.0.0.1:34567</c>. The environment variable <c>MESOSMOCK_URL</c> has the URL,
+    /// too. Likewise there are <c>{masters}</c> (all URLs, comma-separated), <c>{ca_file}</c>,
+    /// <c>{cert_file}</c> and <c>{key_file}</c>. In an argument without spaces, <c>{address}</c> is
+    /// host and port, and <c>{port}</c> the port alone. <c>{state_dir}</c> is a folder that lasts
+    /// as long as the cluster.</param>
     /// <returns>The framework. It is killed when the cluster ends.</returns>
     /// <exception cref="Win32Exception">The program cannot be started.</exception>
     public RunningFramework StartFramework(string program, params string[] arguments)
@@ -226,10 +227,9 @@ public sealed class MockCluster : IAsyncDisposable
     }
 
     /// <summary>Starts a framework's program with a folder and an environment of its own.</summary>
-    /// <param name="start">
-    /// How to start it. <c>{url}</c> in arguments and in the environment stands for the master's
-    /// URL, and so on as for the other form. It is changed, so use it for one cluster only.
-    /// </param>
+    /// <param name="start">How to start the program. <c>{url}</c> in arguments and in the
+    /// environment stands for the master's URL; the other placeholders are as for the other
+    /// overload. This object is modified, so use it for one cluster only.</param>
     /// <returns>The framework. It is killed when the cluster ends.</returns>
     /// <exception cref="Win32Exception">The program cannot be started.</exception>
     public RunningFramework StartFramework(ProcessStartInfo start)
@@ -292,8 +292,8 @@ public sealed class MockCluster : IAsyncDisposable
         Control.ActAsync("agents add", new() { { "n", count } }, cancellationToken);
 
     /// <summary>
-    /// Takes a share of each agent's unreserved resources for a time. Tasks run on, but what they
-    /// free is taken, too. The cluster must have finite capacity.
+    /// Temporarily takes a share of each agent's unreserved resources. Tasks keep running, but
+    /// resources that they free are taken, too. The cluster must have finite capacity.
     /// </summary>
     /// <param name="share">0 to 1; 0 ends a shortage.</param>
     /// <param name="lasting">Simulated time until the resources are back; null for 1 min.</param>
@@ -311,8 +311,8 @@ public sealed class MockCluster : IAsyncDisposable
     /// re-register one by one.
     /// </summary>
     /// <param name="gap">Time until the new master answers; null for 5 s.</param>
-    /// <param name="agentsBack">Time from then until each agent re-registers; null for up to
-    /// 2 s.</param>
+    /// <param name="agentsBack">Time from when the new master answers until each agent
+    /// re-registers; null for up to 2 s.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> FailOverMasterAsync(
         TimeSpan? gap = null,
@@ -325,7 +325,7 @@ public sealed class MockCluster : IAsyncDisposable
 
     /// <summary>Lets one of several masters take over from the leader.</summary>
     /// <param name="to">The number of a follower, from 1.</param>
-    /// <param name="gap">Time until it answers; null for 5 s.</param>
+    /// <param name="gap">Time until the new leader answers; null for 5 s.</param>
     /// <param name="down">Time until the old leader is back as a follower; null for 10 s.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> FailOverToMasterAsync(
@@ -392,7 +392,7 @@ public sealed class MockCluster : IAsyncDisposable
     /// </param>
     /// <param name="cancellationToken">Cancels the request.</param>
     /// <returns>Number of the newest journal entry when the expression held.</returns>
-    /// <exception cref="ExpectationException">It did not hold in time.</exception>
+    /// <exception cref="ExpectationException">The expression did not hold in time.</exception>
     public Task<long> WaitForAsync(
         string expression,
         TimeSpan? within = null,
@@ -410,7 +410,7 @@ public sealed class MockCluster : IAsyncDisposable
     /// <param name="after">As for <see cref="WaitForAsync"/>.</param>
     /// <param name="cancellationToken">Cancels the request.</param>
     /// <returns>Number of the newest journal entry when the calls had arrived.</returns>
-    /// <exception cref="ExpectationException">They did not arrive in time.</exception>
+    /// <exception cref="ExpectationException">The calls did not arrive in time.</exception>
     public Task<long> ExpectCallAsync(
         string type,
         string? task = null,
@@ -437,7 +437,7 @@ public sealed class MockCluster : IAsyncDisposable
     /// <param name="after">As for <see cref="WaitForAsync"/>.</param>
     /// <param name="cancellationToken">Cancels the request.</param>
     /// <returns>Number of the newest journal entry when the events had been sent.</returns>
-    /// <exception cref="ExpectationException">They were not sent in time.</exception>
+    /// <exception cref="ExpectationException">The events were not sent in time.</exception>
     public Task<long> ExpectEventAsync(
         string type,
         string? task = null,
@@ -494,9 +494,10 @@ public sealed class MockCluster : IAsyncDisposable
     /// Expects that the linter has found nothing so far (docs/LINT.md). Findings of ignored rules
     /// do not count.
     /// </summary>
-    /// <param name="severity">The mildest that counts: hint, warning or error.</param>
+    /// <param name="severity">The lowest severity that counts: hint, warning or error.</param>
     /// <param name="cancellationToken">Cancels the request.</param>
-    /// <exception cref="ExpectationException">The linter has such a finding.</exception>
+    /// <exception cref="ExpectationException">The linter has a finding of the given severity or
+    /// worse.</exception>
     /// <exception cref="ControlException">The severity is unknown, or the linter is off.
     /// </exception>
     public Task ExpectNoFindingsAsync(
@@ -511,7 +512,8 @@ public sealed class MockCluster : IAsyncDisposable
     /// <param name="within">The framework's own real time, without the mock's delays. Null for
     /// <c>[framework] timeout</c>, else a minute.</param>
     /// <param name="cancellationToken">Cancels the waits.</param>
-    /// <exception cref="ExpectationException">It has not recovered, or nothing was hit.</exception>
+    /// <exception cref="ExpectationException">The framework has not recovered, or the action hit no
+    /// target.</exception>
     /// <exception cref="ControlException">The action is invalid, or not possible now.</exception>
     public Task ExpectRecoveryAsync(
         string action, TimeSpan? within = null, CancellationToken cancellationToken = default) =>
@@ -524,10 +526,8 @@ public sealed class MockCluster : IAsyncDisposable
         return new MockCluster(url, mock: null, control, expectations);
     }
 
-    /// <summary>
-    /// Stops the frameworks that it started. Then stops the cluster, or disconnects from a mock in
-    /// another process.
-    /// </summary>
+    /// <summary>Stops the frameworks that the cluster started. Then stops the cluster, or
+    /// disconnects from a mock in another process.</summary>
     public async ValueTask DisposeAsync()
     {
         try
@@ -557,8 +557,8 @@ public sealed class MockCluster : IAsyncDisposable
             CertFile = setup.CertFile,
         };
 
-        // A test must be able to end a fault of the certificate. Nobody else can answer at this
-        // port, since this process holds it.
+        // A test must be able to heal a fault of the TLS certificate. Nobody else can answer at
+        // this port, since this process holds it.
         var endPoint = mock.Server.SpareControlEndPoint ?? mock.Server.EndPoint;
         var controlUrl = new Uri(ClientSetup.UrlOf(mock.Server, endPoint));
         var control = ControlClient.Create(controlUrl, access with { Insecure = true });

@@ -31,11 +31,9 @@ public sealed record MockClusterOptions
     /// <value>1 to 9. Default 1.</value>
     public int Masters { get; init; } = 1;
 
-    /// <summary>
-    /// Principals with their secrets. With any, schedulers, operators and readers must send one by
-    /// HTTP Basic.
-    /// </summary>
-    /// <value>Neither may have a colon, as in Mesos. Default none.</value>
+    /// <summary>Principals with their secrets. If there are any, schedulers, operators and readers
+    /// must authenticate with HTTP Basic.</summary>
+    /// <value>Neither principal nor secret may contain a colon, as in Mesos. Default none.</value>
     public IReadOnlyDictionary<string, string> Credentials { get; init; } =
         ReadOnlyDictionary<string, string>.Empty;
 
@@ -43,7 +41,7 @@ public sealed record MockClusterOptions
     /// <value>Default false.</value>
     public bool Tls { get; init; }
 
-    /// <summary>Whether clients must show a certificate. It implies <see cref="Tls"/>.</summary>
+    /// <summary>Whether clients must present a certificate. Implies <see cref="Tls"/>.</summary>
     /// <value>Default false.</value>
     public bool RequireClientCertificate { get; init; }
 
@@ -55,7 +53,7 @@ public sealed record MockClusterOptions
     /// Whether the cluster behaves like a real one: resources run out, host names resolve, and
     /// tasks start in half a second, send the states that Mesos sends, and keep running.
     /// </summary>
-    /// <value>Default false. <see cref="Configure"/> can change each of these again.</value>
+    /// <value>Default false. <see cref="Configure"/> can override each implied setting.</value>
     public bool LikeMesos { get; init; }
 
     /// <summary>
@@ -70,7 +68,7 @@ public sealed record MockClusterOptions
     /// Whether the cluster behaves as Mesos does where the defaults differ: finite capacity, no
     /// TASK_STAGING, states by the framework's capabilities, and host names that resolve.
     /// </summary>
-    /// <value>Default false. <see cref="Configure"/> can change each of these again.</value>
+    /// <value>Default false. <see cref="Configure"/> can override each implied setting.</value>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public bool Realistic { get; init; }
 
@@ -83,7 +81,7 @@ public sealed record MockClusterOptions
 
     /// <summary>Whether <see cref="RunTasks"/> also runs the commands of tasks that name an image.
     /// </summary>
-    /// <value>Default false: those tasks are simulated.</value>
+    /// <value>Default false: tasks that name an image are simulated.</value>
     public bool IgnoreImages { get; init; }
 
     /// <summary>Variables for real tasks, which inherit only <c>PATH</c>.</summary>
@@ -124,12 +122,14 @@ public sealed record MockClusterOptions
     /// <value>Default null: the system's temporary folder.</value>
     public string? JournalFolder { get; init; }
 
-    /// <summary>What the control API of a mock elsewhere asks for.</summary>
+    /// <summary>The token for the control API of a mock in another process.</summary>
     /// <value>Default null: the environment variable <c>MESOSMOCK_TOKEN</c>, or nothing.</value>
     public string? Token { get; init; }
 
-    /// <summary>How to get into a mock elsewhere: authority, credential and so on.</summary>
-    /// <value>What it lacks comes from variables such as <c>MESOSMOCK_CA_FILE</c>.</value>
+    /// <summary>Access settings for a mock in another process: certificate authority, credential
+    /// and so on.</summary>
+    /// <value>Missing settings come from environment variables such as
+    /// <c>MESOSMOCK_CA_FILE</c>.</value>
     public ClientAccess Access { get; init; } = new();
 
     /// <summary>Logger factory for the mock.</summary>

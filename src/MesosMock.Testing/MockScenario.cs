@@ -51,7 +51,8 @@ public static class MockScenario
             var run = new RunPlan { OnStep = step => lines.AddRange(TextReport.Progress(step)) };
             var runner = new ScenarioRunner(mock.Server, mock.Supervisor, run, TimeProvider.System);
 
-            // On the pool, so that the runner does not depend on the test runner's threads.
+            // Runs on the thread pool, so that the runner does not depend on the test runner's
+            // threads.
             var result = await Task.Run(() => runner.PlayAsync(scenario, cancellationToken))
                 .ConfigureAwait(false);
             cancellationToken.ThrowIfCancellationRequested();
@@ -156,7 +157,8 @@ public static class MockScenario
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
-            // The code is the user's, and the report shows its error at the step.
+            // The work callback is the user's code, and the report shows its error at the
+            // scenario's step.
             return $"Work threw {error.GetType().Name}: {error.Message}";
         }
     }
@@ -165,7 +167,8 @@ public static class MockScenario
 /// <summary>Options of a scenario in a test. The scenario file describes the cluster.</summary>
 public sealed record MockScenarioOptions
 {
-    /// <summary>Replaces values of the file's <c>[variables]</c>, as <c>--set</c> does.</summary>
+    /// <summary>Replaces values of the scenario file's <c>[variables]</c>, as <c>--set</c>
+    /// does.</summary>
     /// <value>Default none.</value>
     public IReadOnlyDictionary<string, string> Variables { get; init; } =
         ReadOnlyDictionary<string, string>.Empty;
@@ -175,7 +178,7 @@ public sealed record MockScenarioOptions
     public ulong? Seed { get; init; }
 
     /// <summary>Gives the framework work, for a step <c>do = "work"</c>.</summary>
-    /// <value>Default null: the file must have no such step.</value>
+    /// <value>Default null: the file must have no work step.</value>
     public Func<MockCluster, Task>? Work { get; init; }
 
     /// <inheritdoc cref="MockClusterOptions.Probe"/>

@@ -15,13 +15,13 @@ namespace MesosMock.Testing;
 /// </remarks>
 public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
 {
-    // Older lines are dropped.
+    // The most lines of the framework's output that are kept; older lines are dropped.
     private const int LinesMax = 1000;
 
     private readonly Lock _lock = new();
     private readonly OutputLog _output = new(isVerbatim: true);
 
-    // The newest start of a program; null for a scheduler in this process.
+    // The program's most recent process; null for a scheduler in this process.
     private volatile ChildProcess? _child;
     private string? _finalStatus;
 
@@ -53,10 +53,10 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
     }
 
     /// <summary>Starts a framework in this process.</summary>
-    /// <param name="name">Its name in reports.</param>
+    /// <param name="name">The framework's name in reports.</param>
     /// <param name="run">Gets a log and a token. An exception counts as exit code 1.</param>
-    /// <param name="isOwn">Whether it is the mock's own code. If so, an exception is not caught,
-    /// and <see cref="DisposeAsync"/> throws it.</param>
+    /// <param name="isOwn">Whether the framework is the mock's own code. If so, an exception is not
+    /// caught, and <see cref="DisposeAsync"/> throws it.</param>
     internal RunningFramework(
         string name, Func<Action<string>, CancellationToken, Task> run, bool isOwn = false)
     {
@@ -64,7 +64,8 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
         Process = Start(onOutput => new SchedulerTask(name, run, onOutput, isOwn));
     }
 
-    /// <summary>Its last 1000 lines of standard output and standard error, oldest first.</summary>
+    /// <summary>The framework's last 1000 lines of standard output and standard error, oldest
+    /// first.</summary>
     public IReadOnlyList<string> Output
     {
         get
@@ -75,13 +76,13 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
         }
     }
 
-    /// <summary>The cluster's supervisor must adopt it.</summary>
+    /// <summary>The cluster's supervisor must adopt this process.</summary>
     internal SchedulerProcess Process { get; }
 
-    /// <summary>The name of its program.</summary>
+    /// <summary>The name of the framework's program.</summary>
     internal string Name { get; }
 
-    /// <summary>Whether it still runs, in words.</summary>
+    /// <summary>Whether the framework is still running, as text.</summary>
     internal string Status
     {
         get
@@ -117,7 +118,8 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
 
     private bool IsOutputOpen => _child is { IsOutputOpen: true };
 
-    /// <summary>Kills it and the processes that it started, and waits for its end.</summary>
+    /// <summary>Kills the framework and the processes that it started, and waits for it to
+    /// exit.</summary>
     public ValueTask DisposeAsync()
     {
         lock (_lock)

@@ -95,7 +95,7 @@ public sealed class AgentSelection : Selection<AgentSelection>
             cancellationToken);
 
     /// <summary>Restarts the agent process before the master marks it unreachable.</summary>
-    /// <param name="down">Time until it re-registers; null for 5 s.</param>
+    /// <param name="down">Time until the agent re-registers; null for 5 s.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> RestartAsync(
         TimeSpan? down = null, CancellationToken cancellationToken = default) =>
@@ -105,7 +105,7 @@ public sealed class AgentSelection : Selection<AgentSelection>
     /// Restarts the agent with a new ID on the same host; its tasks are lost, and its reservations
     /// and volumes stay.
     /// </summary>
-    /// <param name="down">Time until it registers; null for 5 s.</param>
+    /// <param name="down">Time until the agent registers; null for 5 s.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> NewIdAsync(
         TimeSpan? down = null, CancellationToken cancellationToken = default) =>
@@ -115,7 +115,7 @@ public sealed class AgentSelection : Selection<AgentSelection>
     /// Restarts the agent with other settings. As in Mesos it keeps its ID, gets a new one, or
     /// refuses to start.
     /// </summary>
-    /// <param name="changes">What changes, and how it restarts.</param>
+    /// <param name="changes">The changed settings, and how the agent restarts.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> ReconfigureAsync(
         AgentChanges changes, CancellationToken cancellationToken = default)
@@ -155,8 +155,8 @@ public sealed class AgentSelection : Selection<AgentSelection>
             cancellationToken);
 
     /// <summary>Schedules maintenance, and takes the machine down and up on time.</summary>
-    /// <param name="after">Simulated time until it goes down; null for 1 min.</param>
-    /// <param name="lasting">Simulated time that it stays down; null for 1 min.</param>
+    /// <param name="after">Simulated time until the machine goes down; null for 1 min.</param>
+    /// <param name="lasting">Simulated time that the machine stays down; null for 1 min.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> MaintenanceAsync(
         TimeSpan? after = null,
@@ -175,9 +175,8 @@ public sealed class AgentSelection : Selection<AgentSelection>
     public Task<ActionReport> ReactivateAsync(CancellationToken cancellationToken = default) =>
         ActAsync("agents reactivate", [], cancellationToken);
 
-    /// <summary>
-    /// Gives the agent other revocable resources; tasks that no longer fit in are preempted.
-    /// </summary>
+    /// <summary>Changes the agent's revocable resources; tasks that no longer fit are
+    /// preempted.</summary>
     /// <param name="revocable">Such as <c>cpus:2;mem:1024</c>, or <c>none</c>.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> OversubscribeAsync(
@@ -220,31 +219,33 @@ public sealed class AgentSelection : Selection<AgentSelection>
 /// <summary>How an agent restarts with other settings.</summary>
 public sealed record AgentChanges
 {
-    /// <summary>Other resources, such as <c>cpus:8</c>; those that are not named stay.</summary>
+    /// <summary>New resources, such as <c>cpus:8</c>; resources that are not named stay
+    /// unchanged.</summary>
     /// <value>Default null: no change.</value>
     public string? Resources { get; init; }
 
-    /// <summary>All its attributes, such as <c>rack:r2;os:linux</c>.</summary>
+    /// <summary>All of the agent's attributes, such as <c>rack:r2;os:linux</c>.</summary>
     /// <value>Default null: no change.</value>
     public string? Attributes { get; init; }
 
-    /// <summary>Its host name.</summary>
+    /// <summary>The agent's host name.</summary>
     /// <value>Default null: no change.</value>
     public string? Hostname { get; init; }
 
-    /// <summary>Mesos flag <c>--reconfiguration_policy</c>: which changes keep its ID.</summary>
+    /// <summary>Mesos flag <c>--reconfiguration_policy</c>: which changes keep the agent's
+    /// ID.</summary>
     /// <value><c>equal</c> or <c>additive</c>. Default null: equal.</value>
     public string? Policy { get; init; }
 
-    /// <summary>Whether its host restarts, too, which ends its tasks.</summary>
+    /// <summary>Whether the agent's host reboots, too, which ends its tasks.</summary>
     /// <value>Default false.</value>
     public bool Reboots { get; init; }
 
-    /// <summary>Whether it forgets its ID, so that all changes are possible.</summary>
+    /// <summary>Whether the agent forgets its ID, so that all changes are possible.</summary>
     /// <value>Default false.</value>
     public bool ForgetsId { get; init; }
 
-    /// <summary>Time until it is back.</summary>
+    /// <summary>Time until the agent is back.</summary>
     /// <value>Default null: 5 s.</value>
     public TimeSpan? Down { get; init; }
 }
@@ -366,7 +367,7 @@ public sealed class OfferSelection : Selection<OfferSelection>
         ActAsync("offers rescind", new() { { "silent", silent } }, cancellationToken);
 
     /// <summary>Rescinds the offer later, unless the framework uses it first.</summary>
-    /// <param name="after">Time until then; null for at once.</param>
+    /// <param name="after">Time until the offer is rescinded; null for at once.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> ExpireAsync(
         TimeSpan? after = null, CancellationToken cancellationToken = default) =>

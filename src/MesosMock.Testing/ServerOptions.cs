@@ -34,7 +34,8 @@ internal static class ServerOptions
         };
     }
 
-    /// <summary>The test drives its mock through the control API, whatever a file says.</summary>
+    /// <summary>The test drives its mock through the control API, whatever a configuration file
+    /// says.</summary>
     public static MasterServerOptions WithOpenControl(MasterServerOptions server) =>
         server with { IsControlEnabled = true, IsControlReadOnly = false, ControlToken = null };
 
@@ -68,7 +69,8 @@ internal static class ServerOptions
         var cluster = settings.Cluster;
         if (isLikeMesos)
         {
-            // The last rule keeps all tasks running. ClusterOf adds it after those of Configure.
+            // The last task rule keeps all tasks running. ClusterOf adds it after those of
+            // Configure.
             cluster = cluster with { TaskRules = [.. cluster.TaskRules.SkipLast(1)] };
         }
 

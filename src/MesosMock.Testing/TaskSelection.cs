@@ -46,10 +46,8 @@ public sealed class TaskSelection : Selection<TaskSelection>
         TimeSpan? grace = null, CancellationToken cancellationToken = default) =>
         ActAsync("tasks kill", new() { { "grace", grace } }, cancellationToken);
 
-    /// <summary>
-    /// Lets the task's executor send a MESSAGE event to its framework. Only executors of the
-    /// framework's own do that.
-    /// </summary>
+    /// <summary>Makes the task's executor send a MESSAGE event to its framework. Only custom
+    /// executors do that.</summary>
     /// <param name="text">The data, sent in UTF-8; not empty.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> MessageAsync(
@@ -69,7 +67,7 @@ public sealed class TaskSelection : Selection<TaskSelection>
         ActAsync("tasks crash", new() { { "exit-status", exitStatus } }, cancellationToken);
 
     /// <summary>Fails the <c>check</c> of a simulated task, which keeps running.</summary>
-    /// <param name="lasting">Simulated time until it passes again; null for never.</param>
+    /// <param name="lasting">Simulated time until the check passes again; null for never.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> UnreadyAsync(
         TimeSpan? lasting = null, CancellationToken cancellationToken = default) =>
@@ -81,7 +79,8 @@ public sealed class TaskSelection : Selection<TaskSelection>
         ActAsync("tasks ready", [], cancellationToken);
 
     /// <summary>Sends SIGSTOP to the processes of a real task, or of its executor.</summary>
-    /// <param name="lasting">Simulated time until they are resumed; null for never.</param>
+    /// <param name="lasting">Simulated time until the processes are resumed; null for
+    /// never.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> PauseAsync(
         TimeSpan? lasting = null, CancellationToken cancellationToken = default) =>
@@ -123,8 +122,9 @@ public sealed class TaskSelection : Selection<TaskSelection>
         CancellationToken cancellationToken = default) =>
         ArmAsync("tasks stick", lasting, max, parameters, cancellationToken);
 
-    /// <summary>Keeps the task in TASK_STAGING, and then fails it like too slow a pull.</summary>
-    /// <param name="timeout">Simulated time until the registration of its executor ends.</param>
+    /// <summary>Keeps the task in TASK_STAGING, and then fails it as if the image pull were too
+    /// slow.</summary>
+    /// <param name="timeout">Simulated time until the executor's registration times out.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> TimeOutAsync(
         TimeSpan timeout, CancellationToken cancellationToken = default) =>
@@ -206,8 +206,9 @@ public sealed class TaskSelection : Selection<TaskSelection>
     /// <param name="count">Minimum number of tasks.</param>
     /// <param name="within">Timeout in real time; null for the cluster's default.</param>
     /// <param name="cancellationToken">Cancels the request.</param>
-    /// <returns>Number of the newest journal entry when they were.</returns>
-    /// <exception cref="ExpectationException">They were not in time.</exception>
+    /// <returns>Number of the newest journal entry when the tasks were in the state.</returns>
+    /// <exception cref="ExpectationException">The tasks did not reach the state in
+    /// time.</exception>
     /// <exception cref="InvalidOperationException">
     /// The selection comes from <see cref="Selection{TSelf}.Pick"/>, which works for actions only.
     /// </exception>

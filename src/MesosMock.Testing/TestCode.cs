@@ -19,7 +19,8 @@ internal sealed class SchedulerTask : IFrameworkProcess
     {
         _name = name;
 
-        // On the pool, so that it does not depend on the test runner's threads.
+        // Runs on the thread pool, so that the scheduler does not depend on the test runner's
+        // threads.
         _run = Task.Run(async () =>
         {
             try
@@ -29,7 +30,7 @@ internal sealed class SchedulerTask : IFrameworkProcess
             }
             catch (Exception error) when (!isOwn)
             {
-                // The report of a failure shows it.
+                // The failure report shows the exception.
                 var isStopped =
                     error is OperationCanceledException && _stop.IsCancellationRequested;
                 if (!isStopped)
@@ -75,7 +76,8 @@ internal sealed class SchedulerTask : IFrameworkProcess
     }
 }
 
-/// <summary>A test's probe, as if it were a command.</summary>
+/// <summary>Runs a test's health probe callback as if it were the command of
+/// <c>--probe</c>.</summary>
 /// <param name="probe">The test's code.</param>
 /// <param name="cluster">Completes when the cluster has started.</param>
 internal sealed class ProbeFunction(
@@ -89,7 +91,8 @@ internal sealed class ProbeFunction(
     {
         try
         {
-            // A call that ignores its token cannot be killed, and the next must not overlap it.
+            // A call of the probe that ignores its cancellation token cannot be killed, and the
+            // next must not overlap it.
             await _lastCall.WaitAsync(cancellationToken)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             cancellationToken.ThrowIfCancellationRequested();

@@ -11,7 +11,7 @@ internal static class TestRun
     /// <summary>The environment variable that replaces the seed of every cluster.</summary>
     public const string SeedVariable = "MESOSMOCK_SEED";
 
-    // Of xunit, NUnit and MSTest. Other attributes of tests derive from these.
+    // The test attributes of xunit, NUnit and MSTest. Other test attributes derive from these.
     private static readonly string[] TestAttributes =
     [
         "FactAttribute", "TheoryAttribute", "TestAttribute", "TestCaseAttribute",
@@ -28,8 +28,8 @@ internal static class TestRun
     public static string PathOf(string path) =>
         Path.GetFullPath(path, ProjectFolder ?? Environment.CurrentDirectory);
 
-    /// <summary>The seed that a text of <see cref="SeedVariable"/> gives; null for none.</summary>
-    /// <exception cref="ArgumentException">The text is no seed.</exception>
+    /// <summary>Parses a value of <see cref="SeedVariable"/> as a seed; null for none.</summary>
+    /// <exception cref="ArgumentException">The text is not a valid seed.</exception>
     public static ulong? ReadSeed(string? text)
     {
         if (string.IsNullOrEmpty(text))
@@ -45,7 +45,7 @@ internal static class TestRun
         return seed;
     }
 
-    /// <summary>The full name of the test that calls; null if none is on the stack.</summary>
+    /// <summary>The full name of the calling test; null if no test is on the stack.</summary>
     public static string? FindName() =>
         new StackTrace().GetFrames().Select(TestAt).FirstOrDefault(name => name is not null);
 
@@ -86,7 +86,7 @@ internal static class TestRun
             : $"\"{text}\"";
     }
 
-    /// <summary>The full name of a frame's method; null if it is no test.</summary>
+    /// <summary>The full name of a stack frame's method; null if it is not a test.</summary>
     private static string? TestAt(StackFrame frame)
     {
         try
@@ -110,8 +110,9 @@ internal static class TestRun
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
-            // Anybody's code is on the stack, such as a method with an attribute whose assembly is
-            // missing. The name only narrows the command, so no test may fail for it.
+            // Any code may be on the stack, such as a method with an attribute whose assembly is
+            // missing. The test name only narrows the rerun command, so looking it up must never
+            // fail a test.
             return null;
         }
     }

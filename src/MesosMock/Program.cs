@@ -9,7 +9,7 @@ if (AddressSpace.FindProblem() is { } problem)
 
 if (OperatingSystem.IsLinux())
 {
-    // The runtime keeps the setting that it finds when it first handles a signal.
+    // The .NET runtime keeps the SIGCHLD setting that it finds when it first handles a signal.
     Posix.ResetChildSignal();
     var needsInit = Environment.ProcessId == 1
         && Array.Exists(args, word => word.StartsWith("--run-tasks", StringComparison.Ordinal));

@@ -21,7 +21,7 @@ if (args is ["kept"])
     return;
 }
 
-// In this process: a build of its own for each benchmark would need the network.
+// Runs in process: a separate build for each benchmark would need the network.
 var config = DefaultConfig.Instance.AddJob(
     Job.ShortRun.WithToolchain(InProcessEmitToolchain.Instance).AsDefault());
 BenchmarkSwitcher.FromAssembly(typeof(Program).Assembly).Run(args, config);

@@ -3,35 +3,34 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.EndToEndTests;
 
-/// <summary>A mock master for one test that wants it configured its own way.</summary>
+/// <summary>A mock master for one test that needs its own configuration.</summary>
 internal sealed class OwnMaster(MasterServer server, TimeProvider time) : IAsyncDisposable
 {
     public int Port => server.EndPoint.Port;
 
-    /// <summary>The ports of all masters, the first one's first.</summary>
+    /// <summary>The ports of all masters, beginning with the first master's.</summary>
     public int[] Ports => [.. server.EndPoints.Select(endPoint => endPoint.Port)];
 
     public RawControl Control { get; } = new(server.EndPoint.Port);
 
     public IPEndPoint? ControlEndPoint => server.ControlEndPoint;
 
-    /// <summary>Its clock, unless it was started in real time.</summary>
+    /// <summary>The master's clock, unless the master was started in real time.</summary>
     public TestClock Clock => (TestClock)time;
 
-    /// <summary>
-    /// Starts one whose time stands still: no heartbeat, timer or time limit comes between the
-    /// steps of a test, however slow the machine is.
-    /// </summary>
+    /// <summary>Starts a master whose clock is stopped: no heartbeat, timer or timeout fires
+    /// between the steps of a test, however slow the machine is.</summary>
     public static Task<OwnMaster> StartAsync(
         Func<MasterServerOptions, MasterServerOptions>? configure = null) =>
         StartAsync(new TestClock(), configure);
 
-    /// <summary>Starts one whose time runs, for a test that only waits for what comes.</summary>
+    /// <summary>Starts a master whose clock runs, for a test that only waits for events.</summary>
     public static Task<OwnMaster> StartInRealTimeAsync(
         Func<MasterServerOptions, MasterServerOptions>? configure = null) =>
         StartAsync(TimeProvider.System, configure);
 
-    /// <summary>Lets time run twenty times as fast, and tasks live for 60 ms of it.</summary>
+    /// <summary>Makes time run twenty times as fast, and tasks live for 60 ms of simulated
+    /// time.</summary>
     public static MasterServerOptions WithShortLives(MasterServerOptions options) => options with
     {
         Speed = 20,

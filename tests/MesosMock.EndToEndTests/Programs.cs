@@ -5,8 +5,8 @@ namespace MesosMock.EndToEndTests;
 /// <summary>Other programs that tests run.</summary>
 internal static class Programs
 {
-    // It only ends a program that hangs. Some of them are compilers, which take minutes on a busy
-    // computer, so it is far above the time of any of them.
+    // This timeout only ends a program that hangs. Some programs are compilers, which take minutes
+    // on a busy computer, so the timeout is far above any program's run time.
     private static readonly TimeSpan TimeMax = TimeSpan.FromMinutes(25);
 
     /// <summary>Runs a program that ends by itself.</summary>

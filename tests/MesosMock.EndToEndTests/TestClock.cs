@@ -30,10 +30,11 @@ internal sealed class TestClock() : FakeTimeProvider(DateTimeOffset.UtcNow)
         Advance(length);
     }
 
-    /// <summary>Lets a reset happen, which the server holds back for what it has written.</summary>
+    /// <summary>Lets a connection reset happen, which the server delays so that the data it has
+    /// written can arrive.</summary>
     public Task AllowResetAsync() => EndDelayAsync(Server.Http.BrokenConnection.UntilSent);
 
-    /// <summary>Moves on in steps until a task is done.</summary>
+    /// <summary>Advances the clock in steps until a .NET task is done.</summary>
     public async Task<T> AdvanceUntilAsync<T>(Task<T> task, TimeSpan step)
     {
         await Patience.UntilAsync(() =>

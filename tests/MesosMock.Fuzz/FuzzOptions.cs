@@ -3,7 +3,8 @@ using MesosMock.Simulation.Journal;
 
 namespace MesosMock.Fuzz;
 
-/// <summary>What to run: which seeds, how many steps of each, for how long at most.</summary>
+/// <summary>What the fuzzer runs: which seeds, how many steps of each, for how long at
+/// most.</summary>
 internal sealed record FuzzOptions
 {
     public int FirstSeed { get; init; } = 1;

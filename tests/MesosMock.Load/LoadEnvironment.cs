@@ -2,19 +2,18 @@ using System.Diagnostics;
 
 namespace MesosMock.Load;
 
-/// <summary>What the client tells its own runtime.</summary>
+/// <summary>The load client's settings for its own runtime.</summary>
 internal static class LoadEnvironment
 {
-    /// <summary>Lets socket operations complete on the threads that poll: the client needs about
-    /// half the processor time for a call, which the server then has.</summary>
+    /// <summary>Lets socket operations complete on the polling threads: the client needs about half
+    /// the processor time per call, which leaves more for the server.</summary>
     private const string InlineCompletions = "DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS";
 
     /// <summary>To be called before the first socket is made.</summary>
     public static void Prepare() => Environment.SetEnvironmentVariable(InlineCompletions, "1");
 
-    /// <summary>
-    /// Keeps it from another program. It would change a server's speed, and a build hung with it.
-    /// </summary>
+    /// <summary>Keeps another program from inheriting the inline completions variable. It would
+    /// change a server's speed, and a build hung with it.</summary>
     public static void KeepFrom(ProcessStartInfo start) =>
         start.Environment.Remove(InlineCompletions);
 }

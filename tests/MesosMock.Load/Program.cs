@@ -8,7 +8,7 @@ using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, End);
 using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, End);
 return await CommandTable.RunAsync(args, ending.Token);
 
-// The servers that were started end on the way out.
+// The servers that were started are stopped on exit.
 void End(PosixSignalContext signal)
 {
     signal.Cancel = true;

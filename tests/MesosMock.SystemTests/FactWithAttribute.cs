@@ -1,9 +1,7 @@
 namespace MesosMock.SystemTests;
 
-/// <summary>
-/// A test with programs that a computer may not have. Where one is missing the test says so and is
-/// skipped; in continuous integration on Linux it runs all the same, and fails.
-/// </summary>
+/// <summary>A test that needs programs which may not be installed. If one is missing, the test is
+/// skipped with a message; in continuous integration on Linux it runs anyway, and fails.</summary>
 public sealed class FactWithAttribute : FactAttribute
 {
     public FactWithAttribute(params string[] programs) => Skip = Installed.Missing(programs);
@@ -22,7 +20,7 @@ internal static class Installed
     public static bool IsRequired =>
         OperatingSystem.IsLinux() && Environment.GetEnvironmentVariable("CI") == "true";
 
-    /// <summary>What is missing, in words; null when nothing is.</summary>
+    /// <summary>The missing programs, as text; null if none is missing.</summary>
     public static string? Missing(string[] programs)
     {
         var missing = programs.Where(program => !Has(program)).ToArray();

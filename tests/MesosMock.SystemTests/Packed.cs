@@ -1,6 +1,6 @@
 namespace MesosMock.SystemTests;
 
-/// <summary>What <c>.ci/run</c> has made with <c>packaging/make</c>.</summary>
+/// <summary>The packages that <c>.ci/run</c> has built with <c>packaging/make</c>.</summary>
 internal static class Packed
 {
     public static string? Folder => Environment.GetEnvironmentVariable("MESOSMOCK_PACKAGES");

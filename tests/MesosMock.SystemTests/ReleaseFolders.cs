@@ -3,7 +3,7 @@ namespace MesosMock.SystemTests;
 /// <summary>The folders of <c>tests/Released</c>.</summary>
 internal static class ReleaseFolders
 {
-    /// <summary>Those that have a subfolder of this name; at least one.</summary>
+    /// <summary>The release folders that have a subfolder of this name; at least one.</summary>
     public static string[] With(string name)
     {
         var all = Directory.GetDirectories(Path.Combine(Checkout.Root, "tests", "Released"));

@@ -1,6 +1,7 @@
 namespace MesosMock.TestSupport;
 
-/// <summary>Texts made of what has a meaning in action lines, shells, TOML and JSON.</summary>
+/// <summary>Texts made of characters that are special in action lines, shells, TOML and
+/// JSON.</summary>
 internal static class AwkwardTexts
 {
     public const int Seed = 51;
@@ -24,7 +25,7 @@ internal static class AwkwardTexts
         }
     }
 
-    /// <summary>Those that can be typed into a field of one line.</summary>
+    /// <summary>The texts that can be typed into a single-line field.</summary>
     public static IEnumerable<string> GenerateLines() =>
         Generate().Where(text => !text.Any(char.IsControl));
 }

@@ -3,18 +3,20 @@ namespace MesosMock.TestSupport;
 /// <summary>A test that other systems skip, with the reason.</summary>
 internal sealed class LinuxFactAttribute : FactAttribute
 {
-    /// <param name="need">What it needs of Linux: a text of <see cref="Linux"/>.</param>
+    /// <param name="need">The Linux feature that the test needs: a text of
+    /// <see cref="Linux"/>.</param>
     public LinuxFactAttribute(string need) => Skip = Linux.Missing(need);
 }
 
 /// <inheritdoc cref="LinuxFactAttribute"/>
 internal sealed class LinuxTheoryAttribute : TheoryAttribute
 {
-    /// <param name="need">What it needs of Linux: a text of <see cref="Linux"/>.</param>
+    /// <param name="need">The Linux feature that the test needs: a text of
+    /// <see cref="Linux"/>.</param>
     public LinuxTheoryAttribute(string need) => Skip = Linux.Missing(need);
 }
 
-/// <summary>What tests need of Linux.</summary>
+/// <summary>The Linux features that tests need.</summary>
 internal static class Linux
 {
     public const string Addresses = "loopback addresses beside 127.0.0.1";

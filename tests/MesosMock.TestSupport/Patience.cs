@@ -2,24 +2,23 @@ using System.Diagnostics;
 
 namespace MesosMock.TestSupport;
 
-/// <summary>Waits for what comes about by itself.</summary>
+/// <summary>Waits for conditions that become true by themselves.</summary>
 internal static class Patience
 {
-    /// <summary>
-    /// The one limit of all waits. It only turns a hang into a failure: no test says by it how fast
-    /// something is.
-    /// </summary>
+    /// <summary>The single timeout of all waits. It only turns a hang into a failure: no test uses
+    /// it to assert how fast something is.</summary>
     public static readonly TimeSpan Max = TimeSpan.FromMinutes(2);
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
 
-    // A look may start a program, so a long wait looks less often.
+    // A poll may start a program, so a long wait polls less often.
     private static readonly TimeSpan LongWait = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LongInterval = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>Looks again and again.</summary>
+    /// <summary>Polls until a condition holds.</summary>
     /// <param name="missing">What is missing; null once nothing is.</param>
-    /// <param name="isOver">Whether it cannot come any more, also before <see cref="Max"/>.</param>
+    /// <param name="isOver">Whether the condition can no longer become true, even before
+    /// <see cref="Max"/>.</param>
     public static async Task UntilAsync(Func<Task<string?>> missing, Func<bool>? isOver = null)
     {
         using var timer = new PeriodicTimer(Interval);

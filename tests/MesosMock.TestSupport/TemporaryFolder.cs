@@ -3,7 +3,7 @@ namespace MesosMock.TestSupport;
 /// <summary>A folder outside the checkout that is gone after the test.</summary>
 internal sealed class TemporaryFolder : IDisposable
 {
-    /// <param name="copies">Files of the checkout that it gets a copy of.</param>
+    /// <param name="copies">Files of the checkout to copy into the folder.</param>
     public TemporaryFolder(params string[] copies)
     {
         foreach (var file in copies)
@@ -26,7 +26,7 @@ internal sealed class TemporaryFile : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
 
-    /// <param name="content">Its text; null for a file that does not exist yet.</param>
+    /// <param name="content">The file's text; null for a file that does not exist yet.</param>
     public TemporaryFile(string? content = "")
     {
         if (content is not null)

@@ -5,10 +5,11 @@ internal static class Tier
 {
     public const string Name = nameof(Tier);
 
-    /// <summary>Every bug and design of the test framework against every check.</summary>
+    /// <summary>The tier that runs every bug and design of the test framework against every check
+    /// of <c>grade</c>.</summary>
     public const string Verdicts = "verdicts";
 
-    /// <summary>Long runs of random keys and clusters.</summary>
+    /// <summary>The tier of long tests with random key presses and random clusters.</summary>
     public const string Fuzz = "fuzz";
 
     /// <summary>Tests that start the program many times, which is quick only if it is native.

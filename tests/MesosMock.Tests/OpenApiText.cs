@@ -7,9 +7,9 @@ namespace MesosMock.Tests;
 internal static class OpenApiText
 {
     /// <summary>
-    /// Puts components where they are referred to, writes each <c>type</c>, also a choice of
-    /// types, as a list, and leaves only the path of the server. A list may grow, so the types of
-    /// answers are one text: a request may take more than it did, but an answer not give more.
+    /// Inlines referenced components, writes each <c>type</c>, including a choice of types, as a
+    /// list, and keeps only the server's path. A list may grow, so response types are written as
+    /// one string: a request may accept more than before, but a response may not return more.
     /// </summary>
     public static JsonElement Expand(string text)
     {

@@ -9,8 +9,8 @@ using System.Text.Json.Nodes;
 namespace MesosMock.Client.Access;
 
 /// <summary>
-/// Reads the files of a <see cref="ClientAccess"/>. A mistake is an <see cref="ArgumentException"/>
-/// whose message is for the user, and never has the content of a file.
+/// Reads the files of a <see cref="ClientAccess"/>. Invalid input throws an
+/// <see cref="ArgumentException"/> whose message is for the user and never quotes a file's content.
 /// </summary>
 internal static class AccessFiles
 {
@@ -97,7 +97,8 @@ internal static class AccessFiles
         }
     }
 
-    /// <summary>Reads Mesos's text form: the first line that is no comment.</summary>
+    /// <summary>Reads a credential in Mesos's text format: the first line that is not a
+    /// comment.</summary>
     private static (string, string)? ParseCredential(string text)
     {
         var lines = text.Split(['\r', '\n'], StringSplitOptions.TrimEntries);
@@ -134,7 +135,7 @@ internal static class AccessFiles
         catch (Exception error) when (error is JsonException or InvalidOperationException
             or ArgumentException)
         {
-            // Its message could quote the secret.
+            // The exception's message could quote the secret.
             return null;
         }
     }

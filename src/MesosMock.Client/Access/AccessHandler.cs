@@ -18,7 +18,7 @@ internal sealed class AccessHandler : DelegatingHandler
     private volatile X509Certificate2Collection? _authorities;
     private volatile bool _wasAnswered;
 
-    /// <summary>Creates one above a handler that does TLS by itself.</summary>
+    /// <summary>Wraps a handler that sets up TLS itself.</summary>
     public AccessHandler(ClientAccess access, HttpMessageHandler inner)
         : base(inner)
     {
@@ -26,7 +26,7 @@ internal sealed class AccessHandler : DelegatingHandler
         _authorization = access.ReadAuthorization();
     }
 
-    /// <summary>Creates one that sets up TLS, too.</summary>
+    /// <summary>Wraps a sockets handler and sets up TLS on it.</summary>
     public AccessHandler(ClientAccess access, SocketsHttpHandler sockets)
         : this(access, (HttpMessageHandler)sockets)
     {
@@ -62,7 +62,8 @@ internal sealed class AccessHandler : DelegatingHandler
             if (response.StatusCode == HttpStatusCode.Unauthorized
                 && IsOtherMaster(requested, request.RequestUri))
             {
-                // .NET has followed a redirect to the leader, and has dropped the header.
+                // .NET has followed a redirect to the leader, and has dropped the Authorization
+                // header.
                 response.Dispose();
                 request.Headers.Authorization = authorization;
                 response = await base.SendAsync(request, cancellationToken).ConfigureAwait(false);
@@ -89,7 +90,8 @@ internal sealed class AccessHandler : DelegatingHandler
         }
     }
 
-    /// <summary>Only the same computer is told the secret again, in the same scheme.</summary>
+    /// <summary>After a redirect, the secret is resent only to the same computer, with the same URL
+    /// scheme.</summary>
     private static bool IsOtherMaster(Uri? requested, Uri? reached)
     {
         if (requested is null || reached is null)
@@ -117,10 +119,12 @@ internal sealed class AccessHandler : DelegatingHandler
         {
             CertificateException => cause.Message,
 
-            // Scheme and client certificate were right before, so the server has gone.
+            // An earlier request was answered, so URL scheme and client certificate are right and
+            // the server has gone.
             _ when _wasAnswered => null,
 
-            // .NET could not read the answer as TLS. An alert of the server has an inner cause.
+            // .NET could not parse the response as TLS. A TLS alert from the server would have an
+            // inner exception.
             AuthenticationException => "does not speak TLS; use http://",
             _ when error.HttpRequestError == HttpRequestError.SecureConnectionError =>
                 $"broke off the TLS handshake; if it does not speak TLS, use http://; {advice}",
@@ -213,7 +217,7 @@ internal sealed class AccessHandler : DelegatingHandler
         }
         catch (ArgumentException)
         {
-            // The file is being replaced. What it had before still counts.
+            // The file is being replaced, so keep using its previous content.
             return before;
         }
     }

@@ -5,12 +5,12 @@ using static System.Net.Security.TlsCipherSuite;
 
 namespace MesosMock.Demo;
 
-/// <summary>
-/// What a client needs to reach a protected master: whom it trusts, and how it proves who it is.
-/// </summary>
+/// <summary>The TLS trust settings and credentials that a client needs to reach a protected
+/// master.</summary>
 public sealed record ClientAccess
 {
-    // The best first. By default a master has only the last two, which .NET does not offer.
+    // The best ciphers come first. By default a master has only the last two, which .NET does not
+    // offer.
     private static readonly TlsCipherSuite[] Ciphers =
     [
         TLS_AES_256_GCM_SHA384, TLS_CHACHA20_POLY1305_SHA256, TLS_AES_128_GCM_SHA256,
@@ -34,10 +34,11 @@ public sealed record ClientAccess
     public string? Credential { get; init; }
 
     /// <summary>
-    /// The authorities to trust. The file is read for each connection, so it may change. If it has
-    /// the server's own certificate, exactly that one is trusted, under any name.
+    /// The certificate authorities to trust. The file is read for each connection, so it may
+    /// change. If it contains the server's own certificate, exactly that certificate is trusted,
+    /// under any host name.
     /// </summary>
-    /// <value>A PEM file. Default null: those of the system.</value>
+    /// <value>A PEM file. Default null: the system's certificate authorities.</value>
     public string? CaFile { get; init; }
 
     /// <summary>The client's certificate, for a master that asks for one.</summary>
@@ -45,21 +46,23 @@ public sealed record ClientAccess
     public string? CertFile { get; init; }
 
     /// <summary>The key of <see cref="CertFile"/>.</summary>
-    /// <value>A PEM file. Default null: it is in that file.</value>
+    /// <value>A PEM file. Default null: the key is in <c>CertFile</c>.</value>
     public string? KeyFile { get; init; }
 
     /// <summary>
-    /// Whether any certificate is accepted, so that anybody on the way could read the credential.
-    /// It is for ending a fault of the mock's certificate, and no variable switches it on.
+    /// Whether any certificate is accepted, so that a man in the middle could read the credential.
+    /// This is meant for ending a fault in the mock's certificate; no environment variable enables
+    /// it.
     /// </summary>
     /// <value>Default false.</value>
     public bool Insecure { get; init; }
 
-    /// <summary>How messages call one of these properties, for example by its flag.</summary>
-    /// <value>Default: by its own name.</value>
+    /// <summary>Maps a property to its name in error messages, for example its flag.</summary>
+    /// <value>Default: the property's own name.</value>
     public Func<string, string> NameOf { get; init; } = name => name;
 
-    /// <summary>Fills in what is missing from <c>MESOSMOCK_TOKEN</c>, <c>MESOSMOCK_CREDENTIAL</c>,
+    /// <summary>
+    /// Fills in missing values from <c>MESOSMOCK_TOKEN</c>, <c>MESOSMOCK_CREDENTIAL</c>,
     /// <c>MESOSMOCK_CA_FILE</c>, <c>MESOSMOCK_CERT_FILE</c> and <c>MESOSMOCK_KEY_FILE</c>.
     /// </summary>
     /// <returns>The completed copy.</returns>
@@ -67,8 +70,8 @@ public sealed record ClientAccess
     {
         var access = this with { CaFile = CaFile ?? ReadVariable("CA_FILE") };
 
-        // A variable's token must not override a given credential, and a variable's key must not
-        // be paired with a given certificate.
+        // A token from the environment must not override an explicit credential, and a key from the
+        // environment must not be paired with an explicit certificate.
         if (Token is null && Credential is null)
         {
             access = access with
@@ -96,8 +99,8 @@ public sealed record ClientAccess
         }
     }
 
-    /// <summary>Reads all files.</summary>
-    /// <returns>The mistakes, one line each.</returns>
+    /// <summary>Reads all credential and certificate files.</summary>
+    /// <returns>The errors, one line each.</returns>
     public IReadOnlyList<string> FindProblems()
     {
         List<string> problems = [];
@@ -121,11 +124,12 @@ public sealed record ClientAccess
 
     /// <summary>Makes a client without a timeout that sends token or credential with each request.
     /// </summary>
-    /// <param name="url">Where the master listens. This computer is reached without the proxy that
-    /// the environment may name: that would look for the master on another one.</param>
+    /// <param name="url">The master's URL. A local address bypasses any proxy set in the
+    /// environment, because the proxy would look for the master on another computer.</param>
     /// <param name="configure">Changes the handler; null for no change.</param>
     /// <returns>The client. It throws <see cref="AccessException"/> where TLS fails.</returns>
-    /// <exception cref="ArgumentException">There is one of <see cref="FindProblems"/>.</exception>
+    /// <exception cref="ArgumentException"><see cref="FindProblems"/> reports a
+    /// problem.</exception>
     public HttpClient CreateClient(Uri url, Action<SocketsHttpHandler>? configure = null)
     {
         ArgumentNullException.ThrowIfNull(url);
@@ -171,11 +175,12 @@ public sealed record ClientAccess
             + $"check {credential}";
     }
 
-    /// <summary>Leaves out the secrets, which a record would print.</summary>
+    /// <summary>Leaves out the secrets, which the default ToString of a C# record would
+    /// print.</summary>
     /// <returns>The name of the type.</returns>
     public override string ToString() => nameof(ClientAccess);
 
-    /// <summary>The header for each request; null for none.</summary>
+    /// <summary>The Authorization header for each request; null for none.</summary>
     internal AuthenticationHeaderValue? ReadAuthorization()
     {
         if (!string.IsNullOrEmpty(Token))

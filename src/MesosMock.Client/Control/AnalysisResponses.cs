@@ -2,10 +2,10 @@ using System.Text.Json.Serialization;
 
 namespace MesosMock.Testing;
 
-/// <summary>What the linter has found.</summary>
+/// <summary>The linter's findings.</summary>
 public sealed record LintReport
 {
-    /// <summary>One for each rule, framework and subject.</summary>
+    /// <summary>One finding for each rule, framework and subject.</summary>
     public IReadOnlyList<MockFinding> Findings { get; init; } = [];
 
     /// <summary>Number of findings that were not kept, since there were too many.</summary>
@@ -24,60 +24,61 @@ public sealed record MockFinding
     /// <summary>Name of the framework.</summary>
     public string Framework { get; init; } = "";
 
-    /// <summary>What it is about, such as the ID of a task; may be empty.</summary>
+    /// <summary>The subject of the finding, such as a task ID; may be empty.</summary>
     public string Subject { get; init; } = "";
 
     /// <summary>What happened.</summary>
     public string Message { get; init; } = "";
 
-    /// <summary>What the framework is to do instead.</summary>
+    /// <summary>What the framework should do instead.</summary>
     public string Remedy { get; init; } = "";
 
-    /// <summary>What the rule rests on.</summary>
+    /// <summary>The reference that the lint rule is based on.</summary>
     public string Source { get; init; } = "";
 
-    /// <summary>How often it happened.</summary>
+    /// <summary>How often the finding occurred.</summary>
     public long Count { get; init; }
 
-    /// <summary>When it first happened.</summary>
+    /// <summary>When the finding first occurred.</summary>
     public DateTime First { get; init; }
 
-    /// <summary>When it last happened.</summary>
+    /// <summary>When the finding last occurred.</summary>
     public DateTime Last { get; init; }
 
-    /// <summary>Whether <c>[lint] ignore</c> names it.</summary>
+    /// <summary>Whether <c>[lint] ignore</c> matches the finding.</summary>
     public bool Ignored { get; init; }
 
-    /// <summary>Numbers of the journal entries that prove it.</summary>
+    /// <summary>Numbers of the journal entries that prove the finding.</summary>
     public IReadOnlyList<long> Evidence { get; init; } = [];
 
-    /// <summary>Those of these entries that the journal still has.</summary>
+    /// <summary>The evidence entries that are still in the journal.</summary>
     public IReadOnlyList<MockJournalEntry> Entries { get; init; } = [];
 }
 
 /// <summary>A rule of the linter.</summary>
 public sealed record LintRuleDescription
 {
-    /// <summary>Its ID, such as <c>ACK-MISSING</c>.</summary>
+    /// <summary>The rule's ID, such as <c>ACK-MISSING</c>.</summary>
     public string Rule { get; init; } = "";
 
     /// <summary>One of hint, warning and error.</summary>
     public string Severity { get; init; } = "";
 
-    /// <summary>When it makes a finding.</summary>
+    /// <summary>When the rule reports a finding.</summary>
     public string Fires { get; init; } = "";
 
-    /// <summary>What looks alike and is no finding.</summary>
+    /// <summary>Similar behaviour that the rule does not report.</summary>
     public string Spares { get; init; } = "";
 
-    /// <summary>What a framework is to do instead.</summary>
+    /// <summary>What a framework should do instead.</summary>
     public string Remedy { get; init; } = "";
 
-    /// <summary>What it rests on.</summary>
+    /// <summary>The reference that the lint rule is based on.</summary>
     public string Source { get; init; } = "";
 }
 
-/// <summary>What followed one action. Times are simulated seconds since the action.</summary>
+/// <summary>The story of one action: the events that followed it. Times are simulated seconds since
+/// the action.</summary>
 public sealed record MockStory
 {
     /// <summary>The number of the action in the journal.</summary>
@@ -87,7 +88,7 @@ public sealed record MockStory
     /// <summary>When the action ran, in simulated time.</summary>
     public DateTimeOffset Time { get; init; }
 
-    /// <summary>Its line with short ids; a long one is cut.</summary>
+    /// <summary>The action line with short IDs, truncated if it is long.</summary>
     public string Action { get; init; } = "";
 
     /// <summary>What the action did.</summary>
@@ -96,7 +97,7 @@ public sealed record MockStory
     /// <summary>The headline, such as <c>kill agent S1</c>; null from an older mock.</summary>
     public string? Title { get; init; }
 
-    /// <summary>What followed, the oldest first.</summary>
+    /// <summary>The steps that followed the action, oldest first.</summary>
     public IReadOnlyList<MockStoryStep> Steps { get; init; } = [];
 
     /// <summary>One of open, disturbed, recovering, recovered, unharmed and failed.</summary>
@@ -109,20 +110,20 @@ public sealed record MockStory
     /// <summary>When the frameworks first recovered; null if they have not.</summary>
     public double? RecoveredAfter { get; init; }
 
-    /// <summary>The other actions that were followed during the same problem.</summary>
+    /// <summary>The other actions that were being tracked during the same problem.</summary>
     public IReadOnlyList<long> Overlaps { get; init; } = [];
 
-    /// <summary>Why the action hits nothing; null if it may hit something.</summary>
+    /// <summary>Why the action has no effect; null if it may have an effect.</summary>
     public string? NoEffect { get; init; }
 
-    /// <summary>A line that would have an effect then; null for none.</summary>
+    /// <summary>An action line to try if this action has no effect; null for none.</summary>
     public string? SuggestedAction { get; init; }
 }
 
 /// <summary>One line of a story.</summary>
 public sealed record MockStoryStep
 {
-    /// <summary>When it happened.</summary>
+    /// <summary>When the step happened.</summary>
     public double After { get; init; }
 
     /// <summary>One of cluster, told, did, recovered and finding.</summary>
@@ -131,15 +132,15 @@ public sealed record MockStoryStep
     /// <summary>What happened.</summary>
     public string Text { get; init; } = "";
 
-    /// <summary>Whether the journal names the action as its cause.</summary>
+    /// <summary>Whether the journal names the action as the cause of this step.</summary>
     [JsonPropertyName("caused")]
     public bool IsCaused { get; init; }
 }
 
 internal sealed record StoryList(IReadOnlyList<MockStory> Stories);
 
-/// <summary>The end of what a real task has written.</summary>
-/// <param name="Sandbox">The directory with the whole files, on the mock's computer.</param>
+/// <summary>The tail of a real task's output.</summary>
+/// <param name="Sandbox">The directory with the complete files, on the mock's computer.</param>
 /// <param name="Stdout">The end of <c>stdout</c>.</param>
 /// <param name="Stderr">The end of <c>stderr</c>.</param>
 public sealed record MockOutput(string Sandbox, string Stdout, string Stderr);

@@ -26,7 +26,7 @@ internal sealed record ListedRun(
 
     public bool OfCommand { get; init; }
 
-    /// <summary>Null from an older mock.</summary>
+    /// <summary>The steps of the check run; null from an older mock.</summary>
     public IReadOnlyList<ListedStep>? Steps { get; init; }
 }
 

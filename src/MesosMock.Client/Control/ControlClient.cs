@@ -52,7 +52,7 @@ public sealed class ControlClient : IDisposable
         _http = access.CreateClient(url, configure);
     }
 
-    /// <summary>The limit for each request.</summary>
+    /// <summary>The timeout for each request.</summary>
     internal TimeSpan Timeout
     {
         init => _http.Timeout = value;
@@ -63,7 +63,8 @@ public sealed class ControlClient : IDisposable
 
     /// <summary>Makes a client for a mock with TLS, credentials or a token.</summary>
     /// <param name="url">Where the mock listens.</param>
-    /// <param name="access">How to get in there. No environment variable is read.</param>
+    /// <param name="access">The TLS settings and credentials. No environment variable is
+    /// read.</param>
     /// <returns>The client.</returns>
     /// <exception cref="ArgumentException">A file cannot be read or is invalid.</exception>
     public static ControlClient Create(Uri url, ClientAccess access) =>
@@ -106,7 +107,7 @@ public sealed class ControlClient : IDisposable
         string action, ActionParameters parameters, CancellationToken cancellationToken) =>
         ActAsync(action, targets: null, parameters, cancellationToken);
 
-    /// <summary>Checks which lines would be refused now, without running them.</summary>
+    /// <summary>Checks which action lines would be refused now, without running them.</summary>
     /// <param name="lines">Lines of the action language.</param>
     /// <param name="cancellationToken">Cancels the request.</param>
     /// <returns>The reason for each line, in order; null if it would be accepted.</returns>
@@ -114,7 +115,8 @@ public sealed class ControlClient : IDisposable
         IEnumerable<string> lines, CancellationToken cancellationToken = default) =>
         (await ExamineAsync(lines, cancellationToken).ConfigureAwait(false)).Reasons;
 
-    /// <summary>What <see cref="CheckAsync"/> returns, and what each line would do.</summary>
+    /// <summary>Returns the result of <see cref="CheckAsync"/>, plus a forecast of each line's
+    /// effect.</summary>
     internal Task<LineChecks> ExamineAsync(
         IEnumerable<string> lines, CancellationToken cancellationToken)
     {
@@ -123,7 +125,7 @@ public sealed class ControlClient : IDisposable
         return CallAsync<LineChecks>("check", body, cancellationToken);
     }
 
-    /// <summary>The checks of <c>grade</c> for a framework, unless that is null, and the runs
+    /// <summary>The checks of <c>grade</c> for a framework, unless that is null, and the check runs
     /// with a number above <paramref name="after"/>.</summary>
     internal Task<CheckListing> GetChecksAsync(
         string? framework, long after, CancellationToken cancellationToken)
@@ -138,7 +140,7 @@ public sealed class ControlClient : IDisposable
         CallAsync<ListedRun>(
             "checks", new() { ["check"] = check, ["framework"] = framework }, cancellationToken);
 
-    /// <summary>Cancels the run with this number, if it still plays.</summary>
+    /// <summary>Cancels the check run with this number, if it is still running.</summary>
     internal Task<ListedRun> CancelCheckAsync(long number, CancellationToken cancellationToken) =>
         CallAsync<ListedRun>("checks/cancel", new() { ["number"] = number }, cancellationToken);
 
@@ -171,10 +173,11 @@ public sealed class ControlClient : IDisposable
         (await GetAsync<MockState>("faults", cancellationToken).ConfigureAwait(false)).Faults;
 
     /// <summary>The findings of the linter.</summary>
-    /// <param name="severity">Only this one or worse: hint, warning or error; null for all.</param>
+    /// <param name="severity">The minimum severity: hint, warning or error; null for all.</param>
     /// <param name="framework">A pattern for the name of the framework; null for all.</param>
     /// <param name="rule">A pattern such as <c>ACK-*</c>; null for all.</param>
-    /// <param name="after">Only what last happened since this journal entry; null for all.</param>
+    /// <param name="after">Only findings that last occurred since this journal entry; null for
+    /// all.</param>
     /// <param name="cancellationToken">Cancels the request.</param>
     public Task<LintReport> GetLintAsync(
         string? severity = null,
@@ -198,16 +201,16 @@ public sealed class ControlClient : IDisposable
         (await GetAsync<RuleList>("lint/rules", cancellationToken).ConfigureAwait(false))
             .Rules;
 
-    /// <summary>What followed the last 200 actions, the oldest first.</summary>
+    /// <summary>The stories of the last 200 actions, oldest first.</summary>
     /// <param name="cancellationToken">Cancels the request.</param>
     public async Task<IReadOnlyList<MockStory>> GetStoriesAsync(
         CancellationToken cancellationToken = default) =>
         (await GetAsync<StoryList>("stories", cancellationToken).ConfigureAwait(false))
             .Stories;
 
-    /// <summary>The last 64 KiB of what a real task, or its custom executor, has written.</summary>
-    /// <param name="task">The id of the task; of several with this id, the newest counts.</param>
-    /// <param name="framework">The id or the name of its framework; null for any.</param>
+    /// <summary>The last 64 KiB of the output of a real task or its custom executor.</summary>
+    /// <param name="task">The task ID; if several tasks have it, the newest is used.</param>
+    /// <param name="framework">The ID or name of the task's framework; null for any.</param>
     /// <param name="cancellationToken">Cancels the request.</param>
     /// <exception cref="ControlException">No such task was started as a process.</exception>
     public Task<MockOutput> GetOutputAsync(
@@ -337,7 +340,7 @@ public sealed class ControlClient : IDisposable
         return ReadWaitReport(response);
     }
 
-    /// <returns>The mock's report if the last action has hit nothing; else null.</returns>
+    /// <returns>The mock's report if the last action had no effect; otherwise null.</returns>
     internal async Task<string?> FindMissAsync(CancellationToken cancellationToken)
     {
         var body = new JsonObject { ["expr"] = "count(agent(*)) >= 0", ["fail_on_miss"] = true };
@@ -360,7 +363,8 @@ public sealed class ControlClient : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _http.Dispose();
 
-    /// <summary>Posts a body, or sends a GET without one. A refusal is no exception here.</summary>
+    /// <summary>Posts a body, or sends a GET if there is no body. An error response does not
+    /// throw.</summary>
     /// <param name="route">The path below the control API, with its query.</param>
     /// <param name="body">The body; null for none.</param>
     /// <param name="cancellationToken">Cancels the request.</param>

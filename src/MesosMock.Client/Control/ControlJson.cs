@@ -63,7 +63,7 @@ internal sealed record ControlResponse(int Status, string Text, string? Denial)
             }
             catch (JsonException)
             {
-                // Another server answers at this address, and the caller says so.
+                // Another server answers at this address, and the caller reports that.
                 return null;
             }
         }
@@ -72,8 +72,8 @@ internal sealed record ControlResponse(int Status, string Text, string? Denial)
 
 internal sealed record ControlError(string? Error, IReadOnlyList<string>? Nearest);
 
-/// <summary>The answer of <c>/check</c>: one item for each line.</summary>
+/// <summary>The answer of <c>/check</c>: one item for each action line.</summary>
 /// <param name="Reasons">Why the line would be refused; null if it would not.</param>
-/// <param name="Forecasts">What it would do; a mock of an older version sends no list.</param>
+/// <param name="Forecasts">What each line would do; an older mock sends no list.</param>
 internal sealed record LineChecks(
     IReadOnlyList<string?> Reasons, IReadOnlyList<string?>? Forecasts);

@@ -31,14 +31,15 @@ public sealed record ActionReport
     public string? UndoAction { get; init; }
 
     /// <summary>The number of the fault rule that the action added.</summary>
-    /// <value>Null if it added none.</value>
+    /// <value>Null if the action added no rule.</value>
     [JsonIgnore]
     public int? FaultNumber => Fault ?? FaultOfOlderMock;
 
     [JsonInclude]
     internal int? Fault { get; init; }
 
-    /// <summary>An older mock names the rule only in the line that heals it.</summary>
+    /// <summary>An older mock names the fault rule only in the action line that heals the
+    /// fault.</summary>
     private int? FaultOfOlderMock
     {
         get
@@ -77,13 +78,13 @@ public sealed record ActionDescription
     /// <summary>The parameters of the action.</summary>
     public IReadOnlyList<ActionParameterDescription> Parameters { get; init; } = [];
 
-    /// <summary>How much damage it can do: none, reversible, many or final.</summary>
+    /// <summary>How much damage the action can do: none, reversible, many or final.</summary>
     public string Danger { get; init; } = "";
 
     /// <summary><c>exact</c>, <c>healing</c> or <c>none</c>.</summary>
     public string Undo { get; init; } = "";
 
-    /// <summary>Key in the console's menu.</summary>
+    /// <summary>The action's keyboard shortcut in the console's menu.</summary>
     /// <value>Null if there is none.</value>
     public string? Key { get; init; }
 
@@ -122,7 +123,7 @@ public sealed record ActionParameterDescription
 public sealed record WaitReport
 {
     /// <summary>Number of the newest journal entry when the expression held.</summary>
-    /// <value>Null if it did not hold in time, or can no longer hold.</value>
+    /// <value>Null if the expression did not hold in time, or can no longer hold.</value>
     [JsonPropertyName("seq")]
     public long? Sequence { get; init; }
 
@@ -155,12 +156,13 @@ public sealed record WaitReport
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyList<string>? Unverified { get; init; }
 
-    /// <summary>What was expected; null for a pass, and from an older mock.</summary>
+    /// <summary>What a failed wait expected; null for a pass, and from an older mock.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal string? Expected { get; init; }
 
-    /// <summary>Such as <c>within 30 s</c>; null for a pass, and from an older mock.</summary>
+    /// <summary>The time limit of a failed wait, such as <c>within 30 s</c>; null for a pass, and
+    /// from an older mock.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal string? NotMet { get; init; }
@@ -201,9 +203,8 @@ public sealed record MockState
     /// <summary>All fault rules.</summary>
     public IReadOnlyList<MockFault> Faults { get; init; } = [];
 
-    /// <summary>
-    /// Actions that frameworks are overdue with, the longest wait first; 100 at most.
-    /// </summary>
+    /// <summary>Actions that frameworks should have taken by now, the longest wait first; 100 at
+    /// most.</summary>
     public IReadOnlyList<MockWait> Waits { get; init; } = [];
 
     /// <summary>The events and calls that a fault holds, oldest first.</summary>
@@ -229,33 +230,34 @@ public sealed record MockNoOffer
     /// <summary>The reason in words, with the details of the first agent.</summary>
     public string Text { get; init; } = "";
 
-    /// <summary>The call, action or setting that would end it; may be empty.</summary>
+    /// <summary>The call, action or setting that would remove the cause; may be empty.</summary>
     public string Advice { get; init; } = "";
 
-    /// <summary>IDs of the agents to which the rule applies.</summary>
+    /// <summary>IDs of the agents that are not offered for this reason.</summary>
     public IReadOnlyList<string> AgentIds { get; init; } = [];
 }
 
 /// <summary>One of the masters.</summary>
 public sealed record MockMaster
 {
-    /// <summary>Its number, from 1.</summary>
+    /// <summary>The master's number, starting at 1.</summary>
     public int Number { get; init; }
 
-    /// <summary>Its ID; another one after each restart.</summary>
+    /// <summary>The master's ID, which changes with each restart.</summary>
     public string Id { get; init; } = "";
 
-    /// <summary>The host name that it tells others.</summary>
+    /// <summary>The host name that the master advertises.</summary>
     public string Hostname { get; init; } = "";
 
-    /// <summary>Its port.</summary>
+    /// <summary>The master's port.</summary>
     public int Port { get; init; }
 
     /// <summary><c>leading</c>, <c>recovering</c>, <c>following</c>, <c>down</c> or
     /// <c>deposed</c>.</summary>
     public string State { get; init; } = "";
 
-    /// <summary>The number of the master that it takes for the leader; null for none.</summary>
+    /// <summary>The number of the master that this master considers the leader; null for
+    /// none.</summary>
     public int? Leader { get; init; }
 }
 
@@ -286,7 +288,7 @@ public sealed record MockAgent
     /// <summary>Total resources, such as <c>cpus:64;mem:65536</c>.</summary>
     public string Resources { get; init; } = "";
 
-    /// <summary>Resources that its tasks use.</summary>
+    /// <summary>Resources that the agent's tasks use.</summary>
     public string Used { get; init; } = "";
 
     /// <summary>Number of tasks.</summary>
@@ -338,7 +340,7 @@ public sealed record MockFault
     public long Fired { get; init; }
 
     /// <summary>Simulated time when the fault heals.</summary>
-    /// <value>Null if it does not heal by itself.</value>
+    /// <value>Null if the fault does not heal by itself.</value>
     public DateTimeOffset? HealsAt { get; init; }
 
     /// <summary>Parameters of the fault.</summary>
@@ -480,10 +482,11 @@ public sealed record MockTask
 /// <summary>An event or a call that a fault holds.</summary>
 public sealed record MockMessage
 {
-    /// <summary>Number of the message, used to send or drop it.</summary>
+    /// <summary>Number of the held event or call, used to send or drop it.</summary>
     public int Number { get; init; }
 
-    /// <summary>Whether this is a call from a scheduler, not an event for one.</summary>
+    /// <summary>Whether this is a call from a scheduler rather than an event sent to a
+    /// scheduler.</summary>
     public bool IsCall { get; init; }
 
     /// <summary>Summary, such as <c>UPDATE web-1 TASK_RUNNING</c>.</summary>
@@ -502,7 +505,7 @@ public sealed record MockMessage
     public JsonElement Message { get; init; }
 }
 
-/// <summary>An action that a framework is overdue with.</summary>
+/// <summary>An action that a framework should have taken by now.</summary>
 public sealed record MockWait
 {
     /// <summary>

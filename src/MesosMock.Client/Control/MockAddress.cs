@@ -16,14 +16,14 @@ internal static partial class MockAddress
     /// <summary>The token from the environment; null for none.</summary>
     public static string? Token => new ClientAccess().WithEnvironment().Token;
 
-    /// <summary>The error in a token; null if a header takes it.</summary>
+    /// <summary>The error in a token; null if the token is valid in an HTTP header.</summary>
     public static string? FindTokenProblem(string? token)
     {
         var problems = new ClientAccess { Token = token }.FindProblems();
         return problems.Count == 1 ? problems[0] : null;
     }
 
-    /// <summary>Address without an option.</summary>
+    /// <summary>The address to use if no option gives one.</summary>
     public static string Default =>
         Environment.GetEnvironmentVariable(UrlVariable) is { Length: > 0 } url
             ? url
@@ -57,7 +57,7 @@ internal static partial class MockAddress
         return isHttp ? new Uri(WithoutUser(address.OriginalString)) : null;
     }
 
-    /// <summary>Creates a client, or writes the mistakes of its flags and returns null.</summary>
+    /// <summary>Creates a client, or prints the errors in its flags and returns null.</summary>
     public static ControlClient? Connect(Uri address, ClientAccess access, TextWriter errors)
     {
         var problems = access.FindProblems();
@@ -86,7 +86,7 @@ internal static partial class MockAddress
             + "mesosmock starts a mock; --url selects another address";
     }
 
-    /// <summary>Messages repeat the URL, so it must not have a password.</summary>
+    /// <summary>Error messages repeat the URL, so it must not have a password.</summary>
     private static string WithoutUser(string url) => UserInfo().Replace(url, "");
 
     // Matches "user:secret@" at the start of a URL, or after its scheme.

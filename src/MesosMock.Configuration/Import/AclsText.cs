@@ -17,10 +17,11 @@ internal static partial class AclsText
     private const string FieldPattern = $"{NamePattern}: {ValuePattern}";
     private const string ClosingPattern = @"\}";
 
-    // The ACLs, a rule, and its subject or object.
+    // Three levels: the ACLs, a rule, and the rule's subject or object.
     private const int DepthMax = 3;
 
-    /// <summary>Whether a value of the flag is in this format, and not a path or JSON.</summary>
+    /// <summary>Whether a value of the acls flag is in protobuf's text format, and not a path or
+    /// JSON.</summary>
     public static bool IsTextFormat(string text) => Start().IsMatch(text);
 
     /// <returns>The JSON; null if the text is damaged.</returns>

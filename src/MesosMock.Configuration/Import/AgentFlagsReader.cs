@@ -6,11 +6,11 @@ namespace MesosMock.Configuration.Import;
 
 /// <summary>
 /// Reads the flags that describe an agent (src/slave/flags.cpp) with the reader of
-/// <c>[[agents]]</c>. They may come from another process, so no value is taken for a path.
+/// <c>[[agents]]</c>. The flags may come from another process, so no value is treated as a path.
 /// </summary>
 internal static class AgentFlagsReader
 {
-    /// <summary>The flags that it reads.</summary>
+    /// <summary>The flags that this class reads.</summary>
     public static readonly IReadOnlyList<string> Names =
     [
         "attributes", "default_role", Domain, "executor_registration_timeout",

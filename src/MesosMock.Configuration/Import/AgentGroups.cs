@@ -5,9 +5,9 @@ internal static class AgentGroups
 {
     private const string AnyKnownHostname = "known";
 
-    /// <summary>Groups agents, in the order of the first of each group.</summary>
+    /// <summary>Groups agents. The groups are ordered by their first agent.</summary>
     /// <param name="agents">The agents.</param>
-    /// <param name="withIds">Whether they keep their ids.</param>
+    /// <param name="withIds">Whether the agents keep their IDs.</param>
     public static IReadOnlyList<AgentGroupOptions> Of(
         IEnumerable<SavedAgent> agents, bool withIds = false)
     {
@@ -46,8 +46,8 @@ internal static class AgentGroups
         Port = agent.Port == AgentGroupOptions.PortDefault ? null : agent.Port,
     };
 
-    /// <summary>The address that all agents share, or one for each; null if one is unknown.
-    /// </summary>
+    /// <summary>The address that all agents share, or one address per agent; null if any address is
+    /// unknown.</summary>
     private static string? AddressesOf(IEnumerable<SavedAgent> agents)
     {
         var addresses = agents.Select(agent => agent.Ip).ToList();
@@ -60,9 +60,10 @@ internal static class AgentGroups
         return isShared ? addresses[0] : string.Join(' ', addresses);
     }
 
-    /// <summary>One pattern if it gives all names, else the names.</summary>
+    /// <summary>A single pattern if one generates all the host names; otherwise the list of
+    /// names.</summary>
     /// <param name="names">The names of one group; empty for unknown ones.</param>
-    /// <param name="first">The number of its first agent.</param>
+    /// <param name="first">The number of the group's first agent.</param>
     private static string NamesOf(string[] names, int first)
     {
         var hasUnknownName = names.Contains("");
@@ -75,7 +76,8 @@ internal static class AgentGroups
         return pattern ?? string.Join(' ', names);
     }
 
-    /// <summary>Tries each place where the first name has the number of its agent.</summary>
+    /// <summary>Looks for a host name pattern at each position where the first host name contains
+    /// its agent's number.</summary>
     private static string? FindPattern(string[] names, int first)
     {
         var firstName = names[0];

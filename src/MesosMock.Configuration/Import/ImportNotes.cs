@@ -1,14 +1,17 @@
 namespace MesosMock.Configuration.Import;
 
-/// <summary>What a saved state has and the mock does not: a line for each kind.</summary>
+/// <summary>Notes on the parts of a saved state that the mock lacks, one line for each
+/// kind.</summary>
 internal sealed class ImportNotes
 {
-    // A file may have any number of unknown fields, and each gets a line.
+    // A saved state may have any number of unknown fields, and each gets a line in the import
+    // notes.
     private const int LinesMax = 50;
 
     private readonly Dictionary<(string Text, string? Noun), int> _counts = [];
 
-    /// <summary>The lines, in the order in which each was first needed.</summary>
+    /// <summary>The import notes, one line each, in the order in which each was first
+    /// needed.</summary>
     public IReadOnlyList<string> Lines
     {
         get
@@ -24,13 +27,13 @@ internal sealed class ImportNotes
     /// </summary>
     public static string NounOfList(string name) => name[..^1].Replace('_', ' ');
 
-    /// <summary>Notes something about the whole state.</summary>
+    /// <summary>Adds a note about the whole state.</summary>
     public void Add(string text) => _counts.TryAdd((text, null), 1);
 
-    /// <summary>Notes something about single items, such as agents, and counts them.</summary>
+    /// <summary>Adds a note about individual items, such as agents, and counts them.</summary>
     /// <param name="noun">Such as <c>agent</c>.</param>
     /// <param name="text">How the mock differs from the file.</param>
-    /// <param name="count">How many more.</param>
+    /// <param name="count">The number of items to add to the count.</param>
     public void Add(string noun, string text, int count = 1)
     {
         if (count > 0)
@@ -42,7 +45,7 @@ internal sealed class ImportNotes
     /// <summary>Notes a field that is left out.</summary>
     public void LeaveOut(string noun, string field) => Add(noun, $"{field} left out");
 
-    /// <summary>Notes how many are left out as a whole.</summary>
+    /// <summary>Notes how many items are left out entirely.</summary>
     public void LeaveOut(string noun, int count) => Add(noun, "left out", count);
 
     private static string Format(string text, string? noun, int count) =>

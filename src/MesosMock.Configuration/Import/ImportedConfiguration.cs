@@ -29,7 +29,7 @@ internal static class ImportedConfiguration
         }
     }
 
-    /// <summary>Writes a file.</summary>
+    /// <summary>Formats a saved state as a configuration file.</summary>
     public static string Write(SavedState state, string source)
     {
         var groups = AgentGroups.Of(state.Agents);

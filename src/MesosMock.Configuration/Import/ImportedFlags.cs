@@ -9,12 +9,12 @@ namespace MesosMock.Configuration.Import;
 /// </summary>
 internal sealed class ImportedFlags
 {
-    /// <summary>The key that the quorum gives.</summary>
+    /// <summary>The configuration key that is derived from the quorum flag.</summary>
     public const string CountKey = "master.count";
 
     private const string TlsPrefix = "LIBPROCESS_SSL_";
 
-    // With these the mock would take the place of a real master, or write where that one writes.
+    // With these flags the mock would replace a real master, or write where the real master writes.
     private static readonly string[] RealClusterFlags =
     [
         "zk", "ip", "ip_discovery_command", "advertise_ip", "advertise_port", "hostname", "port",
@@ -29,7 +29,8 @@ internal sealed class ImportedFlags
         "whitelist",
     ];
 
-    // Their keys take a path. Any other flag takes file:// for the content of a file.
+    // The keys for these flags take a path. In any other flag, file:// stands for the content of a
+    // file.
     private static readonly string[] FileFlags =
         ["acls", "credentials", "jwt_secret_key", "whitelist"];
 
@@ -59,9 +60,10 @@ internal sealed class ImportedFlags
     private int _atDefaultCount;
 
     /// <param name="file">The name of the file, for messages.</param>
-    /// <param name="saved">Its flags.</param>
-    /// <param name="isStandIn">Whether they start this process, which then is that master.</param>
-    /// <exception cref="FormatException">A file has not the flags of a master.</exception>
+    /// <param name="saved">The flags in the file.</param>
+    /// <param name="isStandIn">Whether the flags start this process, which then acts as that
+    /// master.</param>
+    /// <exception cref="FormatException">The file does not contain a master's flags.</exception>
     public ImportedFlags(string file, IReadOnlyList<SavedFlag> saved, bool isStandIn = false)
     {
         _file = file;
@@ -94,14 +96,14 @@ internal sealed class ImportedFlags
         Summarize();
     }
 
-    /// <summary>The values for keys; they only replace defaults.</summary>
+    /// <summary>The imported values for configuration keys; they only replace defaults.</summary>
     public IReadOnlyList<FlagValue> Keys => _keys;
 
-    /// <summary>What the user should know, one line each.</summary>
+    /// <summary>Notes for the user, one line each.</summary>
     public IReadOnlyList<string> Notes => _notes;
 
-    /// <summary>The usable flags by their current names. Of two with one name the last counts.
-    /// </summary>
+    /// <summary>The usable flags by their current names. If two have the same name, the last one
+    /// wins.</summary>
     private static SavedFlag[] EffectiveFlagsOf(IReadOnlyList<SavedFlag> saved)
     {
         var usable = saved
@@ -124,7 +126,8 @@ internal sealed class ImportedFlags
     public static string DisplayNameOf(SavedFlag flag) =>
         flag.IsOfTls ? TlsPrefix + flag.Name.ToUpperInvariant() : flag.Name;
 
-    /// <summary>A master takes 1 and 0 for a switch, and nothing for true.</summary>
+    /// <summary>A master accepts 1 and 0 for a Boolean flag, and treats an empty value as
+    /// true.</summary>
     public static string NormalizeSwitch(string value) => value switch
     {
         "1" or "" => "true",
@@ -217,7 +220,7 @@ internal sealed class ImportedFlags
         {
             var (value, problem) = ContentOf(flag, name);
 
-            // A master shows a set in braces.
+            // A real master prints a flag whose value is a set in braces.
             var keyTakesList = _keyDefaults[key].StartsWith('[');
             var hasBraces = value is ['{', .., '}'];
             var withoutBraces = keyTakesList && hasBraces ? value[1..^1] : value;
@@ -238,7 +241,8 @@ internal sealed class ImportedFlags
         }
     }
 
-    /// <summary>A stand-in is one master at the given address, whatever the quorum is.</summary>
+    /// <summary>A mock that stands in for a real master is one master at the given address,
+    /// whatever the quorum is.</summary>
     private void AddOwn(SavedFlag flag)
     {
         if (flag.Name is "ip" or "port" or "hostname")
@@ -260,7 +264,8 @@ internal sealed class ImportedFlags
     {
         if (flagName == "version")
         {
-            // The flag only prints the version; the key of that name sets it.
+            // Mesos's version flag only prints the version; the configuration key of that name sets
+            // it.
             return false;
         }
 
@@ -280,7 +285,7 @@ internal sealed class ImportedFlags
             return;
         }
 
-        // Only what looks like a path is quoted: anything else may be the secret itself.
+        // Quote the value only if it looks like a path: anything else may be the secret itself.
         var path = NamedFile.PathOf(value);
         var hasScheme = value.StartsWith(NamedFile.Scheme, StringComparison.Ordinal);
         var isPath = hasScheme || path.StartsWith('/');
@@ -332,7 +337,8 @@ internal sealed class ImportedFlags
         var isPairIncomplete = missing.Any(flag => pair.Contains(flag.Name));
         foreach (var flag in flags.Except(missing))
         {
-            // Only the mock has authority_file, so a master's variable of that name is no key.
+            // Only the mock has authority_file, so a master's environment variable of that name
+            // does not map to a key.
             var key = $"tls.{flag.Name}";
             var isKey = _keyDefaults.ContainsKey(key) && flag.Name != "authority_file";
             var lacksItsPartner = isPairIncomplete && pair.Contains(flag.Name);

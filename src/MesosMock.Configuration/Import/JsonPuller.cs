@@ -22,7 +22,7 @@ internal sealed class JsonPuller(Stream file)
     public long BytesConsumed { get; private set; }
 
     /// <summary>Reads an object; a value of another kind is skipped.</summary>
-    /// <param name="member">Called with the name of each member, to take its value.</param>
+    /// <param name="member">Called with the name of each member, to consume its value.</param>
     public void ReadObject(Action<string> member)
     {
         if (TryConsume(JsonTokenType.StartObject))
@@ -39,7 +39,7 @@ internal sealed class JsonPuller(Stream file)
     }
 
     /// <summary>Reads a list; a value of another kind is skipped.</summary>
-    /// <param name="item">Called for each item, to take it.</param>
+    /// <param name="item">Called for each item, to consume it.</param>
     public void ReadArray(Action item)
     {
         if (TryConsume(JsonTokenType.StartArray))
@@ -139,7 +139,8 @@ internal sealed class JsonPuller(Stream file)
         return name;
     }
 
-    /// <summary>Returns a reader that stands on the next token, without consuming it.</summary>
+    /// <summary>Returns a reader positioned at the next token, without consuming the
+    /// token.</summary>
     private Utf8JsonReader PeekToken()
     {
         while (true)

@@ -9,21 +9,21 @@ namespace MesosMock.Configuration.Import;
 /// <summary>An agent of a saved state.</summary>
 internal sealed record SavedAgent
 {
-    /// <summary>Its id; empty if the file has none.</summary>
+    /// <summary>The agent's ID; empty if the file has none.</summary>
     public string Id { get; init; } = "";
 
     public string Hostname { get; init; } = "";
 
-    /// <summary>Its address; null if the file has none.</summary>
+    /// <summary>The agent's address; null if the file has none.</summary>
     public string? Ip { get; init; }
 
-    /// <summary>Its port; null if the file has none.</summary>
+    /// <summary>The agent's port; null if the file has none.</summary>
     public int? Port { get; init; }
 
-    /// <summary>Its attributes as the configuration takes them.</summary>
+    /// <summary>The agent's attributes in the configuration's format.</summary>
     public string Attributes { get; init; } = "";
 
-    /// <summary>Its resources as the configuration takes them.</summary>
+    /// <summary>The agent's resources in the configuration's format.</summary>
     public string Resources { get; init; } = "";
 
     public string? Region { get; init; }
@@ -39,7 +39,7 @@ internal sealed class SavedAgentReader(ImportNotes notes, bool isForRun)
 {
     private const string Noun = "agent";
 
-    // What the mock derives from the rest, or has for every agent.
+    // Fields that the mock derives from other fields, or has for every agent.
     private static readonly HashSet<string> DerivedFields = new(StringComparer.Ordinal)
     {
         "port", "registered_time", "reregistered_time", "checkpoint",
@@ -52,7 +52,8 @@ internal sealed class SavedAgentReader(ImportNotes notes, bool isForRun)
 
     private readonly SavedResources _resources = new(notes, Noun, isForRun);
 
-    /// <summary>The agents that have dynamic reservations or volumes, with only those.</summary>
+    /// <summary>The agents that have dynamic reservations or volumes, each with only those
+    /// resources.</summary>
     public List<GetAgentsResponseAgent> Checkpointed { get; } = [];
 
     /// <summary>The version of each agent that reports one.</summary>
@@ -171,7 +172,8 @@ internal sealed class SavedAgentReader(ImportNotes notes, bool isForRun)
         return agent;
     }
 
-    /// <summary>An object of plain values, or a list of messages.</summary>
+    /// <summary>Reads attributes, which are an object of plain values or a list of
+    /// messages.</summary>
     private string AttributesOf(JsonElement attributes)
     {
         var pairs = attributes.ValueKind switch

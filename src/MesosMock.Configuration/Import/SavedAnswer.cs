@@ -6,8 +6,8 @@ using System.Text.RegularExpressions;
 namespace MesosMock.Configuration.Import;
 
 /// <summary>
-/// Finds the JSON in an answer that somebody saved: behind a byte order mark, in the encoding of
-/// PowerShell, compressed, or below the headers that <c>curl -i</c> prints.
+/// Finds the JSON in a saved response, which may have a byte order mark, be in PowerShell's
+/// encoding, be compressed, or start with the headers that <c>curl -i</c> prints.
 /// </summary>
 internal static partial class SavedAnswer
 {
@@ -22,9 +22,9 @@ internal static partial class SavedAnswer
     private static ReadOnlySpan<byte> GzipSignature => [0x1F, 0x8B];
 
     /// <summary>Returns the JSON as UTF-8.</summary>
-    /// <param name="file">The file, which the result owns.</param>
-    /// <exception cref="FormatException">There is no JSON in it; the message says what it is
-    /// instead.</exception>
+    /// <param name="file">The file; the returned stream owns it.</param>
+    /// <exception cref="FormatException">The file contains no JSON; the message says what it
+    /// contains instead.</exception>
     public static Stream Open(Stream file)
     {
         var layer = new PeekedStream(file);
@@ -48,7 +48,7 @@ internal static partial class SavedAnswer
         throw new FormatException("is packed too often");
     }
 
-    /// <returns>What is below the outermost layer; null if there is none.</returns>
+    /// <returns>The content inside the outermost layer; null if no layer is left.</returns>
     private static PeekedStream? Unwrap(PeekedStream layer, ReadOnlySpan<byte> head)
     {
         if (head.StartsWith(GzipSignature))
@@ -116,7 +116,8 @@ internal static partial class SavedAnswer
         return index < 0 ? bytes.Length : index + separator.Length;
     }
 
-    /// <returns>What the text is instead of an object of JSON; null if it begins as one.</returns>
+    /// <returns>A description of the text if it is not a JSON object; null if it starts like
+    /// one.</returns>
     private static string? FindProblem(ReadOnlySpan<byte> head)
     {
         var length = Math.Min(head.Length, ExaminedBytesMax);
@@ -170,7 +171,7 @@ internal static partial class SavedAnswer
     private static partial Regex Blanks();
 }
 
-/// <summary>A stream whose beginning can be looked at before it is read.</summary>
+/// <summary>A stream that allows peeking at its first bytes.</summary>
 internal sealed class PeekedStream(Stream inner) : SequentialStream(FileAccess.Read)
 {
     private byte[] _head = [];
@@ -178,7 +179,8 @@ internal sealed class PeekedStream(Stream inner) : SequentialStream(FileAccess.R
 
     private int PeekedCount => _head.Length - _start;
 
-    /// <summary>Returns the next bytes, fewer at the end, and does not take them.</summary>
+    /// <summary>Returns the next bytes without consuming them; fewer at the end of the
+    /// stream.</summary>
     public ReadOnlySpan<byte> Peek(int count)
     {
         if (PeekedCount < count)

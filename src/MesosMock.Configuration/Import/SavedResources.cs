@@ -10,25 +10,27 @@ namespace MesosMock.Configuration.Import;
 /// Reads the resources of agents: from full lists where the file has them, or from the sums of
 /// <c>/state</c> (src/common/http.cpp, json of Resources).
 /// </summary>
-/// <param name="notes">Takes what does not fit.</param>
-/// <param name="noun">Whose resources they are, for the notes.</param>
-/// <param name="isForRun">Whether dynamic reservations and volumes stay what they are. A
-/// configuration file cannot hold them.</param>
+/// <param name="notes">Collects notes on resources that the mock cannot represent.</param>
+/// <param name="noun">The noun for the owner of the resources, used in notes.</param>
+/// <param name="isForRun">Whether dynamic reservations and volumes are preserved. A configuration
+/// file cannot hold them.</param>
 internal sealed class SavedResources(ImportNotes notes, string noun, bool isForRun)
 {
     private const string RevocableSuffix = "_revocable";
 
-    // An agent that does not name them would have the amounts of the mock's own agents.
+    // An agent that omits these resources would get the amounts of the mock's own agents.
     private static readonly (string Name, string ZeroText)[] StandardResources =
         [("cpus", "cpus:0"), ("mem", "mem:0"), ("disk", "disk:0"), ("ports", "ports:[]")];
 
-    // The notes of the current agent or task. Each counts once, however many resources need it.
+    // The import notes of the current agent or task. Each counts once, however many resources need
+    // it.
     private readonly HashSet<string> _noted = [];
 
-    /// <summary>Returns an agent's resources as the configuration takes them, and the dynamic
-    /// reservations and volumes that are made of them.</summary>
+    /// <summary>Returns an agent's resources in the configuration's format, and the dynamic
+    /// reservations and volumes made from them.</summary>
     /// <param name="agent">The agent.</param>
-    /// <param name="hasId">Whether it has an id, by which it gets those back.</param>
+    /// <param name="hasId">Whether the agent has an ID, by which its reservations and volumes are
+    /// restored.</param>
     public (string Text, ResourceSet Checkpointed) ReadForAgent(JsonElement agent, bool hasId)
     {
         _noted.Clear();
@@ -47,7 +49,8 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
 
     /// <summary>Returns the resources of a task or an executor.</summary>
     /// <param name="resources">A list, or sums.</param>
-    /// <param name="role">The role to which they are allocated, if the list does not say.</param>
+    /// <param name="role">The role that the resources are allocated to, if the list names
+    /// none.</param>
     public Repeated<Resource> ReadForTask(JsonElement resources, string? role)
     {
         _noted.Clear();

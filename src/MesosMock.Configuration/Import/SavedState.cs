@@ -5,10 +5,10 @@ using MesosMock.Simulation;
 
 namespace MesosMock.Configuration.Import;
 
-/// <summary>What a saved answer of a master tells of its cluster.</summary>
+/// <summary>The cluster described by a master's saved response.</summary>
 internal sealed class SavedState
 {
-    /// <summary>The master's version; null if the answer does not tell it.</summary>
+    /// <summary>The master's version; null if the response does not include it.</summary>
     public string? Version { get; set; }
 
     /// <summary>The master's fault domain; null if it has none.</summary>
@@ -25,15 +25,16 @@ internal sealed class SavedState
     /// <summary>Whether agents keep their ids, as tasks, reservations and volumes need.</summary>
     public bool KeepsIds { get; set; }
 
-    /// <summary>What the mock will not have.</summary>
+    /// <summary>Notes on the parts of the state that the mock will lack.</summary>
     public ImportNotes Notes { get; } = new();
 
-    /// <summary>Reads a file, whatever saved it.</summary>
+    /// <summary>Reads a state file, whichever tool saved it.</summary>
     /// <param name="file">The bytes of the file.</param>
     /// <param name="withTasks">Whether running tasks are wanted.</param>
-    /// <param name="isForRun">Whether a mock starts from it; else a file is written.</param>
-    /// <exception cref="FormatException">It is no state; the message says why, without the name of
-    /// the file.</exception>
+    /// <param name="isForRun">Whether a mock starts from the state; otherwise a configuration file
+    /// is written.</param>
+    /// <exception cref="FormatException">The file is not a saved state; the message says why,
+    /// without the file name.</exception>
     public static SavedState Read(Stream file, bool withTasks = false, bool isForRun = false)
     {
         JsonPuller? json = null;
@@ -54,7 +55,7 @@ internal sealed class SavedState
         }
         catch (InvalidOperationException)
         {
-            // The library's way to say that a text is not UTF-8.
+            // The library throws this exception for text that is not UTF-8.
             throw new FormatException($"is not UTF-8 after {json?.BytesConsumed:N0} bytes");
         }
     }

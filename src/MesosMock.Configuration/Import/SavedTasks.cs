@@ -17,10 +17,8 @@ internal sealed class SavedTasks(ImportNotes notes)
 {
     private const string Noun = "task";
 
-    /// <summary>
-    /// The most tasks or agents in one part. A large cluster in a single command would make a line
-    /// of gigabytes in a record.
-    /// </summary>
+    /// <summary>The most tasks or agents in one part of an imported state. A large cluster in a
+    /// single command would make a line of gigabytes in a record file.</summary>
     public const int PartMax = 1000;
 
     private const int SharedMax = 10_000;
@@ -285,7 +283,7 @@ internal sealed class SavedTasks(ImportNotes notes)
             return null;
         }
 
-        // /state has the bare list, and the message wraps it.
+        // /state has the labels as a bare list, and the protobuf message wraps that list.
         var json = "{\"labels\":" + list.GetRawText() + "}";
         return ParseShared<Labels>(json, "labels");
     }
@@ -294,7 +292,8 @@ internal sealed class SavedTasks(ImportNotes notes)
         where T : class, IWireMessage<T> =>
         owner.Find(name) is { } value ? ParseShared<T>(value.GetRawText(), name) : null;
 
-    /// <summary>Tasks of one service have much in common, which is kept once.</summary>
+    /// <summary>Tasks of one service share many values, so each value is stored only
+    /// once.</summary>
     private T? ParseShared<T>(string json, string name)
         where T : class, IWireMessage<T>
     {

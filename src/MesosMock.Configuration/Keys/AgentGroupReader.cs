@@ -6,17 +6,17 @@ namespace MesosMock.Configuration.Keys;
 /// <summary>Reads the groups of agents.</summary>
 internal static partial class AgentGroupReader
 {
-    /// <summary>Keys of <c>[mesos]</c> that have no effect if there are groups.</summary>
+    /// <summary>Keys of <c>[mesos]</c> that have no effect if there are agent groups.</summary>
     public static readonly IReadOnlyList<string> SingleKeys =
         [CountKey, CpusKey, MemKey];
 
     /// <summary>The flag that takes the agents from a saved state.</summary>
     public const string StateFlag = "--from-state";
 
-    /// <summary>Why agents of the file have no effect.</summary>
+    /// <summary>Why the agents in the file have no effect.</summary>
     public const string Replaced = $"{StateFlag} has other agents";
 
-    /// <summary>The most agents, in one group and in all groups together.</summary>
+    /// <summary>The maximum number of agents, per group and in total.</summary>
     public const int CountMax = 1_000_000;
 
     // Whether agents that listen also report the addresses of their table.
@@ -164,7 +164,8 @@ internal static partial class AgentGroupReader
         static bool IsUnset(string toml) => toml is "" or "\"\"";
     }
 
-    /// <summary>Shows the agents of a saved state among the keys.</summary>
+    /// <summary>Lists the agents of a saved state among the keys of the effective
+    /// configuration.</summary>
     public static void Show(ConfigurationReport report, IReadOnlyList<AgentGroupOptions> groups)
     {
         foreach (var (index, group) in groups.Index())
@@ -239,7 +240,7 @@ internal static partial class AgentGroupReader
         }
     }
 
-    /// <summary>Agents with one address have ports one after the other.</summary>
+    /// <summary>Agents that share an address get consecutive ports.</summary>
     private static void CheckPorts(SectionReader section, AgentGroupOptions group)
     {
         var hasAddressForEach = AgentTexts.Split(group.AdvertiseIp ?? "").Length > 1;
@@ -248,7 +249,7 @@ internal static partial class AgentGroupReader
             return;
         }
 
-        // Both ranges, that of port and that of advertise_port, must fit. The higher one decides.
+        // The ranges of both port and advertise_port must fit, so check the higher one.
         var firstListening = group.Port ?? AgentGroupOptions.PortDefault;
         var firstAdvertised = group.AdvertisePort ?? firstListening;
         var first = Math.Max(firstListening, firstAdvertised);

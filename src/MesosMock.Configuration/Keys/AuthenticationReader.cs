@@ -2,7 +2,8 @@ using System.Text;
 
 namespace MesosMock.Configuration.Keys;
 
-/// <summary>Reads who must authenticate: keys of <c>[master]</c>, named as Mesos's flags.</summary>
+/// <summary>Reads the authentication keys of <c>[master]</c>, which are named after Mesos's
+/// flags.</summary>
 internal static class AuthenticationReader
 {
     private const string FrameworksKey = "authenticate_http_frameworks";
@@ -71,7 +72,7 @@ internal static class AuthenticationReader
         return schemes;
     }
 
-    /// <summary>A real master does not start without them either (src/common/http.cpp,
+    /// <summary>A real master does not start without the secrets either (src/common/http.cpp,
     /// initializeHttpAuthenticators).</summary>
     private static void RequireSecrets(
         SectionReader section, AuthenticationOptions options, bool hasCredentials, bool hasKey)
@@ -126,9 +127,8 @@ internal static class AuthenticationReader
         return parsed.Credentials;
     }
 
-    /// <summary>
-    /// Differs from Mesos, where the line end that an editor adds is part of the key.
-    /// </summary>
+    /// <summary>Differs from Mesos, where the line end that an editor adds to the file is part of
+    /// the secret key.</summary>
     private static byte[] ReadKey(SectionReader section, string path)
     {
         var file = NamedFile.Read(section, JwtKey, path, isOfSecret: true);

@@ -3,7 +3,7 @@ using MesosMock.Simulation.Resources;
 
 namespace MesosMock.Configuration.Keys;
 
-/// <summary>Reads who may do what.</summary>
+/// <summary>Reads the authorization settings.</summary>
 internal static class AuthorizationReader
 {
     private const string Acls = "acls";

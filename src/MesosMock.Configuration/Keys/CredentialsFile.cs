@@ -2,10 +2,8 @@ using System.Text.Json;
 
 namespace MesosMock.Configuration.Keys;
 
-/// <summary>
-/// The credentials of a master: JSON, or the lines that Mesos took up to 1.10
-/// (src/credentials/credentials.hpp, read). No message repeats a secret.
-/// </summary>
+/// <summary>The credentials of a master: JSON, or the line format that Mesos accepted up to 1.10
+/// (src/credentials/credentials.hpp, read). No message repeats a secret.</summary>
 internal sealed class CredentialsFile
 {
     private const string JsonForm = """{"credentials":[{"principal":"...","secret":"..."}]}""";

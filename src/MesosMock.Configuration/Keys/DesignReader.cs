@@ -28,7 +28,7 @@ internal static class DesignReader
         OptionTypes.Between(TimeSpan.FromMilliseconds(100), TimeSpan.FromMinutes(2));
 
     /// <param name="section">The table.</param>
-    /// <param name="defaults">The values of the keys that it lacks.</param>
+    /// <param name="defaults">The values for keys that the table lacks.</param>
     public static FrameworkDesign Read(SectionReader section, FrameworkDesign defaults)
     {
         var design = new FrameworkDesign
@@ -52,7 +52,7 @@ internal static class DesignReader
         return design;
     }
 
-    /// <summary>The stated keys of a design, as lines of TOML.</summary>
+    /// <summary>The stated keys of the <c>[framework]</c> table, as lines of TOML.</summary>
     public static IEnumerable<string> LinesOf(FrameworkDesign design)
     {
         var rows = ConfigurationReport.RowsOf(section => Read(section, design));

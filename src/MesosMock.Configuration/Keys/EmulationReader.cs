@@ -21,7 +21,7 @@ internal static class EmulationReader
         };
     }
 
-    /// <summary>Reports ratios that exclude each other, but exceed 1 together.</summary>
+    /// <summary>Reports mutually exclusive ratios whose sum exceeds 1.</summary>
     public static void CheckSum(SectionReader section, IReadOnlyList<string> keys, double sum)
     {
         if (!EmulationValues.FitsInOne(sum))

@@ -44,13 +44,14 @@ internal static class FaultReader
         var time = fault.For is { } life ? DurationText.Format(life) : null;
         fault = FaultDurations.PassOn(fault, time);
 
-        // A line is refused for this. Released versions have accepted such files.
+        // An action line with this problem is refused, but released versions accepted such files.
         if (FaultDurations.FindEarlyHealing(fault) is { } problem)
         {
             section.Warning(FaultDurations.For, problem);
         }
 
-        // The example file and "config show" spell out the default, which asks for nothing.
+        // The example file and "config show" spell out the default mode, so it does not count as a
+        // request.
         if (fault.Mode != defaults.Mode && FaultRule.DescribeIgnoredMode(fault) is { } note)
         {
             section.Warning("mode", note);
@@ -95,7 +96,8 @@ internal static class FaultReader
         }
     }
 
-    /// <summary>Checks the fault against the catalogue, after its values were valid.</summary>
+    /// <summary>Checks the fault against the catalogue, once its values are known to be
+    /// valid.</summary>
     private static void Check(
         FaultOptions fault, SectionReader section, SectionReader parameters)
     {

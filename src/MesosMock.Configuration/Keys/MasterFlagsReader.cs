@@ -100,10 +100,10 @@ internal static class MasterFlagsReader
             : $"\"{text}\" is not a role with a weight above 0";
     }
 
-    /// <summary>Differs from Mesos: the file is read once, not watched.</summary>
+    /// <summary>Differs from Mesos: the agent whitelist file is read once, not watched.</summary>
     private static ClusterOptions ReadWhitelist(SectionReader section, ClusterOptions cluster)
     {
-        // The star was the default of old masters.
+        // A whitelist of "*" was the default of old masters.
         var name = section.Read(WhitelistKey, fallback: null, OptionTypes.File);
         if (name is null or "*")
         {

@@ -1,7 +1,7 @@
 namespace MesosMock.Configuration.Keys;
 
-/// <summary>Reads <c>[run_tasks]</c>. Each default is the widest value, so a file only narrows.
-/// </summary>
+/// <summary>Reads <c>[run_tasks]</c>. Each default is the most permissive value, so a file can only
+/// restrict.</summary>
 internal static class RealTaskReader
 {
     private static readonly RealTaskOptions Widest = new();

@@ -17,48 +17,50 @@ internal sealed record Settings
     /// <summary>Whether to run without the console. Flag <c>--headless</c>.</summary>
     public bool IsHeadless { get; init; }
 
-    /// <summary>The file that gets the port. Flag <c>--port-file</c>.</summary>
+    /// <summary>The file that the port is written to. Flag <c>--port-file</c>.</summary>
     /// <value>A path. Default null: none.</value>
     public string? PortFile { get; init; }
 
     /// <summary>Whether to print where the mock listens as JSON. Flag <c>--json</c>.</summary>
     public bool PrintsJson { get; init; }
 
-    /// <summary>The mildest finding that makes the exit code 1. Flag <c>--fail-on</c>.</summary>
-    /// <value>Default null: none does.</value>
+    /// <summary>The lowest severity of a finding that causes exit code 1. Flag
+    /// <c>--fail-on</c>.</summary>
+    /// <value>Default null: findings do not affect the exit code.</value>
     public Severity? FailOn { get; init; }
 
     /// <summary>Whether to run the demo framework as well. Command <c>demo</c>.</summary>
     public bool IsDemo { get; init; }
 
     /// <summary>The framework's program and arguments, after <c>--</c>.</summary>
-    /// <value>Default null: somebody else starts the framework.</value>
+    /// <value>Default null: the mock does not start the framework.</value>
     public IReadOnlyList<string>? Framework { get; init; }
 
     /// <summary>Flags such as <c>--probe</c>, for which a file has no keys.</summary>
     public FrameworkFlags FrameworkFlags { get; init; } = FrameworkFlags.None;
 
-    /// <summary>Where the framework starts; null for here. Flag <c>--cwd</c>.</summary>
+    /// <summary>The framework's working directory; null for the current directory. Flag
+    /// <c>--cwd</c>.</summary>
     public string? FrameworkFolder { get; init; }
 
-    /// <summary>The framework's further variables. Flag <c>--env</c>.</summary>
+    /// <summary>Additional environment variables for the framework. Flag <c>--env</c>.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> FrameworkVariables { get; init; } = [];
 
-    /// <summary>The scenario that has the cluster; null for none. Flag <c>--scenario</c>. Its type
-    /// is in a project that depends on this one.</summary>
+    /// <summary>The scenario that defines the cluster; null for none. Flag <c>--scenario</c>. The
+    /// scenario's type is in a project that depends on this project.</summary>
     public object? Scenario { get; init; }
 
-    /// <summary>Whether the agents are those of a saved state.</summary>
+    /// <summary>Whether the agents come from a saved state.</summary>
     public bool IsCopy { get; init; }
 
     /// <summary>The configuration file.</summary>
     /// <value>A path. Default null: none.</value>
     public string? File { get; init; }
 
-    /// <summary>The process whose end ends the run; null for none.</summary>
+    /// <summary>The process whose exit stops the mock; null for none.</summary>
     public int? ExitWith { get; init; }
 
-    /// <summary>The keys from file and flags.</summary>
+    /// <summary>The configuration keys from file and flags.</summary>
     public IReadOnlyList<ConfigurationRow> Rows { get; init; } = [];
 
     /// <summary>The warnings about the configuration, which a console would hide.</summary>
@@ -83,13 +85,13 @@ internal sealed record ConsoleSettings
     /// <summary>Name or path of the theme. Flag <c>--theme</c>.</summary>
     public string Theme { get; init; } = "terminal";
 
-    /// <summary>Maximum frames per second; keys are handled at once.</summary>
+    /// <summary>Maximum frames per second; key presses are handled at once.</summary>
     public int FramesPerSecondMax { get; init; } = 10;
 
     /// <summary>Whether <c>keymap</c> asks for the keys of earlier releases.</summary>
     public bool HasClassicKeys { get; init; }
 
-    /// <summary>Lines by the key that runs them.</summary>
+    /// <summary>Key bindings: the line that each key runs.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Keys { get; init; } = [];
 
     /// <summary>Whether to draw ASCII only. Flag <c>--ascii</c>.</summary>

@@ -6,7 +6,7 @@ namespace MesosMock.Configuration.Keys;
 /// <summary>Reads the settings from the root table of a file and from flags.</summary>
 internal static class SettingsReader
 {
-    /// <summary>The word for a value that another key has.</summary>
+    /// <summary>The keyword for using another key's value.</summary>
     public const string Same = "same";
 
     public const string LikeMesosKey = "like_mesos";
@@ -18,7 +18,7 @@ internal static class SettingsReader
     private static readonly OptionType<long?> Seed =
         OptionTypes.OrWord(OptionTypes.Long(0, long.MaxValue), "random", value => (long?)value);
 
-    // The words of the original tool.
+    // The level names of the original tool.
     private static readonly (string Word, LogLevel Meaning)[] Levels =
     [
         ("panic", LogLevel.Critical),
@@ -77,7 +77,7 @@ internal static class SettingsReader
         Format = value => value is null ? "\"\"" : "\"***\"",
     };
 
-    /// <summary>The words for the level of the log.</summary>
+    /// <summary>The names of the log levels.</summary>
     public static IEnumerable<string> LevelNames => Levels.Select(level => level.Word);
 
     /// <summary>Reads the settings.</summary>

@@ -100,7 +100,7 @@ internal static class TlsReader
         return CiphersOf(text).Count > 0 ? null : "has no cipher that a master can use";
     }
 
-    // Lists of real masters have ciphers without effect; see TlsCiphers.OfMesos.
+    // The cipher lists of real masters include ciphers that have no effect; see TlsCiphers.OfMesos.
     private static bool HasEffect(string cipher) =>
         !cipher.StartsWith("DHE-", StringComparison.Ordinal)
         && !cipher.Contains("RC4", StringComparison.Ordinal);
@@ -222,14 +222,14 @@ internal static class TlsReader
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // NamedFile tells why.
+            // NamedFile reports the error.
             return false;
         }
     }
 
     private static bool CheckPrivateKey(SectionReader section, NamedFile key)
     {
-        // The second form is OpenSSL's older one.
+        // The second form of an encrypted private key is OpenSSL's older one.
         var isEncrypted = key.Text.Contains("BEGIN ENCRYPTED", StringComparison.Ordinal)
             || key.Text.Contains("4,ENCRYPTED", StringComparison.Ordinal);
         var hasKey = key.Text.Contains("PRIVATE KEY-----", StringComparison.Ordinal);
@@ -259,7 +259,8 @@ internal static class TlsReader
             section.Problem(CiphersKey, $"none of them fits the {keyKind} key of {CertFile}");
         }
 
-        // A master starts with such a certificate, too, and somebody may want to try just that.
+        // A real master also starts with an expired or not yet valid certificate, and a user may
+        // want to test that.
         if (DateTime.Now > certificate.NotAfter || DateTime.Now < certificate.NotBefore)
         {
             section.Warning(
@@ -285,7 +286,8 @@ internal static class TlsReader
         return all.Count > 0 ? Export(all) : null;
     }
 
-    /// <summary>Differs from Mesos: the files need not be named after their hashes.</summary>
+    /// <summary>Differs from Mesos: the certificate files in a CA folder need not be named after
+    /// their hashes.</summary>
     private static X509Certificate2Collection ReadFolder(SectionReader section, string folder)
     {
         X509Certificate2Collection all = [];
@@ -305,7 +307,7 @@ internal static class TlsReader
             catch (Exception error) when (error is IOException or UnauthorizedAccessException
                 or FormatException or CryptographicException)
             {
-                // Such folders hold other files, too.
+                // A CA folder also holds files that are not certificates.
             }
         }
 

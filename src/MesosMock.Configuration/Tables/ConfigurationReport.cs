@@ -15,7 +15,7 @@ internal sealed class ConfigurationReport(
     private readonly List<ConfigurationRow> _rows = [];
     private readonly HashSet<string> _warned = new(StringComparer.Ordinal);
 
-    /// <summary>All keys, in the order in which they were read.</summary>
+    /// <summary>All configuration keys, in the order in which they were read.</summary>
     public IReadOnlyList<ConfigurationRow> Rows => _rows;
 
     /// <summary>The folder of the file; empty for the current one.</summary>
@@ -52,7 +52,7 @@ internal sealed class ConfigurationReport(
         _rows.Add(row);
     }
 
-    /// <summary>Removes a key that has no effect.</summary>
+    /// <summary>Removes a key that has no effect from the effective configuration.</summary>
     public void Remove(string path)
     {
         _rows.RemoveAll(row => row.Path == path
@@ -62,7 +62,8 @@ internal sealed class ConfigurationReport(
     public void Unknown(TomlSpan span, string section, string key, IReadOnlyList<string> known) =>
         _unknown.Add(new UnknownKey(span, section, key, known));
 
-    /// <summary>Reports a problem. One that the flag already has replaces the message.</summary>
+    /// <summary>Reports a problem. If the flag already carries a problem, that problem replaces the
+    /// message.</summary>
     public void Problem(FlagValue flag, string message) =>
         Problem(Elsewhere, $"{flag.Flag}: {flag.Problem ?? message}");
 
@@ -130,7 +131,7 @@ internal sealed class ConfigurationReport(
             return $"; did you mean \"{longer}\"?";
         }
 
-        // Flags such as --log-level include the table.
+        // Flag names such as --log-level include the name of the TOML table.
         var wanted = Letters(unknown.Key);
         var other = rows.Find(row => Letters(row.Path) == wanted);
         if (other is not null)
@@ -150,9 +151,8 @@ internal sealed class ConfigurationReport(
 }
 
 /// <summary>A key of the effective configuration.</summary>
-/// <param name="Section">
-/// Its table, such as <c>emulation.agent</c> or <c>agents[0]</c>; empty for the root.
-/// </param>
+/// <param name="Section">The key's table, such as <c>emulation.agent</c> or <c>agents[0]</c>; empty
+/// for the root.</param>
 /// <param name="Key">Name in the table.</param>
 /// <param name="Value">Value as TOML.</param>
 /// <param name="Source">Origin of the value.</param>
@@ -161,7 +161,8 @@ internal sealed record ConfigurationRow(string Section, string Key, string Value
     /// <summary>The <see cref="Source"/> of a default value.</summary>
     public const string DefaultSource = "default";
 
-    /// <summary>Tells apart values that are all shown as stars; 0 for others.</summary>
+    /// <summary>Distinguishes secret values, which are all shown as asterisks; 0 for other
+    /// values.</summary>
     public int SecretHash { get; init; }
 
     /// <summary>File, line and column of the key; null if the file does not have it.</summary>

@@ -1,12 +1,12 @@
 namespace MesosMock.Configuration.Tables;
 
-/// <summary>Collects the mistakes of a TOML file.</summary>
+/// <summary>Collects the errors in a TOML file.</summary>
 /// <param name="fileName">Name of the file for messages; null if there is none.</param>
 /// <param name="document">The file; null if there is none.</param>
 /// <param name="hasColumns">Whether messages name the column, too.</param>
 internal class FileProblems(string? fileName, TomlDocument? document, bool hasColumns = false)
 {
-    // More are not useful, and a file of another type has a problem in every line.
+    // Showing more problems is not useful, and a file of another type has a problem in every line.
     protected const int ProblemsMax = 100;
 
     /// <summary>The span of a problem that is not in the file. Its message comes last.</summary>
@@ -16,7 +16,8 @@ internal class FileProblems(string? fileName, TomlDocument? document, bool hasCo
 
     public string? FileName => fileName;
 
-    /// <summary>Whether it has as many problems as it shows, so that advice is wasted.</summary>
+    /// <summary>Whether the limit of displayed problems is reached, so that further advice would be
+    /// wasted.</summary>
     public bool IsFull => _problems.Count >= ProblemsMax;
 
     /// <summary>The problems, one line each, in the order of the file.</summary>
@@ -50,8 +51,8 @@ internal class FileProblems(string? fileName, TomlDocument? document, bool hasCo
     public (int Line, int Column) PositionOf(TomlSpan span) =>
         document?.PositionOf(span.Start) ?? (1, 1);
 
-    /// <param name="others">The first of further problems.</param>
-    /// <param name="othersCount">The number of all further problems.</param>
+    /// <param name="others">The first few of the additional problems.</param>
+    /// <param name="othersCount">The total number of additional problems.</param>
     protected IReadOnlyList<string> Describe(
         IEnumerable<(TomlSpan Span, string Message)> others, int othersCount)
     {

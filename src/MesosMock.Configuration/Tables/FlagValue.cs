@@ -7,10 +7,11 @@ namespace MesosMock.Configuration.Tables;
 /// <param name="IsNumber">Whether the key is a number.</param>
 internal sealed record FlagValue(string Key, string Flag, string Text, bool IsNumber)
 {
-    /// <summary>Whether it only replaces the default, and not a value of the file.</summary>
+    /// <summary>Whether the flag replaces only the default, and not a value in the file.</summary>
     public bool IsFallback { get; init; }
 
-    /// <summary>Why it cannot be used, unless something overrides it; null if it can.</summary>
+    /// <summary>Why the value cannot be used, unless something overrides it; null if it
+    /// can.</summary>
     public string? Problem { get; init; }
 
     /// <summary>The value; a number may have any form of TOML, such as <c>0x13ba</c>.</summary>

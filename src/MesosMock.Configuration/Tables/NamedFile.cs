@@ -1,18 +1,20 @@
 namespace MesosMock.Configuration.Tables;
 
 /// <summary>A text file that a key of the configuration names.</summary>
-/// <param name="Path">Its path, as the process opens it.</param>
-/// <param name="Text">Its content, without a byte order mark.</param>
+/// <param name="Path">The file's path, as the process opens it.</param>
+/// <param name="Text">The file's content, without a byte order mark.</param>
 internal sealed record NamedFile(string Path, string Text)
 {
-    /// <summary>What Mesos allows before a path.</summary>
+    /// <summary>The prefix that Mesos allows before a path.</summary>
     public const string Scheme = "file://";
 
     /// <summary>Reads the file, or reports why that is not possible.</summary>
     /// <param name="section">The table of the key.</param>
     /// <param name="key">The key.</param>
-    /// <param name="name">Its value: a path, with or without <c>file://</c> as in Mesos.</param>
-    /// <param name="isOfSecret">Whether the user may have written the secret instead.</param>
+    /// <param name="name">The key's value: a path, with or without <c>file://</c> as in
+    /// Mesos.</param>
+    /// <param name="isOfSecret">Whether the user may have written the secret itself instead of a
+    /// path.</param>
     /// <returns>The file; null after a problem.</returns>
     public static NamedFile? Read(
         SectionReader section, string key, string name, bool isOfSecret = false)
@@ -36,7 +38,8 @@ internal sealed record NamedFile(string Path, string Text)
     /// <summary>Whether a value is JSON text, which Mesos takes in place of some files.</summary>
     public static bool IsJson(string value) => value.AsSpan().TrimStart() is ['{' or '[', ..];
 
-    /// <summary>The path that a key means: one in a file is relative to that file.</summary>
+    /// <summary>Resolves a key's path. A path in a configuration file is relative to that
+    /// file.</summary>
     public static string Resolve(SectionReader section, string key, string name) =>
         System.IO.Path.Combine(section.FolderOf(key), PathOf(name));
 

@@ -55,7 +55,7 @@ internal static class OptionTypes
     public static OptionType<int> Integer(int least, int most) =>
         new(TextTypes.Integer(least, most), value => value is TomlInteger, value => $"{value}");
 
-    /// <summary>A duration from one bound to another.</summary>
+    /// <summary>A duration between two bounds.</summary>
     public static OptionType<TimeSpan> Between(TimeSpan least, TimeSpan most)
     {
         var type = TextTypes.DurationFrom(least);
@@ -119,7 +119,7 @@ internal static class OptionTypes
             Takes: value => value is TomlString || IsArrayOf(item, value),
             Format: values => $"[{string.Join(", ", values.Select(item.Format))}]");
 
-    /// <summary>A value, or a word for null.</summary>
+    /// <summary>A value, or a keyword that means null.</summary>
     public static OptionType<TOther?> OrWord<T, TOther>(
         OptionType<T> type, string word, Func<T, TOther?> toNullable) =>
         new(
@@ -184,7 +184,7 @@ internal static class OptionTypes
 }
 
 /// <summary>The type of a configuration value.</summary>
-/// <param name="Text">The type of its text without quotes.</param>
+/// <param name="Text">The type of the value's text, without quotes.</param>
 /// <param name="Takes">Whether a value of the file has the right form.</param>
 /// <param name="Format">Formats a value as TOML.</param>
 internal sealed record OptionType<T>(

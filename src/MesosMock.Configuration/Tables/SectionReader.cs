@@ -184,8 +184,8 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
         return reader;
     }
 
-    /// <summary>Warns if the file gives a key another value than a variable of the environment.
-    /// </summary>
+    /// <summary>Warns if the file and an environment variable give a key different
+    /// values.</summary>
     public void WarnOfOverriddenVariable(string key, string value)
     {
         var flag = report.FindFlag(PathOf(key));
@@ -196,7 +196,8 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
         }
     }
 
-    /// <summary>The flag that decides a key; null if the file or the default does.</summary>
+    /// <summary>The flag that sets a key; null if the value comes from the file or the
+    /// default.</summary>
     private FlagValue? FlagOf(string key)
     {
         var flag = report.FindFlag(PathOf(key));

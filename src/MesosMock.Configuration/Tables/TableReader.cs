@@ -1,7 +1,7 @@
 namespace MesosMock.Configuration.Tables;
 
-/// <summary>Reads the typed values of one TOML table, and reports its mistakes.</summary>
-/// <param name="file">Collects the mistakes.</param>
+/// <summary>Reads the typed values of one TOML table, and reports its errors.</summary>
+/// <param name="file">Collects the errors.</param>
 /// <param name="table">The table; null if the file does not have it.</param>
 /// <param name="prefix">Precedes a key in messages: <c>master.</c> or <c>step 2: </c>.</param>
 internal class TableReader(FileProblems file, TomlTable? table, string prefix)
@@ -21,13 +21,13 @@ internal class TableReader(FileProblems file, TomlTable? table, string prefix)
 
     public TomlValue? Find(string key) => EntryOf(key)?.Value;
 
-    /// <summary>Reports a mistake in the line of a key, or else of the table.</summary>
+    /// <summary>Reports an error at the key's line, or else at the table's line.</summary>
     public void Report(string key, string message) =>
         Report(EntryOf(key)?.KeySpan ?? Span, message);
 
     public void Report(TomlSpan span, string message) => file.Problem(span, prefix + message);
 
-    /// <summary>Reads a value; false without a valid one.</summary>
+    /// <summary>Reads a value; returns false if it is missing or invalid.</summary>
     public bool TryRead<T>(string key, OptionType<T> type, out T result)
     {
         result = default!; // nobody reads it after false
@@ -53,7 +53,7 @@ internal class TableReader(FileProblems file, TomlTable? table, string prefix)
         return error is null;
     }
 
-    /// <summary>Reports a key that the table must have.</summary>
+    /// <summary>Reports a required key if it is missing.</summary>
     public void Require<T>(string key, OptionType<T> type)
     {
         if (Exists && Find(key) is null)
@@ -63,8 +63,8 @@ internal class TableReader(FileProblems file, TomlTable? table, string prefix)
     }
 
     /// <summary>A subtable; null if there is none.</summary>
-    /// <param name="key">Its key.</param>
-    /// <param name="allowed">How a message calls it.</param>
+    /// <param name="key">The subtable's key.</param>
+    /// <param name="allowed">The description of the subtable in messages.</param>
     public TomlTable? Table(string key, string allowed = "a table")
     {
         var value = Find(key);
@@ -97,10 +97,11 @@ internal class TableReader(FileProblems file, TomlTable? table, string prefix)
     protected TomlEntry? EntryOf(string key) =>
         table is not null && table.TryGet(key, out var entry) ? entry : null;
 
-    /// <summary>How a key begins the sentence of a message.</summary>
+    /// <summary>Formats a key as the subject at the start of a message.</summary>
     protected virtual string AsSubject(string key) => key;
 
-    /// <summary>The value that a written one stands for; null after a reported mistake.</summary>
+    /// <summary>Resolves a written value to its actual value; null after an error was
+    /// reported.</summary>
     protected virtual TomlValue? Resolve(
         string key, TomlValue value, Func<TomlValue, bool> takes) => value;
 }

@@ -10,7 +10,7 @@ internal static class InputFile
     private const int ComparedNamesMax = 1_000;
 
     /// <summary>Reads a file up to a size.</summary>
-    /// <exception cref="IOException">It is larger, or cannot be read.</exception>
+    /// <exception cref="IOException">The file is too large, or cannot be read.</exception>
     public static byte[] Read(string path, int bytesMax = BytesMax)
     {
         using var stream = File.OpenRead(path);
@@ -44,7 +44,7 @@ internal static class InputFile
         IOException TooLarge() => new($"it is larger than {bytesMax} bytes");
     }
 
-    /// <summary>Tells why a file cannot be read.</summary>
+    /// <summary>Describes why a file cannot be read.</summary>
     public static string DescribeError(string path, Exception error)
     {
         return "cannot be read: " + error switch

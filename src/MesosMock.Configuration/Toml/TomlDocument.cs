@@ -104,7 +104,7 @@ internal sealed record TomlMistake(int Offset, string Message);
 
 /// <summary>A text that is not valid TOML.</summary>
 /// <param name="message">The first error.</param>
-/// <param name="position">Its position.</param>
+/// <param name="position">The error's position.</param>
 internal sealed class TomlSyntaxException(string message, (int Line, int Column) position)
     : Exception(message)
 {

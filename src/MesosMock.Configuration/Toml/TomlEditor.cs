@@ -108,7 +108,8 @@ internal static partial class TomlEditor
         return (table, keysBelow);
     }
 
-    /// <summary>Inserts a key below its comment, in files that list all keys as comments.</summary>
+    /// <summary>Inserts a key below its commented-out line, in TOML files that list all keys as
+    /// comments.</summary>
     /// <returns>The text; null if there is no such comment, or the key exists.</returns>
     private static string? InsertAtComment(
         TomlDocument document, IReadOnlyList<string> path, string valueText)

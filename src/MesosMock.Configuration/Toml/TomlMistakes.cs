@@ -80,14 +80,15 @@ internal static partial class TomlMistakes
 
             if (FindUnclosed(message, text, offset) is { } open)
             {
-                // The intended end is unknown, so further errors would be guesses.
+                // The intended end of the unclosed value is unknown, so further errors would be
+                // guesses.
                 yield return open;
                 yield break;
             }
 
             if (message.Contains("expecting `]"))
             {
-                // After a header without an end, Tomlyn also misreads the next line.
+                // After an unclosed header, Tomlyn also misreads the next line.
                 yield return new(offset, "the header has no end: ] is missing");
                 reportedUpTo = EndOfNextKey(text, offset);
             }
@@ -131,7 +132,7 @@ internal static partial class TomlMistakes
         return newline < 0 ? text.Length : newline;
     }
 
-    /// <summary>Detects a text, array or table without an end; null for other errors.</summary>
+    /// <summary>Detects an unclosed string, array or table; null for other errors.</summary>
     private static TomlMistake? FindUnclosed(string message, string text, int offset)
     {
         if (message.Contains("closing `]"))
@@ -194,7 +195,7 @@ internal static partial class TomlMistakes
         var (start, line) = LineAt(text, offset);
         if (KeyOfSecret().IsMatch(line))
         {
-            // The message may go into a log.
+            // The error message may go into a log, so it does not quote a secret.
             return new(
                 start + ValueIn(line).Place,
                 "the value is not shown, since it may be secret; write it as text in quotes");

@@ -372,7 +372,7 @@ internal sealed class TomlReader(string text)
     private string IndentationOf(int start) =>
         text[(text.AsSpan(0, start).LastIndexOfAnyExcept(' ', '\t') + 1)..start];
 
-    /// <param name="offset">Not less than in the call before.</param>
+    /// <param name="offset">Must not be less than in the previous call.</param>
     private int StartOfLine(int offset)
     {
         var newline = text.AsSpan(_searchedUpTo..offset).LastIndexOf('\n');

@@ -59,8 +59,8 @@ internal sealed class TomlUnreadable(TomlSpan span) : TomlValue(span)
     public override string TypeName => "no value";
 }
 
-/// <summary>An array, written as a value or with <c>[[headers]]</c>. The items are tables
-/// then.</summary>
+/// <summary>An array, written as a value or with <c>[[headers]]</c>. With headers, the items are
+/// tables.</summary>
 internal sealed class TomlArray(bool isOfHeaders, TomlSpan span) : TomlValue(span)
 {
     public bool IsOfHeaders => isOfHeaders;

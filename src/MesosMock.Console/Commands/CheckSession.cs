@@ -2,26 +2,28 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Console.Commands;
 
-/// <summary>The checks of <c>grade</c> in the console: for which framework, which one is next, and
-/// the verdicts so far.</summary>
+/// <summary>The state of the <c>grade</c> checks in the console: the chosen framework, the next
+/// check, and the verdicts so far.</summary>
 internal sealed class CheckSession(ConsoleContext context)
 {
-    // Surveys are spaced out, because each one reads all tasks of the framework.
+    // Surveys of which checks apply are spaced out, because each one reads all tasks of the
+    // framework.
     private static readonly TimeSpan SurveyInterval = TimeSpan.FromSeconds(1);
 
     private FrameworkId? _chosenId;
     private (FrameworkId Id, int Tasks, long At)? _lastSurvey;
 
-    /// <summary>The plays of all consoles, the oldest first.</summary>
+    /// <summary>The check runs of all consoles, oldest first.</summary>
     public IReadOnlyList<CheckRun> Runs { get; private set; } = [];
 
-    /// <summary>Null while no check plays.</summary>
+    /// <summary>The running check; null if there is none.</summary>
     public CheckRun? Playing => Runs is [.., { IsOver: false } run] ? run : null;
 
-    /// <summary>The test that <c>--console</c> plays; null in other runs.</summary>
+    /// <summary>The test that <c>--console</c> runs; null in other runs.</summary>
     public CheckRun? Test => Runs is [{ IsOfCommand: true } run, ..] ? run : null;
 
-    /// <summary>The last check, until another action follows it; else null.</summary>
+    /// <summary>The last run of a <c>grade</c> check, until another action follows it; else
+    /// null.</summary>
     public CheckRun? Current
     {
         get
@@ -52,8 +54,8 @@ internal sealed class CheckSession(ConsoleContext context)
         }
     }
 
-    /// <summary>The chosen framework, else the first one; null if none is connected. A check may
-    /// disconnect its framework, which stays the chosen one meanwhile.</summary>
+    /// <summary>The chosen framework, or else the first one; null if none is connected. A framework
+    /// stays chosen while a check disconnects it.</summary>
     public FrameworkView? Framework
     {
         get
@@ -68,7 +70,7 @@ internal sealed class CheckSession(ConsoleContext context)
         }
     }
 
-    /// <summary>The checks for that framework; empty until the runner has answered.</summary>
+    /// <summary>The checks for the chosen framework; empty until the runner has answered.</summary>
     public IReadOnlyList<CheckEntry> Entries =>
         Runner?.List is { } list && list.Framework == Framework?.Id ? list.Checks : [];
 
@@ -80,7 +82,7 @@ internal sealed class CheckSession(ConsoleContext context)
 
     private string Key => context.KeyOf(GlobalKeys.Trial, context.Everywhere);
 
-    /// <summary>Follows the runner, after each snapshot.</summary>
+    /// <summary>Synchronizes with the check runner after each snapshot.</summary>
     public void Update()
     {
         ReadRuns();
@@ -90,7 +92,7 @@ internal sealed class CheckSession(ConsoleContext context)
         }
     }
 
-    /// <summary>The mock was restarted, and may give the same ids again.</summary>
+    /// <summary>The mock was restarted, and may reuse IDs.</summary>
     public void BeginRun()
     {
         _chosenId = null;
@@ -135,7 +137,7 @@ internal sealed class CheckSession(ConsoleContext context)
     /// <summary>The check that ran the action of a story; null for none.</summary>
     public CheckRun? FindByStory(long sequence) => Runs.LastOrDefault(run => run.Owns(sequence));
 
-    /// <summary>Plays a check, or says why that is not possible.</summary>
+    /// <summary>Runs a check, or reports why it cannot run.</summary>
     public void Play(CheckEntry check)
     {
         if (context.RefusesChanges())
@@ -169,7 +171,8 @@ internal sealed class CheckSession(ConsoleContext context)
         }
     }
 
-    /// <summary>What the user can do next; null if the console can play no check.</summary>
+    /// <summary>A hint on what the user can do next; null if the console cannot run
+    /// checks.</summary>
     public ToneText? Suggest()
     {
         if (!context.IsReadOnly && Test is { } test && (Playing is null || !test.IsOver))

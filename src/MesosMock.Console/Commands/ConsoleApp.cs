@@ -12,7 +12,7 @@ internal sealed class ConsoleApp
     private readonly HashSet<Pane> _visitedSinceBoard = [];
     private long? _suspendAsked;
 
-    // The last action that can be undone and is not about time; null for none.
+    // The last action that can be undone and does not control the clock; null for none.
     private long? _lastUndoable;
 
     public ConsoleApp(
@@ -34,7 +34,7 @@ internal sealed class ConsoleApp
 
     public ConsoleCommands Commands { get; }
 
-    /// <summary>The keys of the focused pane, and then those of all panes.</summary>
+    /// <summary>The key bindings of the focused pane, and then those shared by all panes.</summary>
     public IReadOnlyList<KeyBinding> Bindings => BindingsOf(Pane);
 
     public bool IsFiltering => Context.IsFiltering;
@@ -278,7 +278,7 @@ internal sealed class ConsoleApp
     {
         var action = ActionCatalogue.Read(result.Line, out _);
 
-        // A step to the next message counts as a step in time.
+        // A step to the next held event or call counts as a clock action.
         var noun = action?.Name == BreakActions.Step ? "time" : action?.Noun;
         if (noun != "time")
         {
@@ -296,7 +296,8 @@ internal sealed class ConsoleApp
         var effect = $"✓ {remark}{ShortId.Words(result.Effect)}";
         var echo = new LastAction(line, effect, Undo: "", IsRefused: false);
 
-        // A user who steps through the effects of an action wants to undo that, not the steps.
+        // A user who steps through the effects of an action wants to undo the action, not the
+        // steps.
         if (noun == "time" && _lastUndoable is { } earlier)
         {
             return echo with { Undo = $"{key} undoes #{earlier}", UndoLine = $"undo {earlier}" };

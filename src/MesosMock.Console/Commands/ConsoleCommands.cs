@@ -52,7 +52,7 @@ internal sealed class ConsoleCommands(
         }
     }
 
-    /// <summary>Opens a pane with a filter; Esc returns.</summary>
+    /// <summary>Opens a pane with a search text; Esc returns to the previous pane.</summary>
     public void GoInto(string line)
     {
         var before = deck.Focused;
@@ -89,7 +89,8 @@ internal sealed class ConsoleCommands(
         _ => null,
     });
 
-    /// <summary>Replaces the words that stand for selectors, except in a text.</summary>
+    /// <summary>Replaces the words of an action line that stand for selectors, except in a text
+    /// argument.</summary>
     /// <param name="line">The typed line.</param>
     /// <param name="selectorOf">The selector that a word stands for; null for none.</param>
     public static string FillSelectors(string line, Func<string, string?> selectorOf)
@@ -219,7 +220,7 @@ internal sealed class ConsoleCommands(
 
     private string KeyOf(string name) => context.KeyOf(name, context.Everywhere);
 
-    /// <summary>The entry of an action, and one for each of its cases.</summary>
+    /// <summary>The palette entry for an action, plus an entry for each of its cases.</summary>
     private IEnumerable<PaletteEntry> EntriesOf(ActionInfo info, string? selector)
     {
         var keys = info is { Key: { } key, Targets: not null, IsInMenu: true } ? $"x {key}" : "";
@@ -251,7 +252,8 @@ internal sealed class ConsoleCommands(
         }
     }
 
-    /// <summary>What is selected, the agent of the selected task, or else a random one.</summary>
+    /// <summary>Proposes the selection, the agent of the selected task, or else a random
+    /// target.</summary>
     private string ProposeTargets(ActionInfo info, bool takesSelection) => info.Targets switch
     {
         null => "",

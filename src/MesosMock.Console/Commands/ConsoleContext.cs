@@ -11,7 +11,8 @@ internal sealed class ConsoleContext(TimeProvider time)
     private LastAction? _lastDoneAction;
     private LastAction? _refusedAction;
 
-    // The last submitted dialog, until the next key. It reopens if the cluster refuses its line.
+    // The last submitted dialog, until the next key press. It reopens if the cluster refuses its
+    // action line.
     private TypedDialog? _submitted;
     private long? _ignoresSince;
 
@@ -30,7 +31,7 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     public KeyMap Keys => new(Facts.Keys, Facts.HasClassicKeys);
 
-    /// <summary>Whether keys go into the filter of the focused pane.</summary>
+    /// <summary>Whether key presses go into the search text of the focused pane.</summary>
     public bool IsFiltering { get; set; }
 
     /// <summary>The console's own suggestion, until the next key; null for none.</summary>
@@ -39,7 +40,8 @@ internal sealed class ConsoleContext(TimeProvider time)
     /// <summary>The story whose suggestion was on the screen last; 0 for none.</summary>
     public long SuggestingStory { get; set; }
 
-    /// <summary>The held message that was open last, and so does not open by itself.</summary>
+    /// <summary>The held message that was opened last, which therefore does not reopen
+    /// automatically.</summary>
     public int? LastShownMessage { get; set; }
 
     public CheckSession Checks => field ??= new(this);
@@ -60,7 +62,7 @@ internal sealed class ConsoleContext(TimeProvider time)
     /// <summary>The newest snapshot; null before the first one.</summary>
     public ClusterView? View { get; set; }
 
-    /// <summary>The last action, or for some time a refused one; null if there is none.</summary>
+    /// <summary>The last action, or briefly a refused action; null if there is none.</summary>
     public LastAction? LastAction => _refusedAction ?? _lastDoneAction;
 
     public bool HasUndo => _lastDoneAction is { Undo.Length: > 0 };
@@ -72,7 +74,7 @@ internal sealed class ConsoleContext(TimeProvider time)
     /// <summary>Prefix for the next response; may be empty.</summary>
     public string Remark { get; set; } = "";
 
-    /// <summary>The current message; null after its time.</summary>
+    /// <summary>The console's current notification; null once it has expired.</summary>
     public Toast? Note { get; private set; }
 
     public IReadOnlyList<LogLine> LogLines => _log;
@@ -119,8 +121,8 @@ internal sealed class ConsoleContext(TimeProvider time)
         Note = new Toast(text, tone, time.GetTimestamp());
     }
 
-    /// <summary>Shows the result of a line. After a refusal, its form reopens, and the next key
-    /// removes the message.</summary>
+    /// <summary>Shows the result of an action line. After a refusal, its form reopens, and the next
+    /// key press removes the error.</summary>
     public void Show(LastAction echo)
     {
         if (echo.IsRefused)
@@ -171,7 +173,8 @@ internal sealed class ConsoleContext(TimeProvider time)
             .SelectMany(bound => Keys.KeysOf(bound, bindings))
             .FirstOrDefault($"({name}, which has no key)");
 
-    /// <summary>Says that a key had no target, and suggests another action.</summary>
+    /// <summary>Reports that the action of a pressed key had no target, and suggests another
+    /// action.</summary>
     public void Suggest(Suggestion suggestion)
     {
         Suggestion = suggestion;
@@ -179,8 +182,8 @@ internal sealed class ConsoleContext(TimeProvider time)
             Tone.Changing);
     }
 
-    /// <summary>A suggestion that the user has seen needs no question, unless it is final.
-    /// </summary>
+    /// <summary>A suggestion that the user has seen needs no confirmation, unless its action is
+    /// final.</summary>
     public void RunSuggestion()
     {
         if (Suggestion is { } ownSuggestion)
@@ -278,7 +281,8 @@ internal sealed class ConsoleContext(TimeProvider time)
         _log.Add(line);
     }
 
-    /// <summary>Runs a line. Asks first if it is final, or may end more than one task.</summary>
+    /// <summary>Runs a line. Asks for confirmation if the action is final, or may end more than one
+    /// task.</summary>
     public void Act(string line)
     {
         var action = ActionCatalogue.Read(line, out var hitsMany);
@@ -295,8 +299,8 @@ internal sealed class ConsoleContext(TimeProvider time)
         }
     }
 
-    /// <summary>Runs an action on its targets. Asks first if it is final or has several
-    /// targets.</summary>
+    /// <summary>Runs an action on its targets. Asks for confirmation if the action is final or has
+    /// several targets.</summary>
     public void Act(ChaosRequest request)
     {
         var title = request.Title;
@@ -340,7 +344,7 @@ internal sealed class ConsoleContext(TimeProvider time)
             request);
     }
 
-    /// <summary>Whether the console is read-only; says so if it is.</summary>
+    /// <summary>Whether the console is read-only; if so, notifies the user.</summary>
     public bool RefusesChanges()
     {
         if (IsReadOnly)
@@ -352,7 +356,8 @@ internal sealed class ConsoleContext(TimeProvider time)
         return IsReadOnly;
     }
 
-    /// <summary>Asks before a line runs, unless the cluster would refuse it.</summary>
+    /// <summary>Asks for confirmation before a line runs, unless the cluster would refuse the
+    /// line.</summary>
     private void Ask(
         string line, Func<Action, Question> createQuestion, ChaosRequest? request = null)
     {

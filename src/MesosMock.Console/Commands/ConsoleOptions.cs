@@ -2,7 +2,7 @@ namespace MesosMock.Console.Commands;
 
 internal sealed record ConsoleOptions
 {
-    /// <summary>Contents of the header, except for the server's address.</summary>
+    /// <summary>Contents of the console's header, except for the server's address.</summary>
     public ConsoleFacts Facts { get; init; } = new();
 
     public Theme Theme { get; init; } = Theme.Plain;
@@ -11,7 +11,7 @@ internal sealed record ConsoleOptions
 
     public bool IsAscii { get; init; }
 
-    /// <summary>Maximum frames per second; keys are handled at once.</summary>
+    /// <summary>Maximum frames per second; key presses are handled at once.</summary>
     /// <value>1 to 60. Default 10.</value>
     public int FramesPerSecondMax { get; init; } = 10;
 
@@ -48,7 +48,7 @@ internal sealed record ConsoleFacts
 
     public bool HasClassicKeys { get; init; }
 
-    /// <summary>Configured lines by the key that runs them.</summary>
+    /// <summary>Configured key bindings: the line that each key runs.</summary>
     public IReadOnlyDictionary<string, string> Keys { get; init; } =
         new Dictionary<string, string>();
 }

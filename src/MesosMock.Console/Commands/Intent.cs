@@ -1,6 +1,6 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>What the console asks its host to do.</summary>
+/// <summary>A request from the console to its host.</summary>
 internal abstract record Intent
 {
     private Intent()
@@ -9,14 +9,14 @@ internal abstract record Intent
 
     public sealed record Act(string Line) : Intent;
 
-    /// <summary>Check lines without running them: why each would be refused, or null, and what it
-    /// would do, or null if unknown.</summary>
+    /// <summary>Check action lines without running them: why each would be refused, or null, and
+    /// what it would do, or null if unknown.</summary>
     public sealed record Check(
         IReadOnlyList<string> Lines,
         Action<IReadOnlyList<string?>> TakeReasons,
         Action<IReadOnlyList<string?>>? TakeEffects = null) : Intent;
 
-    /// <summary>Read what a real task has written; null if it has no sandbox.</summary>
+    /// <summary>Read a real task's output; null if the task has no sandbox.</summary>
     public sealed record ReadOutput(TaskView Task, Action<TaskOutput?> Take) : Intent;
 
     public sealed record Quit : Intent;
@@ -49,7 +49,7 @@ internal sealed record LastAction(string Line, string Effect, string Undo, bool 
 
 internal sealed record LogLine(TimeOnly Time, Tone Tone, string Text);
 
-/// <summary>A message that disappears after some time.</summary>
+/// <summary>A console notification that disappears after some time.</summary>
 internal sealed record Toast(string Text, Tone Tone, long Since)
 {
     /// <summary>Whether the line of the last action shows the same text.</summary>

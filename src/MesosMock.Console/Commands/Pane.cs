@@ -3,14 +3,15 @@ namespace MesosMock.Console.Commands;
 /// <summary>A numbered pane with its own keys.</summary>
 internal abstract class Pane(char number, string title)
 {
-    /// <summary>Its text before the first snapshot; the status line says why.</summary>
+    /// <summary>The pane's text before the first snapshot; the status line gives the
+    /// reason.</summary>
     protected const string NoDataText = "no data from the server yet";
 
     public char Number => number;
 
     public string Title => title;
 
-    /// <summary>Its title in a tab, if the whole titles do not fit.</summary>
+    /// <summary>The pane's title in a tab when the full titles do not fit.</summary>
     public virtual string ShortTitle => title;
 
     /// <summary>The keys of this pane, the most important first.</summary>
@@ -19,13 +20,13 @@ internal abstract class Pane(char number, string title)
     /// <summary>Kind of target under the cursor; null if there are no actions on it.</summary>
     public abstract TargetKind? Targets { get; }
 
-    /// <summary>Whether it has a tab now.</summary>
+    /// <summary>Whether the pane currently has a tab.</summary>
     public virtual bool IsListed => true;
 
-    /// <summary>Its filter; null if it takes none.</summary>
+    /// <summary>The pane's search text; null if its rows cannot be filtered.</summary>
     public virtual string? Filter => null;
 
-    /// <summary>Error in the filter; empty if there is none.</summary>
+    /// <summary>Error in the pane's search text; empty if there is none.</summary>
     public virtual string FilterProblem => "";
 
     public virtual int HiddenMarks => 0;
@@ -89,9 +90,9 @@ internal abstract class Pane(char number, string title)
     protected abstract IEnumerable<KeyBinding> CreateBindings();
 }
 
-/// <summary>What an empty list shows.</summary>
+/// <summary>The text shown for an empty list.</summary>
 /// <param name="Reason">Why the list is empty.</param>
-/// <param name="Advice">What to do about it; may be empty.</param>
+/// <param name="Advice">What to do about the empty list; may be empty.</param>
 internal sealed record Placeholder(string Reason, string Advice = "")
 {
     public string FullText => Advice.Length == 0 ? Reason : $"{Reason}; {Advice}";

@@ -2,7 +2,8 @@ using System.Drawing;
 
 namespace MesosMock.Console.Commands;
 
-/// <summary>The panes: which one has the focus, which are shown, and the way back.</summary>
+/// <summary>Tracks which pane has the focus, which panes are shown, and which pane to return
+/// to.</summary>
 /// <param name="panes">The board, and then the lists.</param>
 internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
 {
@@ -10,7 +11,7 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
 
     private readonly List<(Pane Pane, string? Filter)> _visits = [];
 
-    // The pane and filter that Enter opened; Esc leaves them.
+    // The pane and search text that Enter opened; Esc leaves them.
     private (Pane Pane, string? Filter)? _drillDown;
 
     public IReadOnlyList<Pane> Panes => panes;
@@ -24,7 +25,7 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
 
     public Pane Board => panes[0];
 
-    /// <summary>The list that was opened last; at first, one that follows what happens.</summary>
+    /// <summary>The list that was opened last; initially a list that follows new events.</summary>
     public ListPane List { get; private set; } =
         panes.OfType<ListPane>().First(pane => pane.Follows);
 
@@ -46,8 +47,8 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
 
     public void BeginDrillDown() => _drillDown = (Focused, Focused.Filter);
 
-    /// <summary>Leaves what Enter opened, if pane and filter are still the same. If they
-    /// are not, the drill-down is forgotten. An open detail must be closed first.</summary>
+    /// <summary>Leaves the drill-down that Enter opened, if pane and filter are still the same.
+    /// Otherwise the drill-down is forgotten. An open detail must be closed first.</summary>
     public bool TryLeaveDrillDown()
     {
         if (_drillDown is not null && Focused is ListPane { IsDetailed: true })

@@ -4,9 +4,9 @@ using MesosMock.Simulation.Emulation;
 namespace MesosMock.Console.Commands;
 
 /// <summary>A row of the ratios pane.</summary>
-/// <param name="Name">Its name in the list.</param>
-/// <param name="Key">Its name in action lines; empty for the remaining ratio.</param>
-/// <param name="Meaning">What the value says, as the title of its form.</param>
+/// <param name="Name">The row's name in the list.</param>
+/// <param name="Key">The row's name in action lines; empty for the remaining ratio.</param>
+/// <param name="Meaning">The meaning of the value, used as the title of its form.</param>
 internal sealed record RatioRow(string Name, string Key, string Meaning)
 {
     private static readonly RatioRow AgentInterval =
@@ -35,7 +35,8 @@ internal sealed record RatioRow(string Name, string Key, string Meaning)
         OfTasks("UNREACHABLE", "task_unreachable", TaskState.Unreachable),
     ];
 
-    /// <summary>The ratio that remains of the 100%.</summary>
+    /// <summary>The row of TASK_FINISHED, which gets what the other outcome ratios leave of
+    /// 100%.</summary>
     public static RatioRow Rest { get; } =
         new("= FINISHED", "", "share of tasks that finish") { State = TaskState.Finished };
 
@@ -46,7 +47,8 @@ internal sealed record RatioRow(string Name, string Key, string Meaning)
             ShortName = "ERROR",
         };
 
-    /// <summary>Ratios come first, so that 24 lines show tasks, resources and agents.</summary>
+    /// <summary>Ratios come first, so that a terminal of 24 lines shows those of tasks, resources
+    /// and agents.</summary>
     public static IReadOnlyList<RatioRow> All { get; } =
     [
         .. Shares, Rest, Error,
@@ -85,13 +87,14 @@ internal sealed record RatioRow(string Name, string Key, string Meaning)
     /// <summary>The name without its explanation.</summary>
     public string ShortName { get; private init; } = Name;
 
-    /// <summary>The outcome of tasks; null for other rows.</summary>
+    /// <summary>The task state whose ratio this row shows; null for other rows.</summary>
     public TaskState? State { get; private init; }
 
-    /// <summary>The row that says how often this ratio is drawn; null for none.</summary>
+    /// <summary>The row that says how often the random draw for this ratio happens; null for
+    /// none.</summary>
     public RatioRow? Interval { get; private init; }
 
-    /// <summary>What an arrow key adds to an amount.</summary>
+    /// <summary>The step by which an arrow key changes an amount.</summary>
     public int Step { get; private init; } = 1;
 
     public bool IsOfResources { get; } = EmulationSettings.Find(Key) is { IsOfResources: true };
@@ -100,7 +103,7 @@ internal sealed record RatioRow(string Name, string Key, string Meaning)
 
     public bool IsInterval => this == AgentInterval || this == LossInterval;
 
-    /// <summary>The other ratios with which it shares 100%.</summary>
+    /// <summary>The other ratios that share 100% with this ratio.</summary>
     public IEnumerable<RatioRow> CompetingRatios
     {
         get

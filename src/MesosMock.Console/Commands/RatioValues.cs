@@ -20,7 +20,8 @@ internal sealed class RatioValues(TimeProvider time)
     /// <summary>The six ratios that share 100%, as integers.</summary>
     public int[] Shares => [.. RatioRow.Shares.Select(WholeOf)];
 
-    /// <summary>Which of the six are locked against changes of the others.</summary>
+    /// <summary>Which of the six ratios are locked, so that changing the others does not affect
+    /// them.</summary>
     public bool[] Locks => [.. RatioRow.Shares.Select(_locked.Contains)];
 
     /// <summary>The ratio of a row from 0 to 1; null for a delay or a switch.</summary>
@@ -48,7 +49,8 @@ internal sealed class RatioValues(TimeProvider time)
         _ => value.ToString(),
     };
 
-    /// <summary>Null for the remaining ratio, and for a setting that an older mock lacks.</summary>
+    /// <summary>A row's value; null for the ratio that gets the rest of 100%, and for a setting
+    /// that an older mock lacks.</summary>
     public RatioValue? ValueOf(RatioRow row) => _values.GetValueOrDefault(row.Key);
 
     public void Update(ClusterView view)
@@ -81,7 +83,8 @@ internal sealed class RatioValues(TimeProvider time)
         }
     }
 
-    /// <summary>The temporary value of a row and its successor; null if there is none.</summary>
+    /// <summary>The temporary value of a ratio row, and the value that follows it; null if there is
+    /// none.</summary>
     public TemporaryRatio? TemporaryOf(RatioRow row)
     {
         if (_view is null)
@@ -165,7 +168,7 @@ internal sealed class RatioValues(TimeProvider time)
         }
     }
 
-    /// <summary>Sets a ratio, limited to what the others leave of 100%.</summary>
+    /// <summary>Sets a ratio, capped at 100% minus the other ratios.</summary>
     public void Set(RatioRow row, int value, ConsoleContext context)
     {
         var takenByOthers = row.CompetingRatios.Sum(WholeOf);

@@ -9,7 +9,7 @@ internal static class ScenarioExport
     private const string WholeRun = "all";
 
     /// <summary>Runs a typed line; without a file it opens the form.</summary>
-    /// <param name="rest">What follows the word <c>scenario</c>.</param>
+    /// <param name="rest">The text after the word <c>scenario</c>.</param>
     /// <param name="marked">The numbers of the marked entries; empty for all.</param>
     /// <param name="context">The console.</param>
     public static void Run(string rest, IReadOnlySet<long> marked, ConsoleContext context)
@@ -61,7 +61,7 @@ internal static class ScenarioExport
         });
     }
 
-    /// <summary>Shows the file that was written; it begins with how to run it.</summary>
+    /// <summary>Shows the written file, which begins with instructions for running it.</summary>
     public static void Complete(ScenarioText scenario, string place, ConsoleContext context)
     {
         context.Show(new LastAction("export", $"✓ {scenario.RunLine}", Undo: "", IsRefused: false)

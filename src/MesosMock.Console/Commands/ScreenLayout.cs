@@ -2,8 +2,10 @@ using System.Drawing;
 
 namespace MesosMock.Console.Commands;
 
-/// <summary>Where the parts of the screen are; an empty rectangle is not shown. In a large terminal
-/// the board and a list are shown together. In others they take turns in the same place.</summary>
+/// <summary>
+/// The positions of the parts of the screen; an empty rectangle is not shown. A large terminal
+/// shows the board and a list together. A smaller terminal shows one at a time in the same area.
+/// </summary>
 internal readonly record struct ScreenLayout(
     Rectangle Board, Rectangle List, Rectangle Stories, Rectangle ActiveChanges)
 {
@@ -11,7 +13,7 @@ internal readonly record struct ScreenLayout(
     private const int LargeWidth = 160;
     private const int LargeHeight = 36;
 
-    // From this width on, what is active has a panel.
+    // From this width on, the active outages, faults and ratios get a panel.
     private const int PanelsWidth = 110;
     private const int ActiveChangesWidth = 36;
     private const int ActiveChangesHeight = 8;
@@ -30,9 +32,9 @@ internal readonly record struct ScreenLayout(
     private const int PanelRowsMin = 5;
     private const int PanelRowsMax = 14;
 
-    /// <param name="body">The room between the tabs and the last action.</param>
+    /// <param name="body">The area between the tabs and the last action.</param>
     /// <param name="isOnBoard">Whether the board has the focus, and not a list.</param>
-    /// <param name="isZoomed">Whether the focused pane takes all room.</param>
+    /// <param name="isZoomed">Whether the focused pane fills the whole area.</param>
     /// <param name="hasStories">Whether any action has a story.</param>
     public static ScreenLayout Of(Rectangle body, bool isOnBoard, bool isZoomed, bool hasStories)
     {

@@ -3,22 +3,22 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Console.Commands;
 
-/// <summary>The selected or marked rows, and what belongs to them.</summary>
+/// <summary>The selected or marked rows, and their related objects.</summary>
 /// <param name="Kind">The kind of the rows.</param>
-/// <param name="View">The snapshot that has them.</param>
+/// <param name="View">The snapshot that contains the rows.</param>
 internal sealed record Selection(TargetKind Kind, ClusterView View)
 {
     public IReadOnlyList<FrameworkId> Frameworks { get; init; } = [];
 
     public IReadOnlyList<AgentView> Agents { get; init; } = [];
 
-    /// <summary>For an agent, its first running task.</summary>
+    /// <summary>The tasks of the selection; for a selected agent, its first running task.</summary>
     public IReadOnlyList<TaskView> Tasks { get; init; } = [];
 
     public IReadOnlyList<OfferView> Offers { get; init; } = [];
 
-    /// <summary>What selects just these agents, such as <c>rack=r2</c>; null if only their ids do.
-    /// </summary>
+    /// <summary>The condition that selects exactly these agents, such as <c>rack=r2</c>; null if
+    /// only their IDs do.</summary>
     public string? Condition { get; init; }
 
     public static Selection Of(IReadOnlyList<FrameworkView> frameworks, ClusterView view) =>

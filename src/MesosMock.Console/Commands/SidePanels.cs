@@ -3,8 +3,8 @@ using MesosMock.Simulation.Judging;
 
 namespace MesosMock.Console.Commands;
 
-/// <summary>The lines of the two panels that stand beside every pane: what followed the actions,
-/// and what is active.</summary>
+/// <summary>The lines of the two panels beside every pane: the stories of the actions, and the
+/// active outages, faults and ratios.</summary>
 internal sealed class SidePanels(
     ConsoleApp app, Func<string, int, IReadOnlyList<string>> wrap)
 {
@@ -43,7 +43,7 @@ internal sealed class SidePanels(
         var warningsMax = hasStories ? CountRowsForWarnings(view, size) : size.Height;
         if (IsExitInStory(view))
         {
-            // The stack trace says more than the calls that a dead process owes.
+            // The stack trace is more useful than the overdue calls of a dead process.
             warningsMax = 0;
         }
 
@@ -53,7 +53,7 @@ internal sealed class SidePanels(
             return [.. Welcome(view).SelectMany(line => line.Wrap(size.Width, wrap))];
         }
 
-        // While a story goes on, its steps matter more than the next check.
+        // While a story goes on, its steps matter more than the hint about the next check.
         var nextCheck = Context.Checks.Suggest();
         StoryOutcome? outcome = hasStories ? view.StoriesByLastAction[^1].Outcome : null;
         var isOver = outcome is StoryOutcome.Recovered or StoryOutcome.Unharmed;
@@ -134,7 +134,8 @@ internal sealed class SidePanels(
             .Finish()
             .Wrap(width, wrap));
 
-    /// <summary>A third of the rows, or all that the stories and the hint leave empty.</summary>
+    /// <summary>Warnings get a third of the rows, or all the rows that the stories and the hint
+    /// leave empty.</summary>
     private int CountRowsForWarnings(ClusterView view, Size size)
     {
         List<ToneText> stories = [];
@@ -144,7 +145,7 @@ internal sealed class SidePanels(
 
     private void AddStories(List<ToneText> lines, ClusterView view, Size size)
     {
-        // The actions of one check share a line.
+        // The actions of one grade check share a line of the stories panel.
         var entries = view.StoriesByLastAction.Reverse().DistinctBy(NumberOf);
         foreach (var story in entries)
         {
@@ -189,7 +190,8 @@ internal sealed class SidePanels(
         return all;
     }
 
-    /// <summary>A verdict may take minutes, so a playing check says what it waits for.</summary>
+    /// <summary>A verdict may take minutes, so a running check shows what it is waiting
+    /// for.</summary>
     private static ToneText StateOf(CheckRun run, ClusterView view)
     {
         var failure = CheckStory.FindFailure(run, view.Stories);
@@ -209,7 +211,8 @@ internal sealed class SidePanels(
         return steps.Prepend(head).Take(height);
     }
 
-    /// <summary>The number of a story's entry; for a check, that of its failure.</summary>
+    /// <summary>The number of a story's journal entry; for a check, the number of its failure's
+    /// entry.</summary>
     private long NumberOf(ActionStory story)
     {
         if (Context.Checks.FindByStory(story.Sequence) is not { } run)
@@ -236,7 +239,7 @@ internal sealed class SidePanels(
 
     private static ToneText SummarizeEnd(ActionStory story)
     {
-        // A long headline must leave room for the end.
+        // A long headline must leave space for the outcome.
         const int TitleMax = 36;
         var title = story.Title;
         if (title.Length > TitleMax)
@@ -288,12 +291,13 @@ internal sealed class SidePanels(
             yield return line;
         }
 
-        // The story of a disconnection already says that the framework is away.
+        // The story of a disconnection already says that the framework is disconnected.
         var hasStories = view.Stories.Count > 0;
         bool IsInStory(FrameworkWait wait) => hasStories && wait.Kind == WaitKind.Subscribe;
         FrameworkWait[] waits = [.. view.Waits.Where(wait => !IsInStory(wait))];
 
-        // Stories may leave only one line. A wait gets it, as the status line counts the findings.
+        // Stories may leave only one line. An overdue call gets that line, because the status line
+        // already counts the findings.
         var hidesFinding = hasStories && waits.Length > 0;
         if (!hidesFinding && view.Lint.From(Severity.Warning).FirstOrDefault() is { } worst)
         {

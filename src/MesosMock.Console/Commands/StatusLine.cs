@@ -6,7 +6,8 @@ internal static class StatusLine
 {
     private const string ReadOnly = " RO ";
 
-    // The parts with the highest rank are dropped first. Parts with these two ranks are kept.
+    // The status line drops its parts with the highest rank first. Parts with these two ranks are
+    // kept.
     private const int Essential = 0;
     private const int Summary = -1;
 
@@ -25,7 +26,8 @@ internal static class StatusLine
             parts.RemoveAll(part => part.Rank == highest);
         }
 
-        // If that is not enough, one summary replaces the last outages, faults and ratios.
+        // If the status line is still too wide, one summary replaces the last outages, faults and
+        // ratios.
         if (WidthOf(parts) > room && parts.Exists(part => part.IsActive))
         {
             var count = app.Context.View?.ActiveChanges.Count;
@@ -138,7 +140,8 @@ internal static class StatusLine
         return $"{Counts.Of(view.Frameworks.Count, "framework")}  {agents} {noun}";
     }
 
-    /// <summary>The clock comes first, since it explains why nothing else moves.</summary>
+    /// <summary>The clock comes first in the status line, since it explains why nothing else
+    /// moves.</summary>
     private static IEnumerable<ToneText> ActiveChangesOf(ClusterView view)
     {
         var counts = view.ActiveChanges.CountBy(item => item.Kind).ToDictionary();
@@ -182,8 +185,9 @@ internal static class StatusLine
         return line.Finish();
     }
 
-    /// <param name="Rank">Parts with the highest rank are dropped first; up to 0, never.</param>
-    /// <param name="Text">Its text.</param>
+    /// <param name="Rank">Parts with the highest rank are dropped first; a rank of 0 or less is
+    /// never dropped.</param>
+    /// <param name="Text">The part's text.</param>
     private sealed record Part(int Rank, ToneText Text)
     {
         public bool IsActive { get; init; }

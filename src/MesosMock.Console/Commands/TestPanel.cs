@@ -3,11 +3,11 @@ using System.Drawing;
 namespace MesosMock.Console.Commands;
 
 /// <summary>The panel below the board while the user debugs: the steps of the test that
-/// <c>--console</c> plays, or the prompt of the framework's debugger.</summary>
+/// <c>--console</c> runs, or the prompt of the framework's debugger.</summary>
 internal sealed class TestPanel(
     ConsoleContext context, Size size, Func<string, int, IReadOnlyList<string>> wrap)
 {
-    /// <returns>Null if there is neither.</returns>
+    /// <returns>Null if there is neither a test nor a debugger prompt.</returns>
     public IReadOnlyList<ToneText>? Write(ClusterView view)
     {
         if (view.Scheduler is { Prompt: not null } scheduler)
@@ -37,8 +37,8 @@ internal sealed class TestPanel(
     {
         var footer = WriteFooter(run, view);
 
-        // A crash, or the story of a failure, gets up to half of the room, and whatever the steps
-        // leave.
+        // A crash, or the story of a failure, gets up to half of the rows, plus any rows that the
+        // steps leave free.
         var room = size.Height - footer.Count;
         var crash = view.Scheduler is { ExitCode: not (null or 0) } exited ? exited.LastLines : [];
         var story = run.State == CheckState.Fail ? WriteStory(run, view, room / 2) : [];
@@ -56,7 +56,8 @@ internal sealed class TestPanel(
             ? StoryText.Choose(story, height).Select(StoryText.LineOf).Take(height)
             : [];
 
-    /// <summary>The state and the keys. They share a line while the steps say the rest.</summary>
+    /// <summary>The test's state and the key hints. They share a line while the test's steps say
+    /// the rest.</summary>
     private List<ToneText> WriteFooter(CheckRun run, ClusterView view)
     {
         var hint = context.Checks.Suggest();

@@ -1,6 +1,7 @@
 namespace MesosMock.Console.Data;
 
-/// <summary>What is active, and the conditions of agents, in words and tones.</summary>
+/// <summary>Text and tones for active outages, faults and ratios, and for the conditions of
+/// agents.</summary>
 internal static class ActiveChangeText
 {
     public static Tone ToneOf(ActiveChange item) => item.Kind switch
@@ -42,7 +43,7 @@ internal static class ActiveChangeText
     public static string NoteOf(ActiveChange item, ClusterView? view) =>
         $"{item.Note}  {Countdown(item.Until, view?.Now ?? default)}".Trim();
 
-    /// <summary>Such as <c>0:52</c>; empty without an end.</summary>
+    /// <summary>The remaining time, such as <c>0:52</c>; empty if there is no end time.</summary>
     public static string Countdown(Instant? until, Instant now) =>
         until is { } end ? SpanText.Countdown(end - now) : "";
 

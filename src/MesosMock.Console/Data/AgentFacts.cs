@@ -3,10 +3,11 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Console.Data;
 
-/// <summary>What several panes say about agents. A zone counts as an attribute.</summary>
+/// <summary>Facts about agents that several panes show. A zone counts as an attribute.</summary>
 internal static class AgentFacts
 {
-    // Many snapshots share the record of an agent, and the board asks for 10,000 in each.
+    // Many snapshots share an agent's AgentInfo, and the board looks up 10,000 agents in each
+    // snapshot.
     private static readonly ConditionalWeakTable<AgentInfo, KeyValuePair<string, string>[]> Cache =
         [];
 

@@ -6,11 +6,11 @@ internal sealed class AgentHistory
 {
     public const int SecondsMax = 240;
 
-    // For more agents the map would be unreadable and expensive.
+    // For more agents the history map of the Agents pane would be unreadable and expensive.
     private const int AgentsMax = 1_000;
     private const int TasksMax = 200;
 
-    // The tone of a second without a record, which is drawn blank.
+    // The tone of a second for which no task state was recorded, which is drawn blank.
     private const Tone Unrecorded = Tone.Text;
 
     private readonly Dictionary<string, Tone[]> _cells = new(StringComparer.Ordinal);

@@ -1,12 +1,13 @@
 namespace MesosMock.Console.Data;
 
-/// <summary>What has become of one resource of an agent.</summary>
-/// <param name="Used">What tasks and executors use, also those of competitors.</param>
-/// <param name="Taken">What is lost for a time, or held by a shortage.</param>
-/// <param name="Total">All of it, including what is taken.</param>
+/// <summary>The usage of one resource of an agent.</summary>
+/// <param name="Used">The amount that tasks and executors use, including those of
+/// competitors.</param>
+/// <param name="Taken">The amount that is temporarily lost, or held by a shortage.</param>
+/// <param name="Total">The total amount, including <c>Taken</c>.</param>
 internal sealed record AgentLoad(double Used, double Taken, double Total)
 {
-    /// <summary>What is offered, or can be.</summary>
+    /// <summary>The amount that is offered or can be offered.</summary>
     public double Free => Math.Max(0, Total - Used - Taken);
 
     public double UsedShare => Total > 0 ? Used / Total : 0;
@@ -14,7 +15,7 @@ internal sealed record AgentLoad(double Used, double Taken, double Total)
     public static AgentLoad OfCpus(AgentView agent, ClusterView? view) =>
         Of(agent, view, resources => resources.Cpus);
 
-    /// <summary>In gigabytes.</summary>
+    /// <summary>An agent's memory usage, in gigabytes.</summary>
     public static AgentLoad OfMemory(AgentView agent, ClusterView? view) =>
         Of(agent, view, resources => resources.Mem / 1024);
 
@@ -30,8 +31,8 @@ internal sealed record AgentLoad(double Used, double Taken, double Total)
         return new(lost.Set.Add(shortage.TakenOf(agent.Unallocated.Set, agent.Total.Set)));
     }
 
-    /// <summary>Adds a bar of what is used, taken and free. Any amount fills at least one cell.
-    /// </summary>
+    /// <summary>Adds a bar showing the used, taken and free amounts. Any amount fills at least one
+    /// cell.</summary>
     public void WriteBar(TextLine line, int width, char usedSymbol)
     {
         var used = Math.Min(CellsOf(Used), width - 2);

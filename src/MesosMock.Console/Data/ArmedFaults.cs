@@ -4,7 +4,8 @@ namespace MesosMock.Console.Data;
 internal sealed class ArmedFaults<TRow>(
     TargetKind kind, Func<FaultView, TRow, ClusterView, bool> isFor)
 {
-    // Replaced, never changed, because background threads read it to filter large lists.
+    // The array is replaced, never modified, because background threads read it to filter large
+    // lists.
     private FaultView[] _faults = [];
     private ClusterView? _view;
 
@@ -53,6 +54,6 @@ internal sealed class ArmedFaults<TRow>(
         }
     }
 
-    // All kept rules have a selector, and came with a snapshot.
+    // All kept fault rules have a selector, and came with a snapshot.
     private bool IsTarget(TRow row, FaultView fault) => isFor(fault, row, _view!);
 }

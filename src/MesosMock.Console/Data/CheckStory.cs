@@ -1,7 +1,7 @@
 namespace MesosMock.Console.Data;
 
-/// <summary>Joins the stories of a check's actions. The result has no end and tells of no
-/// recovery, since only the check's verdict judges it.</summary>
+/// <summary>Merges the stories of a check's actions. The result has no outcome and reports no
+/// recovery, since only the check's verdict judges that.</summary>
 internal static class CheckStory
 {
     /// <returns>One story, named after the failure and timed from the first action; null if no
@@ -19,7 +19,7 @@ internal static class CheckStory
             story.Time - start, StoryStepKind.Cluster, $"#{story.Sequence} {story.Title}",
             IsCaused: true));
 
-        // Stories that overlap tell the same steps.
+        // Overlapping stories contain the same steps.
         var steps = own.SelectMany(story => StepsOf(story, start))
             .GroupBy(step => (step.After, step.Text))
             .Select(PreferCaused);

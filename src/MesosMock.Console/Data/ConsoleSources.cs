@@ -21,7 +21,7 @@ internal sealed class ConsoleSources
     /// another process: a debugger runs any code, so no request may reach it.</summary>
     public Action<string>? TypeToDebugger { get; set; }
 
-    /// <summary>Plays the checks of <c>grade</c>; null until the server runs.</summary>
+    /// <summary>Runs the checks of <c>grade</c>; null until the server runs.</summary>
     public ICheckRunner? CheckRunner { get; set; }
 
     public IClusterTraffic? Traffic { get; set; }

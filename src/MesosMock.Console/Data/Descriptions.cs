@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Console.Data;
 
-/// <summary>The facts with which <c>d</c> describes agents, frameworks and offers.</summary>
+/// <summary>The facts that the <c>d</c> key shows for agents, frameworks and offers.</summary>
 internal static class Descriptions
 {
     public static (string Name, string Value)[] Of(AgentView agent, ClusterView view)

@@ -3,7 +3,7 @@ namespace MesosMock.Console.Data;
 /// <summary>Findings of the linter in words and tones.</summary>
 internal static class FindingText
 {
-    // The most findings that are listed above the explanation of a task or framework.
+    // The maximum number of findings listed above the explanation of a task or framework.
     private const int ListedMax = 5;
 
     public static Tone ToneOf(Severity? severity) => severity switch
@@ -29,7 +29,7 @@ internal static class FindingText
         return finding.IsIgnored ? $"{title} (ignored)" : title;
     }
 
-    /// <summary>All about a finding, in lines that are safe for a terminal.</summary>
+    /// <summary>All details of a finding, in lines that are safe for a terminal.</summary>
     public static IEnumerable<(Tone Tone, string Text)> LinesOf(
         Finding finding, IClusterJournal? journal)
     {
@@ -89,11 +89,12 @@ internal static class FindingText
         return $"{string.Concat(listed)}{more}pane 9 has the evidence\n\n";
     }
 
-    /// <summary>The findings of the frameworks of that name.</summary>
+    /// <summary>The findings for all frameworks with this framework's name.</summary>
     public static IEnumerable<Finding> About(FrameworkView framework, ClusterView view) =>
         view.Lint.Findings.Where(finding => IsSame(finding.Framework, framework.Info.Name));
 
-    /// <summary>The findings about a task. One rule follows a task's name over many ids.</summary>
+    /// <summary>The findings about a task. One lint rule tracks a task's name across many
+    /// IDs.</summary>
     public static IEnumerable<Finding> About(TaskView task, ClusterView view)
     {
         if (view.FindFramework(task.FrameworkId) is not { } framework)
@@ -104,7 +105,8 @@ internal static class FindingText
         return About(framework, view).Where(finding => IsAbout(finding, task));
     }
 
-    /// <summary>The narrowest filter that matches these findings of one framework.</summary>
+    /// <summary>The narrowest search text of the Lint pane that shows these findings of one
+    /// framework.</summary>
     public static string FilterOf(IReadOnlyList<Finding> findings, LintView lint)
     {
         var framework = findings[0].Framework;
@@ -130,7 +132,8 @@ internal static class FindingText
     public static string MessageOf(Finding finding) =>
         SafeText.Of(ShortNames.Of(finding.Message));
 
-    /// <summary>A filter has no quotes, so a text with spaces is asked for word by word.</summary>
+    /// <summary>A pane's search text does not support quotes, so text with spaces is matched word
+    /// by word.</summary>
     private static string WordsOf(string column, string text, bool isWhole)
     {
         if (isWhole && SafeText.IsPlain(text) && !text.Contains(' '))

@@ -12,7 +12,8 @@ internal sealed class History(int length)
 
     public double Max => _values.Max();
 
-    /// <summary>The value so many steps before the newest; 0 if there is none.</summary>
+    /// <summary>The value the given number of steps before the newest; 0 if there is
+    /// none.</summary>
     public double Back(int steps)
     {
         if (steps >= Count)

@@ -2,7 +2,7 @@ namespace MesosMock.Console.Data;
 
 /// <summary>Why a task, an agent or a framework is in its state.</summary>
 /// <param name="Causes">The decisive entry and its causes, or why there are none.</param>
-/// <param name="Events">The last entries about it, the oldest first.</param>
+/// <param name="Events">The last entries about the task, agent or framework, oldest first.</param>
 internal sealed record JournalExplanation(
     IReadOnlyList<string> Causes, IReadOnlyList<JournalEntry> Events);
 
@@ -17,8 +17,7 @@ internal static class JournalTrail
     private static readonly string[] Words =
         [.. Enum.GetValues<JournalKind>().Select(kind => kind.ToString().ToLowerInvariant())];
 
-    /// <summary>The entry, its cause, the cause of that, and so on, as far as the journal goes
-    /// back.</summary>
+    /// <summary>The entry and its chain of causes, as far as the journal goes back.</summary>
     public static IReadOnlyList<JournalEntry> CausesOf(JournalEntry entry, IClusterJournal journal)
     {
         List<JournalEntry> chain = [entry];

@@ -3,7 +3,8 @@ namespace MesosMock.Console.Data;
 /// <summary>The leader and the states of the masters, as text.</summary>
 internal static class MasterText
 {
-    /// <summary>For the header: nothing while a single master leads.</summary>
+    /// <summary>The leader's description for the header; empty while a single master
+    /// leads.</summary>
     public static ToneText DescribeLeader(ClusterView view)
     {
         var all = view.Master.All;
@@ -21,7 +22,7 @@ internal static class MasterText
         return ToneText.Of(Tone.Running, all.Count > 1 ? $"leader :{leader.Info.Port}" : "");
     }
 
-    /// <summary>What a master does, and its port.</summary>
+    /// <summary>Writes a master's state and port.</summary>
     public static void WriteState(MasterStatus master, TextLine line)
     {
         var (tone, words) = master switch

@@ -4,7 +4,7 @@ namespace MesosMock.Console.Data;
 
 /// <summary>An offer in the list.</summary>
 /// <param name="Offer">The offer.</param>
-/// <param name="End">What became of it; null while it is outstanding.</param>
+/// <param name="End">How the offer ended; null while it is outstanding.</param>
 internal readonly record struct OfferRow(OfferView Offer, EndedOfferView? End = null)
 {
     public string State => End is null ? "outstanding" : $"{End.Outcome}".ToLowerInvariant();
@@ -20,7 +20,7 @@ internal readonly record struct OfferRow(OfferView Offer, EndedOfferView? End = 
         _ => Tone.Lost,
     };
 
-    /// <summary>For how long the framework has had it.</summary>
+    /// <summary>How long the framework has held the offer.</summary>
     public TimeSpan HeldFor(Instant now) => (End?.EndedAt ?? now) - Offer.MadeAt;
 
     public string DescribeTime(Instant now)

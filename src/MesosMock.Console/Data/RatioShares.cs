@@ -10,7 +10,7 @@ internal static class RatioShares
 
     public const int Percent = Whole / 100;
 
-    /// <summary>Gives everything that is not locked to one ratio.</summary>
+    /// <summary>Gives the whole unlocked share to one ratio.</summary>
     public static int[] Only(
         IReadOnlyList<int> values, IReadOnlyList<bool> isLocked, int row)
     {

@@ -6,8 +6,8 @@ internal static class StepLines
     /// <summary>Each step with its detail.</summary>
     public static IEnumerable<ToneText> All(IReadOnlyList<StepView> steps) => steps.Select(LineOf);
 
-    /// <summary>The place of the current step, else of the one that went wrong, else of the next
-    /// or the last one.</summary>
+    /// <summary>The index of the current step, or else of the failed step, or else of the next or
+    /// the last step.</summary>
     public static int FindFocus(IReadOnlyList<StepView> steps)
     {
         StepState[] order =
@@ -19,8 +19,8 @@ internal static class StepLines
         return places.FirstOrDefault(place => place < steps.Count, steps.Count - 1);
     }
 
-    /// <summary>As many steps around the focus as fit. Only that one may take several lines.
-    /// </summary>
+    /// <summary>As many steps around the focused step as fit. Only the focused step may take
+    /// several lines.</summary>
     public static List<ToneText> Around(
         IReadOnlyList<StepView> steps, int height, Func<ToneText, IEnumerable<ToneText>> wrap)
     {

@@ -39,7 +39,7 @@ internal static class StoryText
     public static ToneText OutputLineOf(string text) =>
         new TextLine().Add(Tone.Dim, "  │ ").Add(Tone.Text, text).Finish();
 
-    /// <summary>The end with its sign, and the actions that overlap.</summary>
+    /// <summary>The story's outcome with its symbol, and the overlapping actions.</summary>
     public static string EndOf(ActionStory story)
     {
         var sign = story.Outcome switch
@@ -54,7 +54,8 @@ internal static class StoryText
         return $"{sign} {story.End}{overlaps}";
     }
 
-    /// <summary>The steps that fit: those that matter most, and of these the newest.</summary>
+    /// <summary>Chooses the steps that fit, preferring the most important and then the
+    /// newest.</summary>
     public static IEnumerable<StoryStep> Choose(ActionStory story, int count)
     {
         var newestFirst = story.Steps.Index().Reverse().ToList();

@@ -18,18 +18,18 @@ internal abstract record TableColumn(string Title, int Width)
     /// <summary>Whether this is the ID: shortened in its middle, but complete in files.</summary>
     public bool IsId { get; init; }
 
-    /// <summary>Whether the screen shows short names for the ids in its cells. Files get the ids,
-    /// and filters find both.</summary>
+    /// <summary>Whether the screen shows short names for the IDs in this column. Files get the IDs,
+    /// and filters match both.</summary>
     public bool HasShortNames { get; init; }
 
-    /// <summary>Whether it is only shown once the user has asked for it.</summary>
+    /// <summary>Whether the column is hidden until the user asks for it.</summary>
     public bool IsHiddenAtFirst { get; init; }
 
     /// <summary>Columns with the highest number are dropped first; 0 is never dropped.</summary>
     public int Priority { get; init; }
 
-    /// <summary>Title in files, which contain the column's number if it has one; null for the
-    /// normal title.</summary>
+    /// <summary>The column's title in files, which contain its numeric value if it has one; null
+    /// for the normal title.</summary>
     public string? FileTitle { get; init; }
 
     /// <summary>Whether the numbers are milliseconds, so that filters accept durations.</summary>
@@ -62,7 +62,7 @@ internal sealed record TableColumn<TRow>(string Title, int Width, Action<TRow, T
     public Func<TRow, double>? Number { get; init; }
 }
 
-/// <summary>Filter and order of a table.</summary>
+/// <summary>Search text and sort order of a table.</summary>
 /// <param name="Filter">
 /// Words that a row must contain. <c>!</c> in front excludes a word; <c>title:</c> in front
 /// searches one column only. There, <c>&gt;10k</c> and <c>&lt;5</c> compare numbers, and

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace MesosMock.Console.Data;
 
-/// <summary>Matches rows against a filter and reports errors in it.</summary>
+/// <summary>Matches table rows against a search text, and reports errors in that text.</summary>
 internal sealed class TableFilter<TRow>
 {
     private const int AllColumns = -1;
@@ -23,7 +23,7 @@ internal sealed class TableFilter<TRow>
         }
     }
 
-    /// <summary>Error in the filter; empty if there is none.</summary>
+    /// <summary>Error in the table's search text; empty if there is none.</summary>
     public string Problem { get; private set; } = "";
 
     public bool IsEmpty => _words.Count == 0;
@@ -124,7 +124,7 @@ internal sealed class TableFilter<TRow>
     {
         if (word.Bound is { } bound)
         {
-            // Only words for columns with numbers have a bound.
+            // Only filter words for numeric columns have a bound.
             var readNumber = _columns[word.Column].Number!;
             var number = readNumber(row);
             return word.Text[0] == '>' ? number > bound : number < bound;
@@ -219,7 +219,8 @@ internal sealed class TableFilter<TRow>
         };
     }
 
-    /// <summary>A word of a filter. Without a bound the text counts.</summary>
+    /// <summary>A word of a table's search text. Without a numeric bound, its text is
+    /// matched.</summary>
     private readonly record struct Word(
         string Text, bool IsNegated, int Column, double? Bound = null)
     {

@@ -17,7 +17,8 @@ internal sealed class TableIndex<TRow>
 
     public TableQuery Query { get; }
 
-    /// <summary>A row that is no longer among them, and its place; null for none.</summary>
+    /// <summary>A row that is still shown although it has left the list, and its position; null for
+    /// none.</summary>
     public (TRow Row, int Place)? Kept { get; private init; }
 
     public int Count
@@ -47,7 +48,7 @@ internal sealed class TableIndex<TRow>
         }
     }
 
-    /// <summary>The same rows with another one that is kept; null for none.</summary>
+    /// <summary>The same rows with a different kept row; null keeps none.</summary>
     public TableIndex<TRow> With((TRow Row, int Place)? kept) =>
         new(Rows, Query, _order) { Kept = kept };
 

@@ -69,7 +69,7 @@ internal sealed class TableModel<TRow>(
 
     public int Total => _rows.Count;
 
-    /// <summary>Whether the selected row is only there because it is selected.</summary>
+    /// <summary>Whether the selected row is still listed only because it is selected.</summary>
     public bool IsKeeping => _index.Kept is not null;
 
     /// <summary>Finds the current version of a row that has left the list.</summary>
@@ -83,8 +83,8 @@ internal sealed class TableModel<TRow>(
     /// do not matter.</summary>
     public bool IsAtEnd { get; private set; } = true;
 
-    /// <summary>Whether all marked rows have disappeared, and the user has not been told. An action
-    /// that was meant for them would then hit the selected row.</summary>
+    /// <summary>Whether all marked rows have disappeared, and the user has not been notified. An
+    /// action that was meant for them would then hit the selected row.</summary>
     public bool HasLostMarks { get; set; }
 
     public int Top { get; set; }
@@ -381,7 +381,7 @@ internal sealed class TableModel<TRow>(
         var isStillListed = IsAt(_index, place, key);
         if (isStillListed)
         {
-            // The list scrolls with the row, which so stays on the same line of the screen.
+            // The list scrolls with the row, so the row stays on the same line of the screen.
             Top += place - Selected;
             Selected = place;
         }
@@ -403,7 +403,7 @@ internal sealed class TableModel<TRow>(
 
     /// <summary>Keeps the selected row, which has left the list, unless it has a successor there.
     /// </summary>
-    /// <returns>Its place.</returns>
+    /// <returns>The row's position.</returns>
     private int Keep(TRow row)
     {
         var newest = FindNewest(row);
@@ -420,7 +420,7 @@ internal sealed class TableModel<TRow>(
         return keptPlace;
     }
 
-    /// <summary>Moves the selection. Without rows it remembers the selected one, which may
+    /// <summary>Moves the selection. If there are no rows, remembers the selected row, which may
     /// return.</summary>
     private void MoveSelection(int place)
     {
@@ -451,8 +451,10 @@ internal sealed class TableModel<TRow>(
     private bool IsAt(TableIndex<TRow> index, int place, TargetKey key) =>
         place < index.Count && keyOf(index[place]) == key;
 
-    /// <summary>Result of filtering and sorting: the new place of the row that was selected when it
-    /// began, and of the row that a new filter names exactly (null for none).</summary>
+    /// <summary>
+    /// Result of filtering and sorting: the new positions of the row that was selected when the
+    /// work began, and of the row that a new filter names exactly (null for none).
+    /// </summary>
     private sealed record Outcome(
         TableIndex<TRow> Index,
         TargetKey? SelectedKey,

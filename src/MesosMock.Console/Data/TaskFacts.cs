@@ -13,7 +13,7 @@ internal static class TaskFacts
         [("resources", task.Resources.Text), .. ProcessOf(task)],
     ];
 
-    /// <summary>An overdue action that the task waits for; null for none.</summary>
+    /// <summary>An overdue call of the framework that the task waits for; null for none.</summary>
     public static FrameworkWait? FindWait(TaskView task, ClusterView view) =>
         view.FindWait(task.FrameworkId, task.Id) is { } wait && view.IsLong(wait) ? wait : null;
 

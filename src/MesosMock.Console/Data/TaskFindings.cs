@@ -4,7 +4,7 @@ namespace MesosMock.Console.Data;
 /// large lists.</summary>
 internal sealed class TaskFindings(LintView lint)
 {
-    // A list asks for each of its rows, so the few findings that may fit are looked up first.
+    // A list queries this for every row, so the few findings that may match are looked up first.
     private readonly HashSet<string> _subjects = [.. lint.Findings.Select(found => found.Subject)];
     private readonly string[] _truncatedSubjects =
     [

@@ -83,7 +83,8 @@ internal static class TaskHistory
         return true;
     }
 
-    /// <summary>Later lines can be long, such as the statistics of a container.</summary>
+    /// <summary>Later lines of a task's status message can be long, such as the statistics of a
+    /// container.</summary>
     private static ReadOnlySpan<char> FirstLineOf(ReadOnlySpan<char> message)
     {
         var end = message.IndexOf('\n');

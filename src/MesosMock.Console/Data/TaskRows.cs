@@ -20,7 +20,8 @@ internal sealed class TaskRows(TimeProvider time)
     public static IEnumerable<TaskView> AllOf(ClusterView view) =>
         view.Frameworks.SelectMany(framework => framework.Tasks.Concat(framework.UnreachableTasks));
 
-    /// <summary>A task as it is now; the given one if the master has forgotten it.</summary>
+    /// <summary>The current version of a task; the given version if the master has forgotten the
+    /// task.</summary>
     public static TaskView FindNewest(TaskView task, ClusterView view)
     {
         var onAgent = view.FindAgent(task.AgentId)?.Tasks ?? default;

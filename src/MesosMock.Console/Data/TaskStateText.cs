@@ -5,7 +5,8 @@ namespace MesosMock.Console.Data;
 /// <summary>Task states as words with symbol and tone.</summary>
 internal static class TaskStateText
 {
-    /// <summary>Stands for the state of what a new master has yet to learn of.</summary>
+    /// <summary>Shown as the state of an object that a new master does not know about
+    /// yet.</summary>
     public const string UnknownToMaster = "unknown to master";
 
     public static Tone ToneOf(TaskState state) => state switch
@@ -82,7 +83,7 @@ internal static class TaskStateText
 
 internal static class ResourceWords
 {
-    /// <summary>The text, or a word if there are no resources.</summary>
+    /// <summary>The resources as text, or a placeholder word if there are none.</summary>
     public static string Of(ResourcesView resources) =>
         resources.Text is "{}" ? "nothing" : resources.Text;
 }

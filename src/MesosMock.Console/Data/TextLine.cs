@@ -7,7 +7,8 @@ namespace MesosMock.Console.Data;
 /// below 0 if this is no graph.</summary>
 internal readonly record struct TextRun(int Start, Tone Tone, float Heat = -1)
 {
-    /// <summary>Its own look, whatever that of its row is; null for none.</summary>
+    /// <summary>The style of this part of a line, regardless of its row's style; null for
+    /// none.</summary>
     public RowLook? RowLook { get; init; }
 }
 
@@ -16,7 +17,7 @@ internal sealed record ToneText(string Text, TextRun[] Runs)
 {
     public static ToneText Of(Tone tone, string text) => new TextLine().Add(tone, text).Finish();
 
-    /// <summary>Breaks it into lines with the same tones. Later lines are indented.</summary>
+    /// <summary>Wraps the text into lines with the same tones. Later lines are indented.</summary>
     public IEnumerable<ToneText> Wrap(int width, Func<string, int, IReadOnlyList<string>> wrap)
     {
         const string Indent = "    ";
@@ -76,7 +77,7 @@ internal sealed class TextLine
 
     private const string Signs = "●◐◌✖✓!?→←▏▎▍▌▋▊▉█·";
 
-    // Enough room for any formatted number.
+    // Enough space for any formatted number.
     private const int RoomMin = 64;
 
     private char[] _text = new char[RoomMin];
@@ -139,7 +140,7 @@ internal sealed class TextLine
             var isLast = place == text.Runs.Length - 1;
             var nextStart = isLast ? text.Text.Length : text.Runs[place + 1].Start;
 
-            // A wrapped line may have runs that start beyond its end.
+            // A wrapped line may have styled parts that start beyond its end.
             var start = Math.Min(run.Start, text.Text.Length);
             var end = Math.Min(nextStart, text.Text.Length);
             StartRun(run with { Start = _length });

@@ -21,14 +21,15 @@ internal sealed class TimelineFeed(int rowsMax)
     private readonly Dictionary<(string? Framework, string? State, string? Reason), TimelineRow>
         _sharedRows = [];
 
-    // Last state in the updates of each task, and whether a draw has reported its outcome.
+    // Last state in the updates of each task, and whether the journal entry of a random draw has
+    // reported its outcome.
     private readonly Dictionary<(string? Framework, string? Task), (string? State, bool IsDrawn)>
         _states = [];
 
     // The last action, until a note with its result follows.
     private TimelineRow? _pendingAction;
 
-    /// <summary>Whether every entry gets a row.</summary>
+    /// <summary>Whether every journal entry gets a row of the timeline.</summary>
     public bool IsAll { get; private set; }
 
     public IReadOnlyList<TimelineRow> Rows => _rows;
@@ -36,7 +37,8 @@ internal sealed class TimelineFeed(int rowsMax)
     /// <summary>Number of rows so far, including dropped ones.</summary>
     public long Made { get; private set; }
 
-    /// <summary>Starts again with all entries, or with the important ones only.</summary>
+    /// <summary>Rebuilds the timeline with all journal entries, or with the important ones
+    /// only.</summary>
     public void Begin(bool isAll)
     {
         IsAll = isAll;
@@ -162,7 +164,8 @@ internal sealed class TimelineFeed(int rowsMax)
     {
         var (state, isDrawn) = LastOf(entry);
 
-        // A TASK_ERROR is never retried: another one is about another task with the same ID.
+        // A TASK_ERROR is never retried, so a second TASK_ERROR is about another task with the same
+        // ID.
         var isRetry = state == entry.State && entry.TaskState != TaskState.Error;
         var wasReportedByDraw = isDrawn && IsProblem(entry);
         return isRetry || wasReportedByDraw;

@@ -15,7 +15,7 @@ internal sealed class TrafficMeter(ConsoleSources sources)
             return;
         }
 
-        // Older traffic does not belong to the first second.
+        // Traffic from before the meter started does not count toward the first second's rate.
         _start ??= (sources.Time.GetTimestamp(), totals);
         var (since, before) = _start.Value;
         var passed = sources.Time.GetElapsedTime(since);
@@ -29,7 +29,8 @@ internal sealed class TrafficMeter(ConsoleSources sources)
         }
     }
 
-    /// <summary>The rates of the last second, for a title; empty before the first.</summary>
+    /// <summary>The rates of the last second, for a title; empty until one second has
+    /// passed.</summary>
     public string Describe()
     {
         if (_rates is null)

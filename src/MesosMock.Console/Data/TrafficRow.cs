@@ -30,10 +30,11 @@ internal sealed class TrafficRow(TrafficRecord record, string? sender = null)
     /// yet.</summary>
     public TimeSpan? Delay { get; set; } = record.IsCall ? record.Latency : null;
 
-    /// <summary>Whether it is an acknowledgement that the row of its update shows.</summary>
+    /// <summary>Whether the message is an acknowledgement that is shown in its update's
+    /// row.</summary>
     public bool IsFolded { get; set; }
 
-    /// <summary>Whether it was neither refused nor hit by a fault.</summary>
+    /// <summary>Whether the message was neither refused nor hit by a fault.</summary>
     public bool IsUndisturbed => record is { Interference: null, Status: < 300 };
 
     private ParsedMessage Parsed => _parsed ??= Read();

@@ -1,18 +1,19 @@
 namespace MesosMock.Console.Data;
 
 /// <summary>
-/// Writes files that belong to the user. What was there stays whole until the new content is on
-/// the disk: a full disk or a killed process loses nothing. A file is written in place only if it
-/// cannot be replaced by a new one, as with a single mounted file.
+/// Writes files that belong to the user. The old content stays intact until the new content is on
+/// disk, so a full disk or a killed process loses nothing. A file is written in place only if it
+/// cannot be replaced by a new file, as with a single mounted file.
 /// </summary>
 internal static class UserFile
 {
     /// <summary>Writes a file, or replaces it.</summary>
     /// <param name="path">The file; a link stays a link.</param>
-    /// <param name="content">All of its content.</param>
-    /// <exception cref="IOException">It cannot be written; what was there is still there.
-    /// </exception>
-    /// <exception cref="UnauthorizedAccessException">The same, without permission.</exception>
+    /// <param name="content">The file's entire content.</param>
+    /// <exception cref="IOException">The file cannot be written; its old content is
+    /// intact.</exception>
+    /// <exception cref="UnauthorizedAccessException">Permission is denied; the file's old content
+    /// is intact.</exception>
     public static void Write(string path, ReadOnlySpan<byte> content)
     {
         // /dev/stdout is a link to a pipe, which has no path.
@@ -36,9 +37,10 @@ internal static class UserFile
     }
 
     /// <summary>Writes a file that must not exist.</summary>
-    /// <exception cref="IOException">It exists, or cannot be written; then there is none.
-    /// </exception>
-    /// <exception cref="UnauthorizedAccessException">The same, without permission.</exception>
+    /// <exception cref="IOException">The file exists, or cannot be written; no new file is left
+    /// behind.</exception>
+    /// <exception cref="UnauthorizedAccessException">Permission is denied; no new file is left
+    /// behind.</exception>
     public static void Create(string path, ReadOnlySpan<byte> content)
     {
         // With nothing to replace, every failure throws, so the result is always true.
@@ -57,8 +59,8 @@ internal static class UserFile
             || path.StartsWith("/proc/", StringComparison.Ordinal);
     }
 
-    /// <returns>Whether it is done; false where the folder takes no new file, or the file is a
-    /// mount of its own, as in containers.</returns>
+    /// <returns>Whether the file was written; false if no new file can be created in the folder, or
+    /// the file is itself a mount point, as in containers.</returns>
     private static bool TryWriteBeside(string path, ReadOnlySpan<byte> content, bool replaces)
     {
         var isReplacing = replaces && File.Exists(path);
@@ -94,7 +96,7 @@ internal static class UserFile
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // A shared folder may let users write a file of others, but not replace it.
+            // A shared folder may let users write to another user's file, but not replace it.
             File.Delete(beside);
             if (isReplacing)
             {
@@ -105,9 +107,10 @@ internal static class UserFile
         }
     }
 
-    /// <summary>Creates a file with the rights of the one that it replaces, from the start.
-    /// </summary>
-    /// <returns>Null where that is not possible and the other can be written in place.</returns>
+    /// <summary>Creates a file that has the permissions of the replaced file from the
+    /// start.</summary>
+    /// <returns>Null if the file cannot be created and the replaced file can be written in
+    /// place.</returns>
     private static FileStream? Open(string path, string? replaced)
     {
         var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };

@@ -1,8 +1,10 @@
 namespace MesosMock.Console.Data;
 
-/// <summary>Requests snapshots one at a time. The more work the last one took, the later comes the
-/// next, to save CPU time on busy or large clusters. All panes share one snapshot: a second one
-/// would keep old objects in memory.</summary>
+/// <summary>
+/// Requests snapshots one at a time. The more work the last snapshot took, the later the next is
+/// requested, to save CPU time on busy or large clusters. All panes share one snapshot: a second
+/// one would keep old objects in memory.
+/// </summary>
 internal sealed class ViewFeed(IClusterConsole cluster, TimeProvider time)
 {
     // Snapshots and rows use at most 1% of a processor, but the pause never exceeds this time.
@@ -15,7 +17,8 @@ internal sealed class ViewFeed(IClusterConsole cluster, TimeProvider time)
     private long _receivedAt;
     private TimeSpan _pause;
 
-    /// <summary>Whether the pause lasts for at least this time yet.</summary>
+    /// <summary>Whether at least this much remains of the pause between snapshot
+    /// requests.</summary>
     public bool RestsFor(TimeSpan span) =>
         !_isPending && time.GetElapsedTime(_requestedAt) + span < _pause;
 
@@ -30,12 +33,13 @@ internal sealed class ViewFeed(IClusterConsole cluster, TimeProvider time)
         _isPending = false;
     }
 
-    /// <summary>Ends the pause, because the user waits for the effect of an action.</summary>
+    /// <summary>Ends the pause between snapshot requests, because the user waits for the effect of
+    /// an action.</summary>
     public void EndPause() => _pause = TimeSpan.Zero;
 
     /// <param name="interval">The shortest time between two requests.</param>
-    /// <param name="described">The id of an agent or a framework for whose description the user
-    /// waits; null for none.</param>
+    /// <param name="described">The ID of the agent or framework whose description the user is
+    /// waiting for; null for none.</param>
     public void Ask(TimeSpan interval, string? described = null)
     {
         if (_isPending)

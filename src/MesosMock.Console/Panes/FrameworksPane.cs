@@ -126,7 +126,7 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
     {
         var words = SafeText.Of(row.Info.Name).Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
-        // A filter has no quotes, so only a name of one word can be matched exactly.
+        // A pane's search text has no quotes, so only a name of one word can be matched exactly.
         var column = words.Length == 1 ? "framework:=" : "framework:";
         context.Goto("tasks /" + string.Join(' ', words.Select(word => column + word)));
     }

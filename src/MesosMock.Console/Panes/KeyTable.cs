@@ -8,7 +8,7 @@ internal static class KeyTable
     {
         var app = new ConsoleApp(PaneTable.Create, TimeProvider.System);
 
-        // A page needs a message, but its keys are the same for any.
+        // The message dialog needs a call or event, but its key bindings are the same for any.
         var row = new TrafficRow(new TrafficRecord());
         (string Place, IReadOnlyList<KeyBinding> Bindings)[] places =
         [

@@ -1,6 +1,6 @@
 namespace MesosMock.Console.Panes;
 
-/// <summary>What frameworks did wrong, the worst first.</summary>
+/// <summary>Lists the frameworks' mistakes, the worst first.</summary>
 internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
     : TablePane<Finding>('9', "Lint", targets: null)
 {
@@ -77,7 +77,8 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
         }
     }
 
-    /// <summary>One row for each rule and framework; with a filter, all findings.</summary>
+    /// <summary>One row for each lint rule and framework; with a search text, all
+    /// findings.</summary>
     protected override IReadOnlyList<Finding> RowsOf(ClusterView view)
     {
         var findings = view.Lint.Findings;

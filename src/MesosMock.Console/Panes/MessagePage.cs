@@ -1,6 +1,7 @@
 namespace MesosMock.Console.Panes;
 
-/// <summary>A message in detail, with a page each for JSON, headers, bytes and so on.</summary>
+/// <summary>A dialog that shows a call or event in detail, with a page each for JSON, headers,
+/// bytes and so on.</summary>
 internal sealed class MessagePage(
     TrafficRow row, IReadOnlyList<TrafficRow> conversation, string url) : Page
 {

@@ -126,8 +126,8 @@ internal sealed class OffersPane : TablePane<OfferRow>
     private static TextLine Labelled(string label, string text) =>
         new TextLine().Add(Tone.Dim, $"{label} ").Add(Tone.Text, text);
 
-    /// <summary>The offer that an action on a row hits: its own, or else the next one of the same
-    /// agent and framework; null for none.</summary>
+    /// <summary>The offer that an action on a row targets: the row's own offer, or else the next
+    /// offer for the same agent and framework; null for none.</summary>
     private OfferView? FindOutstanding(OfferRow row)
     {
         var offers = View?.FindAgent(row.Offer.AgentId)?.Offers ?? default;

@@ -1,6 +1,6 @@
 namespace MesosMock.Console.Panes;
 
-/// <summary>What the framework's process has written.</summary>
+/// <summary>Shows the output of the framework's process.</summary>
 internal sealed class OutputPane() : TablePane<OutputLine>('0', "Output", targets: null)
 {
     private Func<string, IReadOnlyList<string>> _wrap = text => [text];

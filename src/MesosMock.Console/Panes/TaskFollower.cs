@@ -3,8 +3,8 @@ using MesosMock.Simulation.Master;
 
 namespace MesosMock.Console.Panes;
 
-/// <summary>Leads a cursor from a task that ends under it to the replacement. A user who selects an
-/// ended task wants to look at it, so that cursor stays.</summary>
+/// <summary>Moves the cursor to the replacement when the selected task ends. A user who selects an
+/// already ended task wants to look at it, so in that case the cursor stays.</summary>
 internal sealed class TaskFollower
 {
     private TargetKey? _followed;

@@ -295,7 +295,7 @@ internal sealed class TasksPane : TablePane<TaskView>
             remaining -= FindingLines;
         }
 
-        // The overdue action that blocks the task matters most.
+        // The framework's overdue call that blocks the task matters most.
         if (View is { } view && TaskFacts.FindWait(row, view) is { } wait)
         {
             if (remaining == 0)

@@ -20,7 +20,8 @@ internal sealed class TimelinePane(ConsoleSources sources)
     private TimelineFeed _feed = new(RowsMax);
     private IReadOnlyList<TimelineRow> _shownRows = [];
 
-    // The detail of the selected row, and the row and the journal's end that it was made for.
+    // The cached detail of the selected row, with the row and the journal position that it was
+    // built for.
     private IReadOnlyList<TimelineRow> _causes = [];
     private IReadOnlyList<TimelineRow> _effects = [];
     private (long Sequence, long End) _detailMadeFor;
@@ -101,14 +102,16 @@ internal sealed class TimelinePane(ConsoleSources sources)
     {
         if (sources.Journal is { } journal && journal.Last < _lastShownSequence)
         {
-            // A remote mock was restarted, and its numbers begin at 1 again.
+            // A remote mock was restarted, and its journal numbers begin at 1 again.
             _lastShownSequence = 0;
             _feed.Begin(_feed.IsAll);
         }
     }
 
-    /// <summary>Selects the newest such entry. For that it clears the filter, and switches between
-    /// all entries and the important ones. False if neither has it.</summary>
+    /// <summary>
+    /// Selects the newest matching entry. To find it, clears the filter and switches between all
+    /// entries and the important ones. Returns false if neither view has the entry.
+    /// </summary>
     public bool TryReveal(Func<JournalEntry, bool> isWanted)
     {
         bool IsMatch(TimelineRow row) => row.Entries.Any(isWanted);

@@ -6,10 +6,11 @@ namespace MesosMock.Console.Panes;
 internal sealed class TrafficPane(ConsoleSources sources)
     : TablePane<TrafficRow>('7', "Traffic", targets: null)
 {
-    // The room in the title for the time that an acknowledgement took.
+    // The width reserved in the title for the time that an acknowledgement took.
     private const int DelayRoom = 34;
 
-    // The description of a message lists so many tasks, and so many messages about them.
+    // The description of a message lists at most this many tasks, and this many messages about
+    // them.
     private const int DescribedMax = 50;
 
     private readonly TrafficMeter _meter = new(sources);
@@ -222,14 +223,14 @@ internal sealed class TrafficPane(ConsoleSources sources)
             OnRow((row, _) => SelectNextOfTask(row, step: -1))),
     ];
 
-    /// <summary>Whether it is routine. A message that was refused or hit by a fault never is.
-    /// </summary>
+    /// <summary>Whether a message is routine. A message that was refused or hit by a fault never
+    /// is.</summary>
     private static bool IsRoutine(TrafficRow row) =>
         row.IsUndisturbed
         && row.Type is "HEARTBEAT" or "OFFERS" or "DECLINE" or "SUPPRESS" or "REVIVE";
 
-    /// <summary>Acknowledgements are shown in their updates, unless a filter asks for them.
-    /// </summary>
+    /// <summary>Acknowledgements are shown in the rows of their updates, unless the search text
+    /// asks for them.</summary>
     private IReadOnlyList<TrafficRow> RefreshShown()
     {
         IEnumerable<TrafficRow> rows = _rows;
@@ -410,8 +411,8 @@ internal sealed class TrafficPane(ConsoleSources sources)
         return Tone.Text;
     }
 
-    /// <summary>What became of a message: what a fault did, a refusal, or its acknowledgement.
-    /// </summary>
+    /// <summary>Writes a message's result: the effect of a fault, a refusal, or its
+    /// acknowledgement.</summary>
     private static void WriteResult(TrafficRow row, TextLine line)
     {
         var record = row.Record;

@@ -4,7 +4,8 @@ using MesosMock.Testing;
 
 namespace MesosMock.Console.Remote;
 
-/// <summary>Gives the answers of the control API the form that a local cluster has.</summary>
+/// <summary>Converts the control API's responses to the form that a local cluster
+/// returns.</summary>
 internal sealed class RemoteActions(ControlClient control, RemoteAddress address)
 {
     /// <summary>The names of the mock's actions.</summary>

@@ -5,8 +5,8 @@ using MesosMock.Testing;
 
 namespace MesosMock.Console.Remote;
 
-/// <summary>The checks of a mock in another process, which plays them itself.</summary>
-/// <param name="control">Sends what the user asks for.</param>
+/// <summary>The checks of a mock in another process, which runs them itself.</summary>
+/// <param name="control">Sends the user's requests.</param>
 /// <param name="address">The mock.</param>
 /// <param name="post">Runs a request after the console's earlier ones.</param>
 internal sealed class RemoteChecks(
@@ -30,7 +30,7 @@ internal sealed class RemoteChecks(
     {
         try
         {
-            // Only the checks are wanted here, so the request skips all runs.
+            // Only the list of checks is wanted here, so the request skips all check runs.
             var listing = await control
                 .GetChecksAsync(framework.Value, after: long.MaxValue, cancellation)
                 .ConfigureAwait(false);
@@ -65,8 +65,8 @@ internal sealed class RemoteChecks(
         _unavailable = null;
     }
 
-    /// <summary>Reads the runs that are new or still play. It takes the client of the snapshots,
-    /// whose connection outlasts a fault of the certificate.</summary>
+    /// <summary>Reads the check runs that are new or still running. Uses the snapshot client, whose
+    /// connection survives a certificate fault.</summary>
     public async Task RefreshAsync(ControlClient snapshots, CancellationToken cancellation)
     {
         if (_unavailable is not null)
@@ -96,7 +96,7 @@ internal sealed class RemoteChecks(
         }
         catch (Exception error) when (IsFailedRequest(error))
         {
-            // If this lasts, the request for the next snapshot reports it.
+            // If the error persists, the request for the next snapshot reports it.
         }
     }
 

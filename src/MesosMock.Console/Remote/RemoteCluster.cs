@@ -176,8 +176,8 @@ internal sealed class RemoteCluster
     {
         try
         {
-            // An empty check opens the connection for actions early. Through it, the user can
-            // still end a later fault of the certificate.
+            // Checking an empty list of action lines opens the connection for actions early. Over
+            // that connection, the user can still end a later certificate fault.
             if (_address.IsHttps)
             {
                 Check([], _ => { });

@@ -72,7 +72,7 @@ internal sealed class RemoteTraffic : IClusterTraffic
         }
     }
 
-    /// <summary>The mock was restarted, and its numbers begin at 1 again.</summary>
+    /// <summary>The mock was restarted, and its message numbers begin at 1 again.</summary>
     public void BeginRun()
     {
         lock (_lock)

@@ -94,7 +94,7 @@ internal sealed class SnapshotFeed(ControlClient control, RemoteAddress address)
         Run = HeaderOf(response, SnapshotHeaders.Run) ?? "";
         _part = HeaderOf(response, SnapshotHeaders.Part) ?? "";
 
-        // The first part of a connection refers to nothing that the reader has.
+        // The first snapshot on a connection refers to no data that the reader already has.
         if (_part.EndsWith(".1", StringComparison.Ordinal))
         {
             _reader = new();

@@ -12,11 +12,12 @@ internal sealed class BoardView : FramedView
     private readonly ConsoleApp _app;
     private readonly TextLine _line = new();
 
-    // The texts are kept, since a key may change the board before the library draws it.
+    // The texts are kept, since a key press may change the board before the UI library draws it.
     private ILookup<int, PlacedText> _rows = Array.Empty<PlacedText>().ToLookup(text => text.Y);
     private int[] _hashes = [];
 
-    // Drawing all rows of cells takes longer than a frame, so usually only these are drawn.
+    // Drawing all rows of cells takes longer than a frame, so usually only the changed rows are
+    // drawn.
     private int[] _changedRows = [];
     private bool _drawsAllRows = true;
 
@@ -51,7 +52,7 @@ internal sealed class BoardView : FramedView
         Title = Caption(_pane, _line, area.Width);
     }
 
-    /// <summary>Redraws everything next time, because a dialog covered it.</summary>
+    /// <summary>Redraws everything next time, because a dialog covered the board.</summary>
     public void RedrawAll() => _drawsAllRows = true;
 
     /// <summary>Not needed: each row is cleared when it is drawn.</summary>

@@ -8,7 +8,7 @@ namespace MesosMock.Console.Shell;
 /// implementation.</summary>
 internal interface ITerminalKeeper : IDisposable
 {
-    /// <summary>How often the library checks for keys.</summary>
+    /// <summary>How often the UI library checks for key presses.</summary>
     static readonly TimeSpan TurnInterval = TimeSpan.FromMilliseconds(20);
 
     /// <summary>Called before the library takes the terminal.</summary>
@@ -27,8 +27,8 @@ internal interface ITerminalKeeper : IDisposable
     /// <summary>Whether <see cref="TryWrite"/> works; otherwise the library must write.</summary>
     bool CanWrite => false;
 
-    /// <summary>Writes with a time limit, because the terminal may not read. Returns whether it
-    /// took everything.</summary>
+    /// <summary>Writes with a timeout, because the terminal may not be reading. Returns whether all
+    /// the text was written.</summary>
     bool TryWrite(string text) => false;
 
     /// <summary>Makes sure that the terminal is restored even if the process is killed.</summary>
@@ -46,7 +46,8 @@ internal interface ITerminalKeeper : IDisposable
     {
     }
 
-    /// <summary>Restores the terminal without the library, because it does not read.</summary>
+    /// <summary>Restores the terminal without the library, because the terminal is not
+    /// reading.</summary>
     void Abandon()
     {
     }
@@ -59,8 +60,8 @@ internal sealed class ConsoleHost : IDisposable
     /// <summary>Maximum number of waiting log lines; further ones are dropped.</summary>
     public const int LogLinesWaitingMax = 10_000;
 
-    // Terminals ignore longer texts: the smallest known limit is 74,994 bytes of text.
-    // This is their length in Base64.
+    // Terminals ignore longer clipboard texts: the smallest known limit is 74,994 bytes of text.
+    // This is that limit in Base64.
     private const int CopyLengthMax = 99_992;
 
     private const int CopiedShownMax = 100;
@@ -131,8 +132,8 @@ internal sealed class ConsoleHost : IDisposable
         IClusterConsole cluster, IClusterTraffic traffic, IClusterJournal journal, string url) =>
         Post(() =>
     {
-        // The guard starts a shell, which is slow. It comes this late, so that the first frame
-        // and the server do not wait for it.
+        // The guard that restores the terminal starts a shell, which is slow. It comes this late,
+        // so that the first frame and the server do not wait for it.
         _terminal.Guard();
         _cluster = cluster;
         _views = new ViewFeed(cluster, _time);
@@ -142,21 +143,21 @@ internal sealed class ConsoleHost : IDisposable
         _app.Context.Sources.Url = url;
     });
 
-    /// <summary>Forgets all about the cluster, because a fresh one is about to start.</summary>
+    /// <summary>Discards all cluster state, because a fresh cluster is about to start.</summary>
     public void Detach() => Post(() =>
     {
         _cluster = null;
         _views = null;
         _app = _app.CreateSuccessor(PaneTable.Create);
 
-        // The library's views belong to the old panes.
+        // The UI library's widgets belong to the old panes.
         Leave(isSuspended: false);
     });
 
     /// <summary>Lets a key start the demo framework.</summary>
     public void OfferDemo(Action start) => Post(() => _app.Context.Sources.StartDemo = start);
 
-    /// <summary>Lets a key list the checks of <c>grade</c>, and play them.</summary>
+    /// <summary>Lets a key list and run the checks of <c>grade</c>.</summary>
     public void OfferChecks(ICheckRunner runner) =>
         Post(() => _app.Context.Sources.CheckRunner = runner);
 
@@ -250,7 +251,7 @@ internal sealed class ConsoleHost : IDisposable
         }
     }
 
-    /// <summary>Runs the library once, until the terminal is returned.</summary>
+    /// <summary>Runs the UI library's main loop once, until the terminal is returned.</summary>
     private void RunLibrary()
     {
         Application.MaximumIterationsPerSecond = TurnsPerSecond;
@@ -287,7 +288,7 @@ internal sealed class ConsoleHost : IDisposable
         return PostCallback;
     }
 
-    /// <summary>Ends the current run of the library; the next one starts after a suspension or at
+    /// <summary>Ends the UI library's main loop; it starts again after a suspension or at
     /// once.</summary>
     private void Leave(bool isSuspended)
     {

@@ -139,7 +139,7 @@ internal sealed class ConsoleScreen : IDisposable
     {
         if (key == Key.Backspace.WithCtrl)
         {
-            // Some terminals send this for Backspace.
+            // Some terminals send this key code for Backspace.
             key.Handled = true;
             _gui.Keyboard.RaiseKeyDownEvent(new Key(Key.Backspace));
             return;

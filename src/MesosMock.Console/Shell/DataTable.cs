@@ -97,7 +97,8 @@ internal sealed class DataTable : View
         }
     }
 
-    /// <summary>Redraws everything next time, as after a dialog covered it.</summary>
+    /// <summary>Redraws everything next time, for example after a dialog covered the
+    /// table.</summary>
     public void RedrawAll() => _changedRows.Clear();
 
     protected override bool OnDrawingContent(DrawContext? context)

@@ -167,7 +167,7 @@ internal sealed class QuestionView : DialogView
 
     public override void Show()
     {
-        // The forecast arrives later and needs more rows.
+        // The forecast of the action's effect arrives later and needs more rows.
         var text = FullText();
         if (_shownText != text)
         {
@@ -192,7 +192,8 @@ internal sealed class QuestionView : DialogView
 
     private static Button ButtonOf(string title, string key, ConsoleApp app)
     {
-        // No hot keys for buttons, because a final question accepts only y.
+        // No hot keys for buttons, because the confirmation of an irreversible action accepts only
+        // y.
         var button = new Button
         {
             HotKeySpecifier = KeyReader.NoHotKey,

@@ -8,7 +8,7 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
     private const int TitleShort = 3;
     private const int TitleMin = 2;
 
-    // From the widest to the narrowest.
+    // The tab styles, from widest to narrowest.
     private static readonly TabStyle[] TabStyles =
     [
         new(pane => $" {pane.Title}", Margin: " "),
@@ -20,7 +20,7 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
         new(_ => ""),
     ];
 
-    // No click reaches this column, so none undoes an action.
+    // No click reaches this column, so no click undoes an action.
     private const int NoUndo = int.MaxValue;
 
     // Where each tab and each key ends, and what a click on it does.
@@ -46,7 +46,7 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
 
     public void ClickTab(int x) => ClickAt(x, _tabs);
 
-    /// <summary>Writes the keys that fit, with the help at the end.</summary>
+    /// <summary>Writes the key hints that fit into the key bar, with the help at the end.</summary>
     public bool WriteKeys(TextLine line)
     {
         _keys.Clear();
@@ -162,7 +162,7 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
         }
     }
 
-    /// <summary>The keys that fit, in the order of their bindings.</summary>
+    /// <summary>The key hints that fit into the key bar, in the order of their bindings.</summary>
     private List<KeyHint> ChooseKeys(int width)
     {
         var map = app.Context.Keys;
@@ -194,7 +194,8 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
         return hints;
     }
 
-    /// <summary>A short echo is left to the line of the last action.</summary>
+    /// <summary>A short notification that only repeats the last action's result needs no screen
+    /// line of its own.</summary>
     private static bool NeedsOwnLine(Toast note, int room) =>
         !note.IsEcho || note.Text.Length > room / 2;
 
@@ -227,8 +228,8 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
         }
     }
 
-    /// <param name="TitleOf">What follows the number of a tab.</param>
-    /// <param name="Margin">What stands in place of each bracket in the other tabs.</param>
+    /// <param name="TitleOf">The text after a tab's number.</param>
+    /// <param name="Margin">The text that replaces each bracket in the other tabs.</param>
     private sealed record TabStyle(Func<Pane, string> TitleOf, string Margin = "");
 
     private sealed record KeyHint(KeyBinding Binding, string Key)

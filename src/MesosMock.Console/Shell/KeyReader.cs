@@ -5,7 +5,8 @@ namespace MesosMock.Console.Shell;
 
 internal static class KeyReader
 {
-    /// <summary>Not in any title. By default, an underscore would make a hot key.</summary>
+    /// <summary>A character that no title contains. By default, an underscore would make a hot
+    /// key.</summary>
     public static readonly Rune NoHotKey = new('\xffff');
 
     /// <summary>Name of a key as in <see cref="KeyNames"/>; null for a modifier such as Shift

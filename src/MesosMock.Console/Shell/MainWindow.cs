@@ -157,7 +157,7 @@ internal sealed class MainWindow : Runnable
             _filter.MoveEnd();
             if (isNew && text.Length > 0)
             {
-                // Typing replaces the existing filter.
+                // Typing replaces the existing search text.
                 _filter.SelectAll();
             }
         }

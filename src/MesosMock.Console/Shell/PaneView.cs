@@ -107,7 +107,7 @@ internal sealed class PaneView : FramedView
 
     private bool WritePlaceholder(int index, TextLine line)
     {
-        // All panes show the reason, but only the focused one shows what to do.
+        // All empty panes show why they are empty, but only the focused one shows what to do.
         var placeholder = _pane.Placeholder;
         line.Add(Tone.Dim, IsFocused ? placeholder.FullText : placeholder.Reason);
         return index == 0;

@@ -120,7 +120,7 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
     {
         if (terminal is { CanWrite: true })
         {
-            // The next frame repeats what the terminal did not read.
+            // The next frame repeats the output that the terminal did not read.
             _isFrameLost = !terminal.TryWrite(text);
         }
         else

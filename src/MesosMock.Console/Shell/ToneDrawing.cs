@@ -6,8 +6,8 @@ namespace MesosMock.Console.Shell;
 
 internal static class ToneDrawing
 {
-    /// <summary>Draws a text with tones at the cursor. The offset shifts the start of the
-    /// runs.</summary>
+    /// <summary>Draws a text with tones at the cursor. The offset shifts the start of its styled
+    /// parts.</summary>
     public static void DrawRuns(
         this View view,
         string text,

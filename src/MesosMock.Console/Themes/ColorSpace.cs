@@ -51,7 +51,7 @@ internal static class ColorSpace
             return (gray, gray, gray);
         }
 
-        // The place in the cube has three digits in base 6: red, green and blue.
+        // The index in the cube has three digits in base 6: red, green and blue.
         var cube = index - CubeStart;
         return (Levels[cube / 36], Levels[cube / 6 % 6], Levels[cube % 6]);
     }

@@ -104,7 +104,7 @@ internal enum GraphSymbols
     Ascii,
 }
 
-/// <summary>A colour of a theme. Red is also the index of an indexed one.</summary>
+/// <summary>A colour of a theme. For an indexed colour, Red holds the index.</summary>
 internal readonly record struct ThemeColor(
     ThemeColorKind Kind, byte Red = 0, byte Green = 0, byte Blue = 0)
 {
@@ -116,7 +116,7 @@ internal readonly record struct ThemeColor(
         "bright-blue", "bright-magenta", "bright-cyan", "bright-white",
     ];
 
-    /// <summary>Whether it is one of the first 16 colours of the palette.</summary>
+    /// <summary>Whether the colour is one of the first 16 in the palette.</summary>
     public bool IsAnsi => Kind == ThemeColorKind.Indexed && Red < AnsiNames.Length;
 
     /// <summary>Parses <c>#rrggbb</c>, 0 to 255, an ANSI name, or <c>default</c>.</summary>

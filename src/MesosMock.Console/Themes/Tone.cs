@@ -16,21 +16,22 @@ internal enum Tone
     Danger,
     Graph,
 
-    /// <summary>Healthy.</summary>
+    /// <summary>The display tone for a healthy state.</summary>
     Running,
 
-    /// <summary>Changing from one state to another.</summary>
+    /// <summary>The display tone for a change from one state to another.</summary>
     Changing,
 
-    /// <summary>Ended with an error.</summary>
+    /// <summary>The display tone for something that ended with an error.</summary>
     Failed,
 
-    /// <summary>Lost by the master.</summary>
+    /// <summary>The display tone for something that the master has lost.</summary>
     Lost,
 
-    /// <summary>State unknown.</summary>
+    /// <summary>The display tone for an unknown state.</summary>
     Unreachable,
 
-    /// <summary>Ended successfully, or currently absent.</summary>
+    /// <summary>The display tone for something that ended successfully, or is currently
+    /// absent.</summary>
     Away,
 }

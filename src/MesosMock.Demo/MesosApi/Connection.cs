@@ -3,7 +3,7 @@ using System.Text.Json;
 namespace MesosMock.Demo.MesosApi;
 
 /// <summary>An event stream, from SUBSCRIBE to its end.</summary>
-/// <param name="client">Opens it.</param>
+/// <param name="client">Opens the stream.</param>
 /// <param name="time">Real time, because heartbeats follow it.</param>
 internal sealed class Connection(MasterClient client, TimeProvider time) : IDisposable
 {

@@ -66,7 +66,7 @@ internal sealed class MasterClient(HttpClient http, DemoOptions options)
     /// Asks the operator API whether a scheduler is connected under our ID. After another scheduler
     /// has taken over, ours waits until that one is gone.
     /// </summary>
-    /// <returns>True only if the master has answered and lists none.</returns>
+    /// <returns>True only if the master has answered and lists no scheduler under our ID.</returns>
     public async Task<bool> IsFrameworkIdFreeAsync(string frameworkId)
     {
         using var timeout = new CancellationTokenSource(options.CallTimeout);
@@ -91,7 +91,7 @@ internal sealed class MasterClient(HttpClient http, DemoOptions options)
         }
     }
 
-    /// <summary>Asks all masters who leads.</summary>
+    /// <summary>Asks all masters for the current leader.</summary>
     /// <returns>The leader that most other masters name; null if ours agrees with them.</returns>
     public async Task<Uri?> FindRivalAsync()
     {
@@ -134,7 +134,8 @@ internal sealed class MasterClient(HttpClient http, DemoOptions options)
                 .ConfigureAwait(false);
         });
 
-    /// <returns>The leader as a master knows it; null if it does not tell.</returns>
+    /// <returns>The leader according to one master; null if that master does not report
+    /// one.</returns>
     private async Task<Uri?> AskWhoLeadsAsync(Uri master)
     {
         using var timeout = new CancellationTokenSource(options.CallTimeout);
@@ -147,7 +148,7 @@ internal sealed class MasterClient(HttpClient http, DemoOptions options)
         catch (Exception error) when (error is HttpRequestException or OperationCanceledException
             or ObjectDisposedException)
         {
-            // It is dead, or the framework has stopped. The others are asked, too.
+            // The master is dead, or the framework has stopped. The other masters are asked, too.
             return null;
         }
     }

@@ -8,28 +8,29 @@ namespace MesosMock.Demo.MesosApi;
 /// </summary>
 internal sealed class MasterFinder(DemoOptions options)
 {
-    /// <summary>The most redirects in a row.</summary>
+    /// <summary>The maximum number of consecutive redirects.</summary>
     public const int RedirectsMax = 5;
 
     private Uri _leader = RootOf(options.Master);
     private Uri? _preferred;
     private int _searches;
 
-    /// <summary>The masters of the settings.</summary>
+    /// <summary>The configured masters.</summary>
     public IReadOnlyList<Uri> Known { get; } =
         [.. options.OtherMasters.Prepend(options.Master).Select(RootOf).Distinct()];
 
     /// <summary>The master that last answered as the leader.</summary>
     public Uri Leader => Volatile.Read(ref _leader);
 
-    /// <summary>Lets the next search begin with a master that is said to lead.</summary>
+    /// <summary>Lets the next search for the leader begin with a master that is said to
+    /// lead.</summary>
     public void Prefer(Uri master) => Volatile.Write(ref _preferred, master);
 
     /// <summary>Sends a request to one master after the other, to each at most once.</summary>
-    /// <param name="send">Sends it to a master.</param>
+    /// <param name="send">Sends the request to one master.</param>
     /// <returns>The first answer that is neither a redirect nor 503; else the last 503.</returns>
-    /// <exception cref="HttpRequestException">There is none; the message has all reasons.
-    /// </exception>
+    /// <exception cref="HttpRequestException">No master gave a usable response; the message lists
+    /// all the reasons.</exception>
     public async Task<HttpResponseMessage> SendToLeaderAsync(
         Func<Uri, Task<HttpResponseMessage>> send)
     {
@@ -70,8 +71,8 @@ internal sealed class MasterFinder(DemoOptions options)
             return null;
         }
 
-        // Mesos says //host:port/path. Our own scheme stays in any case, so that no redirect can
-        // send the credentials over a plain connection.
+        // Mesos redirects to //host:port/path. We always keep our own scheme, so that no redirect
+        // can send the credentials over a plain connection.
         var parts = values.ToString().Split("//", 2);
         var isHttpAddress = parts.Length == 2 && parts[0] is ("" or "http:" or "https:");
         if (!isHttpAddress)
@@ -88,13 +89,15 @@ internal sealed class MasterFinder(DemoOptions options)
         return RootOf(target.Uri);
     }
 
-    // Mesos says 307. A proxy in front of it may say something else, and the call stays a POST.
+    // Mesos responds with 307. A proxy in front of it may use another redirect status, and the call
+    // stays a POST.
     private static bool IsRedirect(HttpResponseMessage response) =>
         (int)response.StatusCode is >= 301 and <= 308;
 
     private static Uri RootOf(Uri url) => new(url, "/");
 
-    // Each search begins elsewhere, so that a master that hangs does not stop all of them.
+    // Each search starts at a different master, so that a hanging master does not block every
+    // search.
     private List<Uri> NextSearchOrder()
     {
         var earlierSearches = (uint)(Interlocked.Increment(ref _searches) - 1);

@@ -104,7 +104,8 @@ internal sealed class Outbox : IDisposable
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            // The subscription is over. Reconciliation after the next one covers this call.
+            // The subscription is over. Reconciliation after the next subscription covers this
+            // call.
         }
     }
 

@@ -67,9 +67,8 @@ internal sealed class CodeWriter
 /// <summary>Writes the XML documentation of the types and fields of the field table.</summary>
 internal static class Docs
 {
-    /// <summary>
-    /// Hides a type from editors: users of the package meet the wire's types nowhere.
-    /// </summary>
+    /// <summary>Hides a type from editors, because users of the package never encounter the wire
+    /// types.</summary>
     public const string Hidden = "[EditorBrowsable(EditorBrowsableState.Never)]";
 
     private const int Width = 92;
@@ -131,7 +130,7 @@ internal static class Docs
     }
 }
 
-/// <summary>Maps the fields of the table to C#.</summary>
+/// <summary>Maps the fields of the wire schema to C#.</summary>
 internal static class CSharpTypes
 {
     private const string RootNamespace = "MesosMock.Protocol.V1";

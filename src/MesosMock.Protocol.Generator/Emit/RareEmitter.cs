@@ -1,9 +1,7 @@
 namespace MesosMock.Protocol.Generator.Emit;
 
-/// <summary>
-/// Writes the rare fields of a record. They lie in a second object, which exists only if one of
-/// them is set. That saves 160 of the 2,250 bytes of a running task.
-/// </summary>
+/// <summary>Generates the rare fields of a C# record. They lie in a second object, which exists
+/// only if one of them is set. That saves 160 of the 2,250 bytes of a running task.</summary>
 internal static class RareEmitter
 {
     public static void EmitProperty(CodeWriter code, WireMessage message, WireField field)
@@ -13,7 +11,8 @@ internal static class RareEmitter
         var getter = field.IsRepeated ? $"rare?.{name} ?? default" : $"rare?.{name}";
         Docs.Element(code, "summary", Docs.Field(field));
 
-        // The setter copies the second object, and drops it if none of its fields is left set.
+        // The setter copies the object that holds the rare fields, and drops it if none of them
+        // remains set.
         code.Open($"public {CSharpTypes.Property(message, field)} {name}")
             .Line($"get => {getter};")
             .Open("init")
@@ -25,7 +24,8 @@ internal static class RareEmitter
             .Line();
     }
 
-    /// <summary>Writes the second object; nothing for a message without rare fields.</summary>
+    /// <summary>Writes the object that holds the rare fields; nothing for a message without rare
+    /// fields.</summary>
     public static void EmitHolder(CodeWriter code, WireMessage message)
     {
         var fields = message.Fields.FindAll(field => field.IsRare);

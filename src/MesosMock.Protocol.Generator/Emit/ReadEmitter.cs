@@ -119,7 +119,8 @@ internal static class ReadEmitter
             _ => $"JsonInput.TryRead(ref reader, out {target})",
         };
 
-    /// <summary>The tags of a field; a list of numbers has another one if it is packed.</summary>
+    /// <summary>The tags of a field; a list of numbers has a second tag for the packed
+    /// encoding.</summary>
     private static IEnumerable<SwitchArm> ProtobufArms(
         WireMessage owner, WireField field)
     {
@@ -174,10 +175,8 @@ internal static class ReadEmitter
         _ => Varint,
     };
 
-    /// <summary>
-    /// Writes the last part of both methods. It fails if a required field is missing, and otherwise
-    /// builds the record from the variables.
-    /// </summary>
+    /// <summary>Writes the last part of both read methods. The generated code fails if a required
+    /// field is missing, and otherwise builds the record from the variables.</summary>
     private static void EmitEnd(CodeWriter code, WireMessage message)
     {
         var missingChecks = message.Fields

@@ -1,6 +1,7 @@
 namespace MesosMock.Protocol.Generator.Emit;
 
-/// <summary>Writes the immutable record of one message, and the class with its codec.</summary>
+/// <summary>Generates the immutable C# record of one protobuf message, and the class with its
+/// codec.</summary>
 internal static class RecordEmitter
 {
     public static void Emit(CodeWriter code, WireMessage message)
@@ -95,7 +96,8 @@ internal static class RecordEmitter
         code.Line($"public {type}? {field.GivenName} {{ get; init; }}").Line();
     }
 
-    /// <summary>Connects the record to its codec without adding public members.</summary>
+    /// <summary>Connects the generated C# record to its codec without adding public
+    /// members.</summary>
     private static void EmitInterface(CodeWriter code, WireMessage message)
     {
         var type = message.TypeName;

@@ -17,7 +17,8 @@ internal static class WriteEmitter
         code.Line("output.EndObject();").Close().Line();
     }
 
-    /// <summary>Writes the methods for an outermost message and for a nested one.</summary>
+    /// <summary>Generates the methods that write an outermost protobuf message and a nested
+    /// one.</summary>
     public static void EmitProtobuf(CodeWriter code, WireMessage message)
     {
         code.Line("public static void WriteProtobuf(")

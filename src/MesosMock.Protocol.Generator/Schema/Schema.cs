@@ -15,7 +15,7 @@ internal sealed class WirePackage
     public List<WireType> Types { get; } = new();
 }
 
-/// <summary>A message or an enum of the table.</summary>
+/// <summary>A message or an enum of the wire schema.</summary>
 internal abstract class WireType
 {
     /// <summary>The name within the package, with dots between nested types.</summary>
@@ -34,7 +34,7 @@ internal abstract class WireType
 
 internal sealed class WireMessage : WireType
 {
-    /// <summary>Whether the record is a small struct rather than a class.</summary>
+    /// <summary>Whether the generated C# record is a small struct rather than a class.</summary>
     public bool IsValue { get; set; }
 
     public bool IsMapEntry { get; set; }
@@ -69,7 +69,7 @@ internal sealed class WireField
 
     public FieldKind Kind { get; set; }
 
-    /// <summary>The type as written in the table.</summary>
+    /// <summary>The field's type as written in the wire schema.</summary>
     public string TypeName { get; set; } = "";
 
     /// <summary>The message or enum that the field holds; null for a scalar.</summary>
@@ -99,7 +99,8 @@ internal sealed class WireField
     /// <summary>Whether JSON shows the list even if it is empty.</summary>
     public bool IsShownEmpty { get; set; }
 
-    /// <summary>Whether it is kept in a second object, which most messages do not have.</summary>
+    /// <summary>Whether the field is kept in a separate object, which most messages do not
+    /// have.</summary>
     public bool IsRare { get; set; }
 
     /// <summary>The sentence that documents the field; empty when there is none.</summary>
@@ -135,6 +136,6 @@ internal sealed class WireEnumMember
     public string Doc { get; set; } = "";
 }
 
-/// <summary>The table cannot be read; the message says where and why.</summary>
+/// <summary>A wire schema file cannot be read; the error message says where and why.</summary>
 internal sealed class SchemaException(string file, int line, string problem)
     : Exception($"{file}:{line}: {problem}");

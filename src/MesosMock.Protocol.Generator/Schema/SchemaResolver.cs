@@ -7,7 +7,7 @@ internal sealed class SchemaResolver
 
     private readonly Dictionary<string, WireType> types = new();
 
-    /// <summary>Completes the packages in place.</summary>
+    /// <summary>Fills in the C# names and field types of the protobuf packages in place.</summary>
     public static void Resolve(IReadOnlyList<WirePackage> packages)
     {
         var resolver = new SchemaResolver();

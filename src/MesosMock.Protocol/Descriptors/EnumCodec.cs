@@ -76,7 +76,7 @@ internal sealed class EnumCodec<T> : EnumDescriptor
     public bool TryReadJsonItems(ref Utf8JsonReader reader, out RepeatedBuilder<T> items) =>
         JsonInput.TryReadItems(ref reader, TryReadItem, out items);
 
-    /// <summary>Reads a value; an unknown one changes nothing.</summary>
+    /// <summary>Reads an enum value; an unknown value is ignored.</summary>
     public bool TryReadProtobuf(ref ProtobufInput input, ref T? value)
     {
         if (!input.TryRead(out uint? number))

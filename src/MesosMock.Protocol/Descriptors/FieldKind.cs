@@ -2,7 +2,7 @@ namespace MesosMock.Protocol.Descriptors;
 
 // This file is compiled into the generator, too.
 
-/// <summary>What a field, or a map's values, hold.</summary>
+/// <summary>The kind of value that a field or a map holds.</summary>
 internal enum FieldKind
 {
     String,

@@ -30,7 +30,7 @@ internal sealed class MessageDescriptor(string name, FieldDescriptor[] fields)
 /// <param name="Name">The field's name on the wire.</param>
 /// <param name="Number">The protobuf field number.</param>
 /// <param name="Label">How often the field may occur.</param>
-/// <param name="Kind">What the field, or the map's values, hold.</param>
+/// <param name="Kind">The kind of value that the field or map holds.</param>
 /// <param name="HasWrittenDefault">Whether JSON shows the field even when it is unset.</param>
 /// <param name="IsExplicit">Whether an unset field differs from one set to its default.</param>
 internal sealed record FieldDescriptor(

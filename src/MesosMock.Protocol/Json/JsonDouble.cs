@@ -65,7 +65,7 @@ internal static class JsonDouble
 
     /// <summary>
     /// Timestamps and amounts have at most six decimals, and no shorter digits give the same value.
-    /// The search for the shortest ones took 13 % of the time of a large GET_STATE.
+    /// Searching for the shortest digits took 13 % of the time of a large GET_STATE.
     /// </summary>
     private static int FormatMillionths(long millionths, Span<byte> output)
     {

@@ -155,7 +155,8 @@ internal static class JsonInput
     {
         if (name.IsEmpty)
         {
-            // NextProperty gives an escaped name as empty, and it may be that of a known field.
+            // NextProperty returns an escaped name as empty, and that name may belong to a known
+            // field.
             return false;
         }
 
@@ -214,7 +215,7 @@ internal delegate bool JsonItemReader<T>(
 /// <summary>A mistake in JSON that a user wrote, and its position.</summary>
 /// <param name="Line">The line; 1 is the first.</param>
 /// <param name="Column">The character in the line; 1 is the first.</param>
-/// <param name="Message">What is wrong there.</param>
+/// <param name="Message">The error message.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record JsonProblem(int Line, int Column, string Message)
 {

@@ -38,7 +38,7 @@ internal ref struct JsonOutput
     private int used;
     private bool isFirst;
 
-    /// <summary>Begins a text or continues one.</summary>
+    /// <summary>Begins a JSON text or continues one.</summary>
     /// <param name="output">Where the bytes go.</param>
     /// <param name="isFirst">Whether the next name or item needs no comma before it.</param>
     public JsonOutput(IBufferWriter<byte> output, bool isFirst = true)
@@ -97,7 +97,7 @@ internal ref struct JsonOutput
         span[used++] = (byte)':';
     }
 
-    /// <summary>Writes such a key from two parts, so that the caller need not join them.</summary>
+    /// <summary>Writes a map key from two parts, so that the caller need not join them.</summary>
     public void Key(string beginning, string end)
     {
         Item();
@@ -215,7 +215,7 @@ internal ref struct JsonOutput
         var units = MemoryMarshal.Cast<char, ushort>(text);
         for (var next = 0; next < units.Length; next += Step)
         {
-            // The last step overlaps the one before it.
+            // The last block of characters overlaps the one before it.
             var start = Math.Min(next, units.Length - Step);
             var part = Vector128.Create(units[start..]);
             var special = Vector128.LessThan(part, Vector128.Create((ushort)' '))

@@ -81,7 +81,7 @@ public static class JsonProof
 
         if (field.Label == FieldLabel.Map)
         {
-            // Any key is valid, and the codec checks the values.
+            // Any key of a map is valid, and the codec checks the values.
             reader.Skip();
             return null;
         }

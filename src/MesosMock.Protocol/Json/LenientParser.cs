@@ -303,7 +303,7 @@ internal static class LenientString
 /// </summary>
 internal ref struct TextCursor(ReadOnlySpan<byte> text)
 {
-    /// <summary>What <see cref="Next"/> returns at the end.</summary>
+    /// <summary>The value that <see cref="Next"/> returns at the end of the text.</summary>
     public const int End = -1;
 
     private readonly ReadOnlySpan<byte> text = text;

@@ -8,7 +8,7 @@ namespace MesosMock.Protocol.Json;
 /// <summary>
 /// Reads JSON as leniently as Mesos and reports errors in Mesos's words
 /// (3rdparty/stout/include/stout/protobuf.hpp, protobuf::parse). The tree becomes protobuf bytes
-/// first, so that the protobuf reader builds the record.
+/// first, so that the protobuf reader builds the message object.
 /// </summary>
 internal static class LenientReader
 {
@@ -256,7 +256,7 @@ internal sealed class LenientConverter
         return $"Failed to base64 decode bytes field '{field.Name}': {problem}";
     }
 
-    /// <summary>Unknown values are dropped, unless the field is required.</summary>
+    /// <summary>Unknown enum values are dropped, unless the field is required.</summary>
     private static string? WriteEnum(FieldDescriptor field, string name, ref ProtobufOutput output)
     {
         var descriptor = field.Enum!.Invoke(); // every enum field has one

@@ -176,7 +176,7 @@ internal ref struct ProtobufInput
     }
 
     /// <summary>Reads an item that is sent as a number.</summary>
-    /// <param name="items">Where it goes.</param>
+    /// <param name="items">The list that receives the item.</param>
     /// <param name="find">Maps the number to the item, or to null to leave it out.</param>
     public bool TryAdd<T>(ref RepeatedBuilder<T> items, Func<uint, T?> find)
         where T : struct
@@ -194,7 +194,7 @@ internal ref struct ProtobufInput
         return true;
     }
 
-    /// <summary>Reads a packed run of such items.</summary>
+    /// <summary>Reads a packed run of items that are sent as numbers.</summary>
     public bool TryAddPacked<T>(ref RepeatedBuilder<T> items, Func<uint, T?> find)
         where T : struct
     {

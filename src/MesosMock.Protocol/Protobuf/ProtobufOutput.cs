@@ -109,7 +109,8 @@ internal ref struct ProtobufOutput
         }
     }
 
-    /// <summary>Writes the length before the content, which moves if one byte is too few.</summary>
+    /// <summary>Writes the length before the content. The content is moved if the length needs more
+    /// than one byte.</summary>
     private void SetLength(int start)
     {
         var length = used - start;

@@ -30,7 +30,8 @@ internal sealed class RecordBuffer : IBufferWriter<byte>, IDisposable
     /// <summary>The message, as far as it is written.</summary>
     public ReadOnlySpan<byte> Body => array.AsSpan(PrefixMax..end);
 
-    /// <summary>Takes the thread's buffer, empty. The thread that disposes it keeps it.</summary>
+    /// <summary>Takes the thread's buffer, empty. The thread that disposes the buffer keeps it for
+    /// reuse.</summary>
     public static RecordBuffer Take()
     {
         var buffer = kept ?? new();

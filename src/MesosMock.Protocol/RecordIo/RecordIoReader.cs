@@ -30,7 +30,7 @@ public sealed class RecordIoReader
         this.recordSizeMax = recordSizeMax;
     }
 
-    /// <summary>What is wrong with the stream; null if nothing is.</summary>
+    /// <summary>The error in the stream; null if there is none.</summary>
     public string? Error { get; private set; }
 
     /// <summary>Whether the stream may end here, with no incomplete record.</summary>
@@ -55,7 +55,8 @@ public sealed class RecordIoReader
     }
 
     /// <summary>Reads the next complete record.</summary>
-    /// <param name="record">Its content; valid until the next call of <see cref="Feed"/>.</param>
+    /// <param name="record">The record's content; valid until the next call of
+    /// <see cref="Feed"/>.</param>
     /// <returns>False if more bytes are needed or the stream is invalid.</returns>
     public bool TryRead(out ReadOnlyMemory<byte> record)
     {

@@ -17,7 +17,8 @@ public static class RecordIoWriter
     /// <typeparam name="T">The message's type.</typeparam>
     /// <param name="message">The message.</param>
     /// <param name="format">The encoding of the message inside the record.</param>
-    /// <param name="output">Where the record goes; it is asked for memory once.</param>
+    /// <param name="output">The writer that receives the record; it is asked for memory
+    /// once.</param>
     public static void Write<T>(T message, WireFormat format, IBufferWriter<byte> output)
         where T : IWireMessage<T>
     {
@@ -29,7 +30,8 @@ public static class RecordIoWriter
 
     /// <summary>Writes bytes that are already encoded as one record, in one piece.</summary>
     /// <param name="content">The record's content.</param>
-    /// <param name="output">Where the record goes; it is asked for memory once.</param>
+    /// <param name="output">The writer that receives the record; it is asked for memory
+    /// once.</param>
     public static void Write(ReadOnlySpan<byte> content, IBufferWriter<byte> output)
     {
         ArgumentNullException.ThrowIfNull(output);

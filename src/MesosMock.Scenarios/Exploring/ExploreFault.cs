@@ -2,11 +2,12 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Scenarios.Exploring;
 
-/// <summary>One thing that <c>explore</c> may do; see <c>troubles.toml</c>.</summary>
-/// <param name="Name">Its name, which may be an id of the <see cref="FaultCatalogue"/>.</param>
-/// <param name="Step">Its step.</param>
-/// <param name="Lasts">The time until it has no more effect.</param>
-/// <param name="Timeout">How long a correct framework may take to notice it.</param>
+/// <summary>A fault that <c>explore</c> may inject; see <c>troubles.toml</c>.</summary>
+/// <param name="Name">The fault's name, which may be an ID in the
+/// <see cref="FaultCatalogue"/>.</param>
+/// <param name="Step">The step that injects the fault.</param>
+/// <param name="Lasts">How long the fault's effect lasts.</param>
+/// <param name="Timeout">How long a correct framework may take to notice the fault.</param>
 internal sealed record ExploreFault(string Name, CheckStep Step, TimeSpan Lasts, TimeSpan Timeout)
 {
     private static readonly string[] GroupNames = ["pending", "interruption", "other"];
@@ -14,23 +15,27 @@ internal sealed record ExploreFault(string Name, CheckStep Step, TimeSpan Lasts,
     private static readonly string[] OwnKeys =
         ["name", "lasts", "timeout", "not_with", "requires", "causes_backoff", "needs_followers"];
 
-    /// <summary>The faults with which even a correct framework would need too long.</summary>
+    /// <summary>Faults not to combine with this one, because even a correct framework would take
+    /// too long.</summary>
     public IReadOnlyList<string> NotWith { get; init; } = [];
 
-    /// <summary>The check from which the framework must recover; null for none.</summary>
+    /// <summary>The check that the framework must survive before this fault is used; null for
+    /// none.</summary>
     public string? Requires { get; init; }
 
-    /// <summary>Whether it kills or pauses the process, which the journal does not show.</summary>
+    /// <summary>Whether the fault kills or pauses the framework's process, which the journal does
+    /// not show.</summary>
     public bool StopsProcess => Requires == CheckCatalogue.Restart.Id || Name == Files.Step.Pause;
 
     public bool FailsTasks => Step.Actions.Any(action =>
         action.Action.Info.Name == "tasks force"
         && action.Arguments.State("state") == TaskState.Failed);
 
-    /// <summary>Whether it adds a rule for the catalogue's fault of the same name.</summary>
+    /// <summary>Whether the step adds a rule for the catalogue's fault of the same name.</summary>
     public bool AddsRule => Step.Actions.Any(action => action.AddsFault(Name));
 
-    /// <summary>Whether it fails so many tasks that a long backoff afterwards is right.</summary>
+    /// <summary>Whether the fault fails so many tasks that a long backoff afterwards is
+    /// justified.</summary>
     public bool CausesBackoff { get; init; }
 
     /// <inheritdoc cref="Check.NeedsFollowers"/>

@@ -2,10 +2,10 @@ using static MesosMock.Scenarios.Reports.TerminalLines;
 
 namespace MesosMock.Scenarios.Exploring;
 
-/// <summary>What came of a run of <c>explore</c>.</summary>
+/// <summary>The result of a run of <c>explore</c>.</summary>
 /// <param name="Facts">The framework.</param>
 /// <param name="Sequences">How many sequences got a verdict.</param>
-/// <param name="Findings">One for each cause.</param>
+/// <param name="Findings">One finding for each cause.</param>
 internal sealed record ExploreResult(
     FrameworkFacts Facts, int Sequences, IReadOnlyList<ExploreFinding> Findings)
 {
@@ -86,23 +86,25 @@ internal sealed record ExploreResult(
     }
 }
 
-/// <summary>A sequence that fails, as small as it could be made.</summary>
-/// <param name="Number">The number of the sequence that it was shrunk from.</param>
-/// <param name="Sequence">What is left of that.</param>
-/// <param name="Result">Its verdict.</param>
-/// <param name="File">The same as a scenario file.</param>
+/// <summary>A failing fault sequence, shrunk as far as possible.</summary>
+/// <param name="Number">The number of the original sequence.</param>
+/// <param name="Sequence">The sequence after shrinking.</param>
+/// <param name="Result">The sequence's verdict.</param>
+/// <param name="File">The sequence as a scenario file.</param>
 internal sealed record ExploreFinding(
     int Number, FaultSequence Sequence, CheckResult Result, string File)
 {
-    /// <summary>How many sequences failed with its cause.</summary>
+    /// <summary>How many sequences failed with this finding's cause.</summary>
     public int Sequences { get; init; }
 
-    /// <summary>How often its file was run; 0 if the run was interrupted before.</summary>
+    /// <summary>How often the finding's scenario file was run; 0 if <c>explore</c> was interrupted
+    /// first.</summary>
     public int Runs { get; init; }
 
     public int Failures { get; init; }
 
-    /// <summary>The file with a comment that says what it shows.</summary>
+    /// <summary>The text of the finding's scenario file, with a comment that says what it
+    /// shows.</summary>
     public string Text
     {
         get

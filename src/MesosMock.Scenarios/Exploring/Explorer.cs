@@ -2,10 +2,10 @@ using System.Collections.Concurrent;
 
 namespace MesosMock.Scenarios.Exploring;
 
-/// <summary>Plays fault sequences until the time is over, and shrinks those that fail.</summary>
+/// <summary>Runs fault sequences until time runs out, and shrinks those that fail.</summary>
 /// <param name="plan">The cluster, the seed and the jobs.</param>
 /// <param name="start">Starts a mock.</param>
-/// <param name="listener">Is told of the progress, on any thread.</param>
+/// <param name="listener">Receives progress reports, on any thread.</param>
 /// <param name="cancellationToken">Ends the run; the findings so far are kept.</param>
 internal sealed class Explorer(
     GradePlan plan, MockStarter start, IGradeListener listener, CancellationToken cancellationToken)
@@ -21,7 +21,7 @@ internal sealed class Explorer(
     private int _judged;
     private int _unconfirmed;
 
-    /// <summary>The sequences that have a verdict.</summary>
+    /// <summary>The number of sequences that have a verdict.</summary>
     public int Judged => _judged;
 
     public int Causes => _failures.Count;
@@ -29,10 +29,10 @@ internal sealed class Explorer(
     /// <summary>Gets a finding before it is announced, and whenever it changes.</summary>
     public Action<ExploreFinding>? OnFound { get; init; }
 
-    /// <summary>Gets a finding that has turned out to be none.</summary>
+    /// <summary>Called with a finding that turned out to be a false alarm.</summary>
     public Action<ExploreFinding>? OnDropped { get; init; }
 
-    /// <param name="isOver">Whether no more sequences are to begin.</param>
+    /// <param name="isOver">Whether to stop starting new sequences.</param>
     public async Task<ExploreResult> RunAsync(Func<bool> isOver)
     {
         try
@@ -105,8 +105,8 @@ internal sealed class Explorer(
         }
     }
 
-    /// <summary>Plays the basic checks. Faults that the framework does not survive even alone are
-    /// left out, since they would fail most sequences.</summary>
+    /// <summary>Runs the basic checks. Faults that the framework does not survive even in isolation
+    /// are left out, since they would fail most sequences.</summary>
     /// <returns>Whether a fault may be drawn.</returns>
     private async Task<Predicate<ExploreFault>> LearnAsync(FreshPlayer player)
     {
@@ -165,7 +165,7 @@ internal sealed class Explorer(
         var isNewSymptom = failures == 1;
         if (isNewSymptom)
         {
-            // The end of the process must not lose a failure that is still being shrunk.
+            // A failure that is still being shrunk must not be lost if the process exits.
             var finding = FindingOf(number, sequence, result);
             Keep(finding);
             listener.OnNote($"{id} ({sequence}) failed, and is being shrunk: {result.Sentence}");
@@ -183,7 +183,7 @@ internal sealed class Explorer(
             Keep(finding);
         }
 
-        // The file is run as the user will run it.
+        // The finding's scenario file is run as the user will run it.
         var repeats = new List<Task<ScenarioResult>>();
         for (var i = 0; i < RepeatsMax; i++)
         {
@@ -196,7 +196,7 @@ internal sealed class Explorer(
         Keep(finding);
         if (finding.Failures == 0)
         {
-            // A later sequence with this cause may repeat better.
+            // A later sequence with this cause may reproduce more reliably.
             Drop(finding);
             _failures.TryRemove(first.Symptom, out _);
             Interlocked.Increment(ref _unconfirmed);

@@ -1,6 +1,7 @@
 namespace MesosMock.Scenarios.Exploring;
 
-/// <summary>Faults that overlap, each with the pause before it. Its file is burst-N.</summary>
+/// <summary>A sequence of overlapping faults, each with the pause before it. The sequence's file is
+/// named burst-N.</summary>
 internal sealed record FaultSequence(IReadOnlyList<(TimeSpan After, ExploreFault Fault)> Parts)
 {
     public IEnumerable<ExploreFault> Faults => Parts.Select(part => part.Fault);
@@ -14,7 +15,7 @@ internal sealed record FaultSequence(IReadOnlyList<(TimeSpan After, ExploreFault
     {
         var steps = new List<CheckStep>();
 
-        // How long the faults so far last after the newest of them has begun.
+        // How long the faults added so far remain in effect after the newest one begins.
         var remaining = TimeSpan.Zero;
         foreach (var (after, fault) in Parts)
         {
@@ -32,7 +33,8 @@ internal sealed record FaultSequence(IReadOnlyList<(TimeSpan After, ExploreFault
             || Faults.Count(fault => fault.FailsTasks) > 1;
         return new Check(id, Profile.Full, ToString(), [.. steps])
         {
-            // The tasks must be as old as in the file of a finding, which learns the replicas anew.
+            // The tasks must be as old as in the scenario file of a finding, which first spends
+            // time learning the number of replicas.
             Delay = Steadiness.LearningTime - Steadiness.StartTime,
             IsBurst = true,
             MayGiveUp = failsOften,

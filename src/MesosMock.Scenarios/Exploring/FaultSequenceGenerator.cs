@@ -14,10 +14,11 @@ internal sealed class FaultSequenceGenerator(
 
     private static readonly double[] PauseSeconds = [0, 0.5, 1, 2, 3, 5, 8];
 
-    // A shorter job gets shorter pauses, or it would be over before most faults.
+    // For a shorter job the pauses between faults are shorter, or the job would be over before most
+    // faults.
     private static readonly TimeSpan JobTimeOfPauses = TimeSpan.FromSeconds(20);
 
-    // Most frameworks have recovered so long after the end of a fault.
+    // Most frameworks have recovered this long after the end of a fault.
     private static readonly TimeSpan RecoveryTime = TimeSpan.FromSeconds(10);
 
     private readonly DeterministicRandom _random = new(seed);
@@ -58,10 +59,10 @@ internal sealed class FaultSequenceGenerator(
     {
         var faults = _groups.Select(NextOfGroup).ToList();
 
-        // Two interruptions that overlap come only in this way.
+        // This is the only way to get two overlapping interruptions.
         if (Uniform("more") < ExtraFaultRatio)
         {
-            // The first two groups take turns.
+            // Faults are drawn from the first two groups in turn.
             var group = _groups[_drawn % 2];
             faults.Add(Pick(group, Uniform("which")));
         }
@@ -81,7 +82,7 @@ internal sealed class FaultSequenceGenerator(
         return shuffled.ElementAt(position);
     }
 
-    /// <summary>The first two faults come again when all are over.</summary>
+    /// <summary>Repeats the first two faults after all faults have ended.</summary>
     private IEnumerable<(TimeSpan, ExploreFault)> DrawSecondTime(List<ExploreFault> faults)
     {
         var pause = faults.Max(fault => fault.Lasts) + RecoveryTime;

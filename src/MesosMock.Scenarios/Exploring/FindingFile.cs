@@ -1,7 +1,7 @@
 namespace MesosMock.Scenarios.Exploring;
 
-/// <summary>Writes a failed burst as a scenario file with as few steps as show the failure.
-/// </summary>
+/// <summary>Writes a failing fault sequence as a scenario file with the fewest steps that show the
+/// failure.</summary>
 internal static class FindingFile
 {
     public static string Write(CheckResult result, FrameworkFacts facts, GradePlan plan)
@@ -9,7 +9,8 @@ internal static class FindingFile
         var file = new CheckFile(result.Check, facts, plan) { IsSteady = true };
         var steps = SelectSteps(result, facts, file, plan);
 
-        // The file learns the replicas, so that its tasks are as old as those of the burst.
+        // The scenario file learns the number of replicas, so that its tasks are as old as those of
+        // the fault sequence.
         var design = facts.AddTo(plan.Design) with { Replicas = plan.Replicas };
         var server = GradeCluster.For(facts.Kind, plan.For(result.Check).Stating(design).Server);
         var tables = new List<string>();

@@ -4,29 +4,30 @@ namespace MesosMock.Scenarios.Export;
 /// configuration list all keys, so a new one is exported without a change here.</summary>
 internal static class ChangedKeys
 {
-    /// <summary>The value of a key that a scenario must not have.</summary>
+    /// <summary>Replaces the value of a setting that must not be exported to a scenario.</summary>
     public const string Withheld = "";
 
     private const string Tls = "tls.";
 
-    // They concern the user's terminal, or have a place of their own in a scenario, or only set the
+    // These keys concern the user's terminal, have their own place in a scenario, or only set the
     // defaults of other keys.
     private static readonly string[] Unrelated =
         ["seed", "log.", "console.", "keys.", "realistic", SettingsReader.LikeMesosKey];
 
     private static readonly string[] Secrets = ["master.credentials", "master.jwt_secret_key"];
 
-    // They name files or addresses, or decide who may act on the mock.
+    // These keys name files or addresses, or control who may act on the mock.
     private static readonly string[] Local = ["control.", "master.whitelist", "master.zk"];
 
     private static readonly string[] TlsFiles =
         ["tls.cert_file", "tls.key_file", "tls.ca_file", "tls.ca_dir"];
 
-    // The options alone decide these: a reload changes them, or other keys stand for them.
+    // These settings are exported from the running cluster's options alone: a reload changes them,
+    // or other settings stand for them.
     private static readonly string[] DecidedByOptions = ["emulation.", "mesos."];
 
-    /// <summary>Finds the changed keys. One that a scenario must not have gets an empty value.
-    /// </summary>
+    /// <summary>Finds the settings that differ from their defaults. One that must not be exported
+    /// to a scenario gets an empty value.</summary>
     public static List<KeyValuePair<string, string>> Of(IEnumerable<ConfigurationRow> rows)
     {
         var defaultRows = ConfigurationLoader.Load(path: null, []).Rows;
@@ -36,7 +37,8 @@ internal static class ChangedKeys
             .Where(row => !defaults.Contains((row.Path, row.Value)))
             .ToList();
 
-        // Without its secrets nobody could authenticate, and without its files TLS would differ.
+        // Without the secrets nobody could authenticate, and without the TLS files TLS would behave
+        // differently.
         var hasSecrets = changed.Any(row => Secrets.Contains(row.Path));
         var hasTlsFiles = changed.Any(row => TlsFiles.Contains(row.Path));
         var keys = new List<KeyValuePair<string, string>>();

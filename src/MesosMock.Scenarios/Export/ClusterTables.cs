@@ -1,7 +1,7 @@
 namespace MesosMock.Scenarios.Export;
 
-/// <summary>Writes the <c>[cluster]</c> of a scenario: what differs from the defaults. It reads a
-/// snapshot, since a console of another process has no more than that.</summary>
+/// <summary>Writes the <c>[cluster]</c> of a scenario: the settings that differ from the defaults.
+/// They are read from a snapshot, since a console in another process has nothing else.</summary>
 internal static class ClusterTables
 {
     private const string Root = "cluster";
@@ -143,7 +143,8 @@ internal static class ClusterTables
             ("send_message", Inline(rule.SendMessage, ScenarioWriter.Quote)),
         ]);
 
-    /// <summary>The keys of a table's reader in which options differ from the usual ones.</summary>
+    /// <summary>The keys of a table's reader whose values differ between the given options and the
+    /// defaults.</summary>
     private static IEnumerable<(string, string?)> Changed<T>(
         Func<SectionReader, T, T> read, T options, T usual)
     {

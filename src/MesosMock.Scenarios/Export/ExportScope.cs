@@ -2,10 +2,10 @@ using Finding = MesosMock.Simulation.Lint.Finding;
 
 namespace MesosMock.Scenarios.Export;
 
-/// <summary>The part of a run that an export takes.</summary>
-/// <param name="Actions">The numbers of its actions; empty for all.</param>
-/// <param name="Stories">The stories that it tests, the oldest first; empty unless the user chose
-/// a story. Earlier actions then only prepare the cluster.</param>
+/// <summary>The part of the mock's history that is exported as a scenario.</summary>
+/// <param name="Actions">The numbers of the exported actions; empty for all.</param>
+/// <param name="Stories">The stories that the scenario tests, oldest first; empty unless the user
+/// chose a story. Earlier actions then only prepare the cluster.</param>
 internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<ActionStory> Stories)
 {
     public bool IsWholeRun => Actions.Count == 0;
@@ -19,16 +19,16 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
 
     public bool Includes(long action) => IsWholeRun || Actions.Contains(action);
 
-    /// <summary>Whether an action is only there because it was active.</summary>
+    /// <summary>Whether an action is exported only because its effect was still active.</summary>
     public bool IsPreparation(long action) => Stories is [var first, ..] && action < first.Sequence;
 
     /// <summary>Counts the earlier stories that are left out. A bug may still need them.</summary>
     public int CountEarlierLeftOut(ClusterView view) =>
         view.Stories.Count(story => IsPreparation(story.Sequence) && !Includes(story.Sequence));
 
-    /// <summary>An agent that the story has hit, and whose tasks came there through actions that
-    /// are left out. It would be empty next time.</summary>
-    /// <returns>Its short id; null for none.</returns>
+    /// <summary>Finds an agent that the story hit, and that got its tasks through actions that are
+    /// not exported. The agent would be empty when the scenario runs.</summary>
+    /// <returns>The agent's short ID; null for none.</returns>
     public string? FindAgentWithMovedTasks(PastRun run, ClusterView view)
     {
         if (run.HasGaps || CountEarlierLeftOut(view) == 0)

@@ -5,7 +5,8 @@ using MesosMock.Simulation.Selectors;
 
 namespace MesosMock.Scenarios.Export;
 
-/// <summary>Replaces the ids in a line by names that are the same in the next run.</summary>
+/// <summary>Replaces the ids in an action line by names that are the same when the exported
+/// scenario runs.</summary>
 internal sealed partial class LastingNames
 {
     private const string Target = "target";
@@ -13,7 +14,7 @@ internal sealed partial class LastingNames
     // The times of statuses are seconds in a double.
     private static readonly TimeSpan Rounding = TimeSpan.FromMilliseconds(1);
 
-    // These stand for {framework} and {agent} until the braces of users' texts are doubled.
+    // These markers replace {framework} and {agent} until the braces in users' texts are doubled.
     private readonly string _frameworkMarker = $"{Guid.NewGuid():N}";
     private readonly string _agentMarker = $"{Guid.NewGuid():N}";
     private readonly ClusterView _view;
@@ -28,7 +29,7 @@ internal sealed partial class LastingNames
     private readonly long? _subscriptionSequence;
     private readonly Dictionary<(string Key, object Tasks), bool> _sequentialByKey = [];
 
-    /// <param name="run">What has happened.</param>
+    /// <param name="run">The history of the run.</param>
     /// <param name="view">The cluster now.</param>
     /// <param name="first">The first action that becomes a step.</param>
     public LastingNames(PastRun run, ClusterView view, JournalEntry first)
@@ -73,7 +74,7 @@ internal sealed partial class LastingNames
 
     private string? Framework => _tested?.Info.Name;
 
-    /// <summary>Gives a step its line, and what else its targets need.</summary>
+    /// <summary>Sets a step's action line, and anything else that its targets need.</summary>
     public void Write(WrittenStep step)
     {
         var parsed = step.Action.Parsed;
@@ -135,7 +136,8 @@ internal sealed partial class LastingNames
             return selector;
         }
 
-        // An action on agents may select one by its offer. The reply has named that agent.
+        // An action on agents may select an agent by its offer. The action's reply names that
+        // agent.
         var action = found.Step.Action;
         var namesOffer = kind == TargetKind.Offer && selector.IsExact;
         var actsOnAgents = action.Parsed.Action.Info.Targets == TargetKind.Agent;
@@ -243,7 +245,8 @@ internal sealed partial class LastingNames
             return frameworkName;
         }
 
-        // {framework} stands for the first id. A framework with a later id is selected by name.
+        // {framework} stands for the first id of the framework under test. A framework with a later
+        // id is selected by name.
         var hasFirstId = framework is null || framework == _tested;
         return hasFirstId ? _frameworkMarker : frameworkName;
     }
@@ -276,7 +279,7 @@ internal sealed partial class LastingNames
             return id;
         }
 
-        // A new master has forgotten the tasks that ended, but their successors tell the name.
+        // A new master has forgotten the tasks that ended, but their replacements reveal the name.
         var task = _byId[id].LastOrDefault() ?? _byStem[stem].LastOrDefault();
         var name = task?.Info.Name ?? "";
         var lastingName = ChooseTaskName(id, name, isIdField);
@@ -294,7 +297,7 @@ internal sealed partial class LastingNames
             found.Step.Notes.Add($"task {id} may have another id next time");
         }
 
-        // A task that was launched during the story may come later next time.
+        // A task that was launched during the story may start later in the next run.
         if (_ranLater.Contains(id) && task is not null)
         {
             var isSuccessor = task.Id.Value != id;
@@ -307,9 +310,9 @@ internal sealed partial class LastingNames
         return lastingName;
     }
 
-    /// <summary>A periodic job keeps its name. Any other job of a stream is over next time, or has
-    /// yet to come.</summary>
-    /// <returns>Null if no task like it has finished by itself.</returns>
+    /// <summary>A periodic job keeps its name. In the next run, any other job in a stream of jobs
+    /// has already ended or has not started yet.</summary>
+    /// <returns>Null if no similar task has finished by itself.</returns>
     private string? RenameJob(string id, Targets found)
     {
         var name = _byId[id].LastOrDefault()?.Info.Name ?? id;
@@ -328,7 +331,8 @@ internal sealed partial class LastingNames
 
     private static string JobPatternOf(string name) => NumberedEnd().Replace(name, "*");
 
-    /// <summary>What selects a task next time: its id, its name, or the stem of its id.</summary>
+    /// <summary>Chooses how the exported scenario selects a task: by its ID, its name, or the stem
+    /// of its ID.</summary>
     private string ChooseTaskName(string id, string name, bool isIdField)
     {
         if (name == id && !RandomPart().IsMatch(id))
@@ -345,8 +349,8 @@ internal sealed partial class LastingNames
         return stem == id ? id : $"{stem}*";
     }
 
-    /// <summary>Whether the tasks under a key ran one after the other, and not in parallel.
-    /// </summary>
+    /// <summary>Whether the tasks that share a name or an ID stem ran one after the other, and not
+    /// in parallel.</summary>
     private bool RanSequentially(string key, ILookup<string, TaskView> tasks)
     {
         if (!_sequentialByKey.TryGetValue((key, tasks), out var isSequential))
@@ -363,15 +367,16 @@ internal sealed partial class LastingNames
     private bool EndsBefore(TaskView task, TaskView next) =>
         EndOf(task) is { } end && end <= next.LaunchedAt + Rounding;
 
-    /// <summary>Whether a name is that of the work, and not made up for one launch.</summary>
+    /// <summary>Whether a name identifies the work, rather than being generated for one
+    /// launch.</summary>
     private bool IsLasting(string name, string id)
     {
         var isIdOfSuccessor = !_byId.Contains(id) && _byId.Contains(name);
         return !RandomPart().IsMatch(name) && !isIdOfSuccessor;
     }
 
-    /// <summary>When a task ceased to be well; null if it never did. One that came back
-    /// with its agent has no status of that, but the journal knows.</summary>
+    /// <summary>When a task stopped being healthy; null if it never did. A task that came back with
+    /// its agent has no status for that, but the journal records it.</summary>
     private Instant? EndOf(TaskView task)
     {
         var ends = TimesOf(
@@ -435,16 +440,16 @@ internal sealed partial class LastingNames
     {
         public WrittenStep Step => step;
 
-        /// <summary>How many the line has named one by one.</summary>
+        /// <summary>How many targets the action line names individually.</summary>
         public int Count { get; set; }
 
-        /// <summary>Whether the new names may select more than that.</summary>
+        /// <summary>Whether the new names may select more than the original targets.</summary>
         public bool AreVague { get; private set; }
 
-        /// <summary>Whether one of them is a task that ends by itself.</summary>
+        /// <summary>Whether one of the targets is a task that ends by itself.</summary>
         public bool HasJob { get; set; }
 
-        /// <summary>A selector that must find something first; null for none.</summary>
+        /// <summary>A selector that must match before the step runs; null for none.</summary>
         public string? Awaited { get; set; }
 
         public void MarkVague(string why)

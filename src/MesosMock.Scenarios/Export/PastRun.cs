@@ -4,7 +4,8 @@ using MesosMock.Simulation.Journal;
 
 namespace MesosMock.Scenarios.Export;
 
-/// <summary>What the journal still has of a run: its actions, and what came of them.</summary>
+/// <summary>The part of a run that is still in the journal: the actions and their
+/// results.</summary>
 internal sealed class PastRun
 {
     private const int PageSize = 4_096;
@@ -60,13 +61,13 @@ internal sealed class PastRun
     /// <summary>The actions that were not refused, the oldest first.</summary>
     public IReadOnlyList<DoneAction> Actions => _actions;
 
-    /// <summary>What frameworks were told, the oldest first.</summary>
+    /// <summary>The changes that were reported to frameworks, oldest first.</summary>
     public IReadOnlyList<PastChange> Changes => _changes;
 
     /// <summary>The short ids of the agents that had tasks before the first action.</summary>
     public IReadOnlySet<string> FirstAgents => _firstAgents;
 
-    /// <summary>Whether the journal has forgotten entries.</summary>
+    /// <summary>Whether the journal has dropped entries.</summary>
     public bool HasGaps { get; }
 
     /// <summary>Whether there was a framework, but never a task.</summary>
@@ -153,9 +154,9 @@ internal sealed class PastRun
 }
 
 /// <summary>An action that the cluster has carried out.</summary>
-/// <param name="Entry">Its entry in the journal.</param>
-/// <param name="Parsed">Its line.</param>
-/// <param name="Facts">What it did.</param>
+/// <param name="Entry">The action's journal entry.</param>
+/// <param name="Parsed">The parsed action line.</param>
+/// <param name="Facts">What the action did.</param>
 internal sealed record DoneAction(JournalEntry Entry, ParsedAction Parsed, ActionFacts Facts)
 {
     public string Name => Parsed.Action.Info.Name;
@@ -171,6 +172,6 @@ internal enum ChangeKind
     Lost,
     Ran,
 
-    /// <summary>A task began to run while a lost one was not yet made up for.</summary>
+    /// <summary>A task began to run while a lost task had not yet been replaced.</summary>
     RanAgain,
 }

@@ -4,7 +4,7 @@ using MesosMock.Simulation.State;
 
 namespace MesosMock.Scenarios.Export;
 
-/// <summary>Writes what was done by hand as a scenario file.</summary>
+/// <summary>Writes the user's manual actions as a scenario file.</summary>
 internal static class ScenarioWriter
 {
     /// <summary>A mock that runs the demo framework has a task rule with this selector.</summary>
@@ -20,10 +20,10 @@ internal static class ScenarioWriter
     // A shorter pause would be rounded to 0s.
     private static readonly TimeSpan PauseMin = TimeSpan.FromMilliseconds(50);
 
-    // What a scenario needs besides its pauses.
+    // The time that a scenario needs in addition to its pauses.
     private static readonly TimeSpan Margin = TimeSpan.FromMinutes(5);
 
-    /// <summary>Writes the text of a file.</summary>
+    /// <summary>Writes the text of a scenario file.</summary>
     /// <param name="source">The cluster and its journal.</param>
     /// <returns>The text, or why there is none.</returns>
     public static (ScenarioText? Scenario, string Problem) Write(ScenarioSource source)
@@ -48,11 +48,12 @@ internal static class ScenarioWriter
     public static string SeedLineOf(ClusterView view) =>
         $"seed = {view.Options.Seed & long.MaxValue}";
 
-    /// <summary>The step that gives work as the run did; none without <c>--work</c>.</summary>
+    /// <summary>The scenario step that submits work as the exported run did; none without
+    /// <c>--work</c>.</summary>
     public static string[] WorkStepOf(ClusterView view) =>
         view.FrameworkFlags?.Work is null ? [] : [Table(("after", "1s"), ("do", Step.Work))];
 
-    /// <summary>A TOML string on one line, in which nothing is invisible.</summary>
+    /// <summary>A single-line TOML string with no invisible characters.</summary>
     public static string Quote(string text)
     {
         var suitsSingleQuotes = text.Contains('"') && !text.Contains('\'') && Visible(text) == text;
@@ -65,7 +66,7 @@ internal static class ScenarioWriter
         return $"\"{Visible(escaped)}\"";
     }
 
-    /// <summary>Replaces characters that end a line or steer a terminal by their escapes.</summary>
+    /// <summary>Escapes line breaks and terminal control characters.</summary>
     public static string Visible(string text) =>
         string.Concat(text.EnumerateRunes().Select(EscapeIfInvisible));
 
@@ -147,7 +148,8 @@ internal static class ScenarioWriter
         view.Options.TaskRules.Any(rule => rule.Match == DemoBatchTasks)
         && view.Frameworks.All(framework => framework.Info.Name == DemoName);
 
-    /// <summary>Whether rules, which the file repeats, say how long every task runs.</summary>
+    /// <summary>Whether task rules, which the scenario file repeats, say how long every task
+    /// runs.</summary>
     private static bool HasRunTimesForAll(ClusterView view) =>
         IsDemo(view)
         || view.Options.TaskRules.Any(rule => rule is { Match: "task(*)", RunFor: not null });
@@ -219,7 +221,7 @@ internal static class ScenarioWriter
         }
     }
 
-    /// <summary>The expression for a framework that is well.</summary>
+    /// <summary>The expression for a healthy framework.</summary>
     private static string HealthyExpressionOf(PastRun run, ClusterView view) =>
         run.IsIdle && !IsStated(FrameworkDesign.HealthyKey, view) ? Connected : "steady";
 
@@ -250,7 +252,8 @@ internal static class ScenarioWriter
             yield return Comment("The framework ran no task, so it cannot be steady.");
         }
 
-        // A framework that never got steady has failed; a wait would call the test broken.
+        // A framework that never became steady has failed; a "wait" step would report the test
+        // itself as broken.
         var verb = bugs.IsFoundAtStart ? "expect" : "wait";
         yield return Table(
             ("after", PauseOf(bugs.FirstPause)),
@@ -268,7 +271,8 @@ internal static class ScenarioWriter
         {
             if (step is { Line: not null, Story.Lapse: { } lapse })
             {
-                // An earlier step may justify the same behaviour, so the never follows the pause.
+                // An earlier step may justify the same behaviour, so the "never" step follows the
+                // pause.
                 if (PauseOf(step.After - waited) is { } pause)
                 {
                     yield return Table(("after", pause), ("wait", Connected));
@@ -299,7 +303,7 @@ internal static class ScenarioWriter
 
             if (bugs.FindUnrecovered(step) is { } problem)
             {
-                // While the bug exists, this expect waits for its whole limit.
+                // While the bug exists, this "expect" step waits for its whole timeout.
                 waited = problem.From + (problem.Length * steps.Speed);
                 yield return Comment($"{problem.Text}; delete the next step if that is meant");
                 yield return Table(
@@ -378,8 +382,9 @@ internal static class ScenarioWriter
     }
 
     /// <param name="step">The step.</param>
-    /// <param name="waited">The part of its pause that the step before it has taken.</param>
-    /// <param name="id">Its name; null for none.</param>
+    /// <param name="waited">The part of the step's pause that the previous step has already
+    /// used.</param>
+    /// <param name="id">The step's ID; null for none.</param>
     private static IEnumerable<string> LinesOf(WrittenStep step, TimeSpan waited, string? id)
     {
         if (step.Line is not { } line)

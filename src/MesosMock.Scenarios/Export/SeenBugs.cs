@@ -2,23 +2,23 @@ using Finding = MesosMock.Simulation.Lint.Finding;
 
 namespace MesosMock.Scenarios.Export;
 
-/// <summary>What the framework under test did wrong in a run, and how long a scenario has to wait
-/// and look to see that again. All pauses are in simulated time.</summary>
+/// <summary>The mistakes that the framework under test made in a run, and how long a scenario must
+/// wait and observe to reproduce them. All pauses are in simulated time.</summary>
 internal sealed class SeenBugs
 {
-    // A framework may be slower next time.
+    // A framework may be slower when the exported scenario runs.
     private const double Slowness = 1.1;
     private static readonly TimeSpan Margin = TimeSpan.FromSeconds(10);
 
-    // Timers of the same moment may fire in either order.
+    // Timers that are due at the same moment may fire in either order.
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
-    // A scenario does not wait for planned changes that come later.
+    // A scenario does not wait for planned changes that come later than this.
     private static readonly TimeSpan PlannedMax = TimeSpan.FromMinutes(5);
 
     private static readonly TimeSpan PauseMax = TimeSpan.FromMinutes(30);
 
-    // The linter measures real time, which passed unseen while simulated time stood still.
+    // The linter measures real time, which kept passing while simulated time was paused.
     private static readonly TimeSpan PausedLintTime = TimeSpan.FromSeconds(130);
 
     private static readonly TimeSpan RecoveryTime = TimeSpan.FromSeconds(60);
@@ -29,7 +29,7 @@ internal sealed class SeenBugs
     private readonly Instant? _frameworkLeftAt;
 
     /// <param name="steps">The actions of the run.</param>
-    /// <param name="run">Its journal.</param>
+    /// <param name="run">The run's journal.</param>
     /// <param name="view">The cluster now.</param>
     /// <param name="scope">The part that is exported.</param>
     public SeenBugs(StepList steps, PastRun run, ClusterView view, ExportScope scope)
@@ -91,26 +91,28 @@ internal sealed class SeenBugs
         }
     }
 
-    /// <summary>What still keeps the framework from recovering; null for nothing.</summary>
+    /// <summary>The obstacle that still keeps the framework from recovering; null for
+    /// none.</summary>
     public Doubt? Obstacle { get; }
 
     /// <summary>Whether there is anything to test without an action.</summary>
     public bool HasAny => _findings.Length > 0 || _frameworkLeftAt is not null;
 
-    /// <summary>The rules with a warning or an error, in the order of their findings.</summary>
+    /// <summary>The lint rules with a warning or an error, in the order of their
+    /// findings.</summary>
     public IEnumerable<string> Rules => _findings.Select(finding => finding.Rule);
 
     /// <summary>Whether the framework went wrong before the first action.</summary>
     public bool IsFoundAtStart { get; }
 
-    /// <summary>The pause before the first look, for bugs that need no action.</summary>
+    /// <summary>The pause before the first assertion, for bugs that need no action.</summary>
     public TimeSpan FirstPause { get; }
 
-    /// <summary>The pause before the last look, so that it does not come before the problem.
-    /// </summary>
+    /// <summary>The pause before the last assertion, so that the assertion does not run before the
+    /// problem occurs.</summary>
     public TimeSpan LastPause { get; }
 
-    /// <summary>How long its pauses and looks may take.</summary>
+    /// <summary>How long the scenario's pauses and assertions may take.</summary>
     public TimeSpan RealTime
     {
         get
@@ -121,7 +123,8 @@ internal sealed class SeenBugs
         }
     }
 
-    /// <summary>Says what the file should fail on, for its head.</summary>
+    /// <summary>Describes what the exported scenario should fail on, for its header
+    /// comment.</summary>
     public IEnumerable<string> Describe()
     {
         List<string> reasons =
@@ -150,12 +153,12 @@ internal sealed class SeenBugs
     }
 
     /// <summary>
-    /// A problem after a step that the last look would miss, because a later step or the cluster
-    /// itself may end it. Its length is the time that a mended framework gets, in real time.
+    /// A problem after a step that the last assertion would miss, because a later step or the
+    /// cluster itself may end it. Its length is the time that a fixed framework gets, in real time.
     /// </summary>
     public LastingProblem? FindUnrecovered(WrittenStep step)
     {
-        // While services go on failing, a mended framework is not steady either.
+        // While services keep failing, even a fixed framework is not steady.
         if (EndsServices(step) || FindLasting(step) is not { } problem)
         {
             return null;

@@ -1,12 +1,12 @@
 namespace MesosMock.Scenarios.Export;
 
-/// <summary>Turns the actions of a run into steps.</summary>
+/// <summary>Turns the actions that were run on a mock into scenario steps.</summary>
 internal sealed class StepList
 {
     // The time that a framework gets after an action that only prepares the cluster.
     private static readonly TimeSpan SettlingTime = TimeSpan.FromSeconds(15);
 
-    // A process that the user has not brought back stays away for at most this time.
+    // A process that the user has not brought back stays down for at most this time.
     private static readonly TimeSpan DownMax = TimeSpan.FromSeconds(30);
 
     private readonly ExportScope _scope;
@@ -25,7 +25,7 @@ internal sealed class StepList
     // The time of the cluster at which the newest step is over.
     private Instant? _lastStepEnd;
 
-    // When the last fault of the steps so far comes or goes by itself.
+    // The last time at which a fault of the steps so far starts or ends by itself.
     private Instant _lastPlannedChange;
 
     // When the preparations will have had their effects; null after any other step.
@@ -34,7 +34,7 @@ internal sealed class StepList
     private long _lastShortage;
     private bool _hasPaused;
 
-    // The step that has killed or paused the framework's process; null while that runs.
+    // The step that killed or paused the framework's process; null while the process runs.
     private WrittenStep? _stop;
 
     public StepList(PastRun run, ClusterView view, ExportScope scope)
@@ -84,13 +84,14 @@ internal sealed class StepList
     /// <summary>The lowest speed of simulated time in the steps.</summary>
     public double Speed => _lowestSpeed;
 
-    /// <summary>Whether an action on a held message is left out.</summary>
+    /// <summary>Whether an action on a held event or call is left out of the exported
+    /// scenario.</summary>
     public bool LacksMessageChange { get; private set; }
 
-    /// <summary>How long the pauses take.</summary>
+    /// <summary>How long the pauses between the scenario's steps take, in real time.</summary>
     public TimeSpan RealTime { get; private set; }
 
-    /// <summary>When the fault of a step comes and goes by itself.</summary>
+    /// <summary>The times at which a step's fault starts and ends by itself.</summary>
     public static IEnumerable<Instant> FindPlannedChanges(WrittenStep step) =>
         LengthsOf(step.Action).Select(span => step.Action.Entry.Time + span);
 
@@ -157,13 +158,13 @@ internal sealed class StepList
         AdvanceTime(step);
     }
 
-    /// <summary>Whether an action only stops the cluster for a look, or goes on.</summary>
+    /// <summary>Whether an action only pauses the cluster for inspection, or resumes it.</summary>
     private bool IsDebugging(DoneAction action) => action.Name == BreakActions.ResumeTime
         ? !_hasPaused
         : action.Parsed.Action.Info.IsDebugging;
 
-    /// <summary>A scenario has one step for a stop of the process and its end.</summary>
-    /// <returns>Whether the action does nothing but end that stop.</returns>
+    /// <summary>A scenario uses a single step to stop the process and bring it back.</summary>
+    /// <returns>Whether the action only brings the stopped process back.</returns>
     private bool TryEndStop(DoneAction action, DoneAction? undone)
     {
         if (_stop is not { } stop)
@@ -184,7 +185,7 @@ internal sealed class StepList
         return isUndo || action.Name == ownEnd;
     }
 
-    /// <returns>Why the action cannot be a step; null if it is one now.</returns>
+    /// <returns>Why the action cannot be a step; null if it has become a step.</returns>
     private string? SetLineOrExplain(WrittenStep step, DoneAction? undone)
     {
         var action = step.Action;
@@ -258,12 +259,12 @@ internal sealed class StepList
         return _undoable.FindLast(done => done.Line == action.Facts.UndoneLine);
     }
 
-    /// <summary>The number of the rule that an action has added; null for none.</summary>
+    /// <summary>The number of the fault rule that an action has added; null for none.</summary>
     private int? TrackAddedRule(DoneAction action)
     {
         if (action.Parsed.Action == ClusterActions.FailOverMaster)
         {
-            // The note of an older mock does not name the rule of a failover.
+            // The journal note of an older mock does not name the fault rule of a failover.
             _lastRule = action.Facts.RuleAdded ?? (_lastRule + 1);
             return _lastRule;
         }
@@ -294,7 +295,7 @@ internal sealed class StepList
         var due = action.Entry.Time;
         if (_preparedAt is { } preparedAt && preparedAt < due)
         {
-            // The rest of the pause was only the user's.
+            // The rest of the pause was only the user's idle time.
             due = preparedAt;
         }
 
@@ -308,7 +309,7 @@ internal sealed class StepList
         _lastStepEnd = action.Entry.Time + action.Facts.TimeJump;
         RealTime += step.After / _lowestSpeed;
 
-        // Only the lowest speed counts, since an undo may bring it back.
+        // Only the lowest clock speed counts, since an undo may bring it back.
         if (action.Name == "time speed")
         {
             _lowestSpeed = Math.Min(_lowestSpeed, action.Parsed.Arguments.Number("x"));
@@ -363,18 +364,19 @@ internal sealed class WrittenStep(DoneAction action)
     /// <summary>How long the framework's process stays killed or paused.</summary>
     public TimeSpan Down { get; set; }
 
-    /// <summary>What must hold first; null for nothing.</summary>
+    /// <summary>The condition that must hold first; null for none.</summary>
     public string? When { get; set; }
 
-    /// <summary>Whether it waits for a job, which may only come with the next period.</summary>
+    /// <summary>Whether the step waits for a job, which may not start until the next
+    /// period.</summary>
     public bool AwaitsJob { get; set; }
 
-    /// <summary>Its name; null unless a later step undoes it.</summary>
+    /// <summary>The step's ID; null unless a later step undoes this step.</summary>
     public string? Id { get; set; }
 
-    /// <summary>Comments that stand before it.</summary>
+    /// <summary>Comments that precede the step.</summary>
     public List<string> Notes { get; } = [];
 
-    /// <summary>What followed the action; null if that is not known.</summary>
+    /// <summary>The action's story; null if it is not known.</summary>
     public ActionStory? Story { get; set; }
 }

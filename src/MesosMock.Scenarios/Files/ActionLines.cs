@@ -7,7 +7,7 @@ internal static class ActionLines
 {
     private const int BadRequest = 400;
 
-    /// <summary>Why a scenario must not run a line; null if it may.</summary>
+    /// <summary>Why a scenario must not run an action line; null if it may.</summary>
     public static string? FindDanger(string line)
     {
         return Parse(line)?.Action.Info is { Role: ActionRole.File } info
@@ -15,7 +15,7 @@ internal static class ActionLines
             : null;
     }
 
-    /// <returns>Null if the line is no valid action.</returns>
+    /// <returns>Null if the line is not a valid action.</returns>
     public static ParsedAction? Parse(string line)
     {
         var refusal = ActionLineParser.Parse(line, out var parsed);
@@ -36,7 +36,7 @@ internal static class ActionLines
     public static bool AddsFault(this ParsedAction action, string id) =>
         action.Action is AddFault && action.Arguments.Text("id") == id;
 
-    /// <summary>What is wrong with the pairs and the fault of a line; null for nothing.</summary>
+    /// <summary>The error in a line's key-value pairs or its fault; null for none.</summary>
     public static string? FindPairProblem(string action, ActionInfo info)
     {
         if (!info.TakesPairs)
@@ -44,7 +44,8 @@ internal static class ActionLines
             return null;
         }
 
-        // Keys such as those of ratios are only checked by a run, here in a new cluster.
+        // Keys such as those of ratios are only validated when the action runs, so it is tried in a
+        // new cluster.
         var cluster = new Cluster(new ClusterOptions(), Instant.Epoch);
         var reply = cluster.Apply(new Command.Act(action));
         return reply.Status == BadRequest ? reply.Body : null;

@@ -2,13 +2,13 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Scenarios.Files;
 
-/// <summary>What a scenario takes for granted about its framework.</summary>
+/// <summary>A scenario's assumptions about its framework.</summary>
 internal sealed record Assumptions : Expectation
 {
     /// <summary>The name of the framework under test; null for the first that subscribes.</summary>
     public string? Name { get; init; }
 
-    /// <summary>Its id; null for any.</summary>
+    /// <summary>The framework's ID; null for any.</summary>
     public FrameworkId? Id { get; init; }
 
     /// <summary>Whether <c>steady</c> forgets what an earlier scenario has learned.</summary>
@@ -17,20 +17,22 @@ internal sealed record Assumptions : Expectation
     /// <summary>Tasks restarted for each failure, including the failed task.</summary>
     public int GangSize { get; init; } = 1;
 
-    /// <summary>How long it may take to subscribe, if that is more than the host allows.</summary>
+    /// <summary>How long the framework may take to subscribe, if that is more than the scenario
+    /// runner allows.</summary>
     public TimeSpan SubscribeTimeout { get; init; }
 
     /// <summary>The sort of task that <c>{task}</c> and <c>{agent}</c> aim at; null for any. With
     /// a sort, <c>{task}</c> is chosen anew after each action.</summary>
     public TaskSort? Victim { get; init; }
 
-    /// <summary>Whether its process is started again when it exits.</summary>
+    /// <summary>Whether the framework's process is restarted when it exits.</summary>
     public bool IsSupervised { get; init; }
 
     /// <summary>Whether a failed <c>expect</c> ends the scenario, and an exit ends any wait.
     /// </summary>
     public bool EndsAtFailure { get; init; }
 
-    /// <summary>Whether its own steps wait for the end of its failures, as in a check.</summary>
+    /// <summary>Whether the scenario's own steps wait for its failures to end, as in a
+    /// check.</summary>
     public bool KnowsEndOfFailure { get; init; }
 }

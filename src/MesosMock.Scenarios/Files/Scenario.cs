@@ -1,6 +1,6 @@
 namespace MesosMock.Scenarios.Files;
 
-/// <summary>A scenario file without mistakes.</summary>
+/// <summary>A valid scenario file.</summary>
 internal sealed record Scenario
 {
     /// <summary>The file, as it was given.</summary>
@@ -8,11 +8,11 @@ internal sealed record Scenario
 
     public required string Name { get; init; }
 
-    /// <summary>Real time for all of it.</summary>
+    /// <summary>The real-time limit for the whole scenario.</summary>
     public required TimeSpan Timeout { get; init; }
 
-    /// <summary>Its mock, which listens on a free port of the loopback and writes no file.
-    /// </summary>
+    /// <summary>The scenario's mock, which listens on a free loopback port and writes no
+    /// file.</summary>
     public required MasterServerOptions Server { get; init; }
 
     /// <summary>The values of <c>[variables]</c>, after <c>--set</c>.</summary>
@@ -25,11 +25,11 @@ internal sealed record Scenario
     /// <summary>Whether a step needs the command of <c>--work</c>.</summary>
     public bool NeedsWork => AllSteps.Any(step => step.Lines.Contains(Step.Work));
 
-    /// <summary>Whether a step asks for the framework's process.</summary>
+    /// <summary>Whether a step needs the framework's process.</summary>
     public bool NeedsProcess =>
         AllSteps.Any(step => step.NeedsProcess) || Assumptions.Job?.ExitCode is not null;
 
-    /// <summary>All steps in the order of the file, also those within others.</summary>
+    /// <summary>All steps in file order, including nested steps.</summary>
     public IEnumerable<Step> AllSteps => Flatten(Steps);
 
     private static IEnumerable<Step> Flatten(IEnumerable<Step> steps) =>
@@ -47,13 +47,14 @@ internal enum Verb
     Repeat,
     Crash,
 
-    /// <summary>Only lets <see cref="Step.After"/> pass. Checks have it; files do not.</summary>
+    /// <summary>A step that only lets <see cref="Step.After"/> pass. Built-in checks have it;
+    /// scenario files do not.</summary>
     Sleep,
 }
 
 /// <summary>One step. Its texts still have their variables; see docs/SCENARIO_FILES.md.
 /// </summary>
-/// <param name="Verb">What it does.</param>
+/// <param name="Verb">What the step does.</param>
 internal sealed record Step(Verb Verb)
 {
     /// <summary>The line of a <c>do</c> that runs the command of <c>--work</c>.</summary>
@@ -73,17 +74,18 @@ internal sealed record Step(Verb Verb)
     /// <summary>The step's line in its file; 0 for a step of a check.</summary>
     public int Line { get; init; }
 
-    /// <summary>The lines of <c>do</c> or <c>trigger</c>.</summary>
+    /// <summary>The action lines of a step's <c>do</c> or <c>trigger</c>.</summary>
     public IReadOnlyList<string> Lines { get; init; } = [];
 
-    /// <summary>The expression of its verb or of <c>when</c>; null for none.</summary>
+    /// <summary>The expression of the step's verb or of <c>when</c>; null for none.</summary>
     public string? Expression { get; init; }
 
     /// <summary>The type of the event with which the expression begins, such as
     /// <c>SUBSCRIBED</c>; null if it begins with something else.</summary>
     public string? AwaitedEvent { get; init; }
 
-    /// <summary>The same for a call, such as <c>RECONCILE</c>.</summary>
+    /// <summary>The type of the call with which the expression begins, such as <c>RECONCILE</c>;
+    /// null if it begins with something else.</summary>
     public string? AwaitedCall { get; init; }
 
     /// <summary>Whether the expression asks for an exit of the framework's process.</summary>
@@ -128,7 +130,7 @@ internal sealed record Step(Verb Verb)
 
     public string? Because { get; init; }
 
-    /// <summary>Whether it makes no sense before a framework has subscribed.</summary>
+    /// <summary>Whether the step makes sense only after a framework has subscribed.</summary>
     public bool NeedsFramework { get; init; }
 
     /// <summary>Whether the step stops the framework's process, or asks about it.</summary>
@@ -142,7 +144,7 @@ internal sealed record Step(Verb Verb)
 
     public bool IsOnlySteady => Expression?.Trim() == SteadyCondition.Word;
 
-    /// <summary>The verb and what follows it.</summary>
+    /// <summary>The verb and its operand.</summary>
     public string Text => $"{Verb.ToString().ToLowerInvariant()} {Operand}";
 
     private string? Operand => Verb switch

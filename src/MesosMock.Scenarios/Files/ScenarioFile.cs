@@ -8,7 +8,7 @@ internal sealed class ScenarioFile(string path, TomlDocument document)
 {
     public Dictionary<string, string> Variables { get; } = [];
 
-    /// <summary>The names that steps have given so far, with <c>id</c> or <c>let</c>.</summary>
+    /// <summary>The names that steps have defined so far, with <c>id</c> or <c>let</c>.</summary>
     public HashSet<string> Names { get; } = [];
 
     public IEnumerable<string> FindNamesWithoutValue(string text) =>
@@ -36,13 +36,13 @@ internal sealed class ScenarioFile(string path, TomlDocument document)
 /// <summary>Reads the keys of one table of a scenario file, with their variables.</summary>
 /// <param name="file">Collects the mistakes.</param>
 /// <param name="table">The table.</param>
-/// <param name="place">What begins each message, such as <c>step 2: </c>.</param>
+/// <param name="place">The prefix of each message, such as <c>step 2: </c>.</param>
 internal sealed class ScenarioTable(ScenarioFile file, TomlTable table, string place)
     : TableReader(file, table, place)
 {
     private readonly ScenarioFile _file = file;
 
-    /// <summary>Reads a duration; null without a valid one.</summary>
+    /// <summary>Reads a duration; null if it is missing or invalid.</summary>
     public TimeSpan? ReadDuration(string key)
     {
         if (!RequireUnit(key))
@@ -54,7 +54,7 @@ internal sealed class ScenarioTable(ScenarioFile file, TomlTable table, string p
     }
 
     /// <summary>Reports a bare number, which could mean seconds or milliseconds.</summary>
-    /// <returns>False if it has reported one.</returns>
+    /// <returns>False if a bare number was reported.</returns>
     public bool RequireUnit(string key)
     {
         var value = Find(key);

@@ -19,8 +19,8 @@ internal static class ScenarioReader
     private static readonly OptionType<IReadOnlyList<string>> TaskNames =
         OptionTypes.List(OptionTypes.AnyText, "a list of task names");
 
-    /// <summary>What <see cref="Confine"/> drops: a file from somebody else must be safe to try.
-    /// </summary>
+    /// <summary>The configuration keys that <see cref="Confine"/> drops: a scenario file from
+    /// somebody else must be safe to try.</summary>
     public static IReadOnlyList<string> IgnoredKeys { get; } =
     [
         "ip", "port", "hostname", "agent_port", "log.file", "journal.file", "control.ip",
@@ -29,7 +29,7 @@ internal static class ScenarioReader
 
     /// <summary>Reads a file.</summary>
     /// <param name="path">The file.</param>
-    /// <param name="overrides">What the command line replaces.</param>
+    /// <param name="overrides">Overrides from the command line.</param>
     public static LoadedScenario Load(string path, ScenarioOverrides overrides)
     {
         var text = ReadText(path, out var problem);
@@ -43,7 +43,7 @@ internal static class ScenarioReader
 
     /// <summary>The text of a file; null if it cannot be read.</summary>
     /// <param name="path">The file.</param>
-    /// <param name="problem">Why it cannot be read; else empty.</param>
+    /// <param name="problem">Why the file cannot be read; otherwise empty.</param>
     public static string? ReadText(string path, out string problem)
     {
         try
@@ -63,10 +63,11 @@ internal static class ScenarioReader
         return null;
     }
 
-    /// <summary>Reads a text.</summary>
-    /// <param name="path">Names it in messages; <c>config</c> is relative to it.</param>
+    /// <summary>Reads a scenario from its text.</summary>
+    /// <param name="path">The file name for messages; <c>config</c> is relative to this
+    /// path.</param>
     /// <param name="text">The text.</param>
-    /// <param name="overrides">What the command line replaces.</param>
+    /// <param name="overrides">Overrides from the command line.</param>
     public static LoadedScenario Read(string path, string text, ScenarioOverrides overrides)
     {
         var document = TomlDocument.Read(text);
@@ -277,14 +278,14 @@ internal static class ScenarioReader
     }
 }
 
-/// <summary>What the command line replaces in scenario files.</summary>
+/// <summary>Command-line overrides for scenario files.</summary>
 /// <param name="Variables">The values of <c>--set</c>.</param>
 /// <param name="Seed">The value of <c>--seed</c>; null without it.</param>
 internal sealed record ScenarioOverrides(IReadOnlyDictionary<string, string> Variables, long? Seed)
 {
     public static ScenarioOverrides None { get; } = new(new Dictionary<string, string>(), null);
 
-    /// <summary>Whether it is known from before what is healthy.</summary>
+    /// <summary>Whether the framework's healthy state has already been learned.</summary>
     public bool IsLearned { get; init; }
 
     /// <summary>The file of <c>--config</c>, which replaces the scenario's cluster; or null.
@@ -310,9 +311,9 @@ internal sealed record LoadedScenario(Scenario? Scenario, IReadOnlyList<string> 
 {
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
-    /// <summary>The keys of its cluster and its framework.</summary>
+    /// <summary>The keys of the scenario's cluster and framework.</summary>
     public IReadOnlyList<ConfigurationRow> Rows { get; init; } = [];
 
-    /// <summary>The names in its <c>[variables]</c>.</summary>
+    /// <summary>The names in the scenario's <c>[variables]</c>.</summary>
     public IReadOnlyCollection<string> Variables { get; init; } = [];
 }

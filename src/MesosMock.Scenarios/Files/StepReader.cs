@@ -3,7 +3,7 @@ namespace MesosMock.Scenarios.Files;
 /// <summary>Reads the steps of a file in their order, with action lines and expressions.</summary>
 /// <param name="file">Collects names and mistakes.</param>
 /// <param name="hasLinter">Whether the cluster has a linter.</param>
-/// <param name="isLearned">Whether it is known from before what is healthy.</param>
+/// <param name="isLearned">Whether the framework's healthy state has already been learned.</param>
 /// <param name="design">Has the time limit for <c>steady</c>.</param>
 internal sealed class StepReader(
     ScenarioFile file, bool hasLinter, bool isLearned, FrameworkDesign design)
@@ -12,7 +12,7 @@ internal sealed class StepReader(
     private const string CountStart = "count(";
     private const double Median = 0.5;
 
-    // A short limit for a recovery must not hurry the framework's start.
+    // A short recovery timeout must not shorten the time that the framework has to start.
     private static readonly TimeSpan StartTime = TimeSpan.FromMinutes(1);
 
     private static readonly string[] ForAll = ["after", "at", "id"];
@@ -46,7 +46,7 @@ internal sealed class StepReader(
     private static readonly OptionType<Verdict> Otherwise =
         OptionTypes.Choice(("fail", Verdict.Fail), ("weak", Verdict.Weak));
 
-    // For each id, how many of the untils stand before it.
+    // For each step ID, the number of "until" keys that precede it.
     private readonly Dictionary<string, int> _ids = [];
     private readonly List<(ScenarioTable Table, string Id)> _untils = [];
     private bool _isDisturbed;
@@ -118,7 +118,7 @@ internal sealed class StepReader(
             table.Report("", $"has no verb; allowed: {string.Join(", ", VerbNames)}");
         }
 
-        // A step without a verb is read as a do, so that its other mistakes are found, too.
+        // A step without a verb is read as a "do" step, so that its other mistakes are found, too.
         var verbIndex = Array.FindIndex(VerbNames, name => verbs.Contains(name));
         var verb = verbIndex < 0 ? Verb.Do : (Verb)verbIndex;
         var step = ReadTimes(table, new Step(verb) { Number = number, Line = table.Line });
@@ -380,7 +380,7 @@ internal sealed class StepReader(
             return $"{name} must be a count, such as \"count(task(state=RUNNING))\"";
         }
 
-        // A count is no expression until it is compared with something.
+        // A count is not an expression until it is compared with something.
         if (!WaitExpression.TryParse($"{filled} > 0", out _, out var expressionError))
         {
             return expressionError;
@@ -393,8 +393,8 @@ internal sealed class StepReader(
     private static bool IsCount(string text) =>
         text.StartsWith(CountStart, StringComparison.Ordinal) && text.EndsWith(')');
 
-    /// <summary>Reads a text that is filled in during the run.</summary>
-    /// <returns>The text as it stands in the file; null without a valid one.</returns>
+    /// <summary>Reads a text whose variables are filled in while the scenario runs.</summary>
+    /// <returns>The text as written in the file; null if it is missing or invalid.</returns>
     private string? ReadText(
         ScenarioTable table, string key, TomlValue? value, Func<string, string?> check)
     {
@@ -431,7 +431,7 @@ internal sealed class StepReader(
         return text.Value;
     }
 
-    /// <returns>The mistake, if it is too late to learn what is healthy.</returns>
+    /// <returns>The error, if it is too late to learn the framework's healthy state.</returns>
     private string? LearnAndFindProblem(string word)
     {
         var isLate = _isDisturbed && !_isLearned;

@@ -4,11 +4,11 @@ namespace MesosMock.Scenarios.Files;
 
 /// <summary>Tasks that look alike on the wire. A framework may have other code for each sort.
 /// </summary>
-/// <param name="Name">Their name, with <c>*</c> for numbers and ids.</param>
-/// <param name="IsJob">Whether they end by themselves.</param>
-/// <param name="IsInPod">Whether they run in a task group.</param>
-/// <param name="HasCustomExecutor">Whether the framework's own executor runs them.</param>
-/// <param name="HasVolume">Whether they have a persistent volume.</param>
+/// <param name="Name">The tasks' name, with <c>*</c> for numbers and IDs.</param>
+/// <param name="IsJob">Whether the tasks end by themselves.</param>
+/// <param name="IsInPod">Whether the tasks run in a task group.</param>
+/// <param name="HasCustomExecutor">Whether the framework's own executor runs the tasks.</param>
+/// <param name="HasVolume">Whether the tasks have a persistent volume.</param>
 internal sealed partial record TaskSort(
     string Name, bool IsJob, bool IsInPod, bool HasCustomExecutor, bool HasVolume)
 {
@@ -32,7 +32,7 @@ internal sealed partial record TaskSort(
     public static string PatternOf(string name) =>
         Instance().Replace(name[..Math.Min(name.Length, NameLengthMax)], "*");
 
-    // Matches what tells the instances of one app apart.
+    // Matches the part of a name that distinguishes the instances of one app.
     [GeneratedRegex(
         """
         [0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}   # a UUID

@@ -14,17 +14,18 @@ internal static partial class Template
     /// <summary>Stands for the value of a variable when a text is parsed before the run.</summary>
     public const string SampleValue = "1";
 
-    /// <summary>How many letters the values of variables may add to one text.</summary>
+    /// <summary>How many characters the values of variables may add to one text.</summary>
     public const int FilledLengthMax = 100_000;
 
-    /// <summary>The variables that a run finds out by itself.</summary>
+    /// <summary>The built-in variables, whose values a running scenario finds out by
+    /// itself.</summary>
     public static readonly string[] BuiltIn = [Framework, Agent, Task, Replicas, ReleasedReplicas];
 
     public static bool IsReplicas(string name) => name is Replicas or ReleasedReplicas;
 
     public static bool IsName(string text) => Name().IsMatch(text);
 
-    /// <summary>The names in a text, each once.</summary>
+    /// <summary>The variable names in a text, each once.</summary>
     public static IEnumerable<string> NamesIn(string text) => Placeholder().Matches(text)
         .Select(match => match.Groups["name"])
         .Where(name => name.Success)

@@ -7,36 +7,40 @@ namespace MesosMock.Scenarios.Processes;
 /// <summary>The framework under test, as something that can exit and be killed.</summary>
 internal interface IFrameworkProcess : IAsyncDisposable
 {
-    /// <summary>Null while it runs.</summary>
+    /// <summary>The exit code; null while the process runs.</summary>
     int? ExitCode { get; }
 
-    /// <summary>The id of its first process; null if that does not run.</summary>
+    /// <summary>The ID of the framework's first process; null if that process is not
+    /// running.</summary>
     int? Id { get; }
 
-    /// <summary>Whether it has exited and left nobody in its group.</summary>
+    /// <summary>Whether the process has exited and its process group is empty.</summary>
     bool IsGone { get; }
 
-    /// <summary>Suspends it and what it has started, or resumes them.</summary>
-    /// <returns>Whether that is possible.</returns>
+    /// <summary>Suspends or resumes the process and its descendants.</summary>
+    /// <returns>Whether suspending or resuming is possible.</returns>
     bool TrySuspend(bool isSuspended);
 
-    /// <summary>Writes a line to its standard input, if it has one.</summary>
+    /// <summary>Writes a line to the process's standard input, if it has one.</summary>
     Task TypeAsync(string line) => Task.CompletedTask;
 
-    /// <summary>Ends it and what it has started without a warning, as a crash does.</summary>
+    /// <summary>Kills the process and its descendants without warning, like a crash.</summary>
     ValueTask KillAsync();
 }
 
 /// <summary>How a <see cref="ChildProcess"/> is started and observed.</summary>
 internal sealed record ChildOptions
 {
-    /// <summary>Gets its output piece by piece, and whether a piece is of standard error.</summary>
+    /// <summary>Receives the process's output in chunks, and whether each chunk is from standard
+    /// error.</summary>
     public Action<string, bool>? OnOutput { get; init; }
 
-    /// <summary>False acts as on macOS, which has no <c>setsid</c> and no <c>/proc</c>.</summary>
+    /// <summary>Whether the child may get its own process group. False acts as on macOS, which has
+    /// no <c>setsid</c> and no <c>/proc</c>.</summary>
     public bool MayHaveGroup { get; init; } = true;
 
-    /// <summary>False for a library, which must leave signals to its host.</summary>
+    /// <summary>Whether signals are handled here. False for a library, which must leave them to the
+    /// program that uses it.</summary>
     public bool HandlesSignals { get; init; } = true;
 }
 
@@ -47,7 +51,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     private const int SignalKill = 9;
     private const int SignalTerminate = 15;
 
-    // The code of shells for a program that cannot be started.
+    // The exit code that shells use for a program that cannot be started.
     private const int NotFound = 127;
 
     private static readonly int SignalStop = OperatingSystem.IsLinux() ? 19 : 17;
@@ -83,14 +87,15 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     private bool _isDisposed;
     private volatile bool _isEnding;
 
-    // Outside its session, descendants can only be found while their ancestor runs.
+    // Descendants outside the process's session can only be found while their ancestor runs.
     private ProcessIdentity[] _descendants = [];
 
-    /// <summary>Starts a program. One that cannot be started seems to exit at once.</summary>
+    /// <summary>Starts a program. A program that cannot be started appears to exit at
+    /// once.</summary>
     /// <param name="start">The program and its arguments.</param>
-    /// <param name="settings">What it finds in its environment.</param>
+    /// <param name="settings">The settings passed in the program's environment.</param>
     /// <param name="time">Real time.</param>
-    /// <param name="options">Who gets its output, and how it is ended.</param>
+    /// <param name="options">Where the program's output goes, and how the program is ended.</param>
     public ChildProcess(
         ProcessStartInfo start, FrameworkSettings settings, TimeProvider time, ChildOptions options)
     {
@@ -105,7 +110,8 @@ internal sealed partial class ChildProcess : IFrameworkProcess
 
         var program = start.FileName;
 
-        // Arguments in one text cannot be combined with a list, and then it gets no group.
+        // Arguments in a single string cannot be combined with an argument list, so such a program
+        // gets no process group.
         if (options.MayHaveGroup && SetsidPath is not null && start.Arguments.Length == 0)
         {
             start.ArgumentList.Insert(0, "--");
@@ -119,7 +125,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         start.RedirectStandardOutput = true;
         start.RedirectStandardError = true;
 
-        // Python would keep its output back, since that goes to a pipe.
+        // Python would buffer its output, since it goes to a pipe.
         start.Environment.TryAdd("PYTHONUNBUFFERED", "1");
         foreach (var (name, value) in settings.Variables)
         {
@@ -140,7 +146,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         }
         catch (Win32Exception error)
         {
-            // The report shows it as the program's output.
+            // The report shows the error as the program's output.
             _onOutput?.Invoke($"{error.Message}\n", true);
             StartError = error;
         }
@@ -155,10 +161,10 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         }
     }
 
-    /// <summary>Why it could not be started; null if it was.</summary>
+    /// <summary>Why the program could not be started; null if it was.</summary>
     public Win32Exception? StartError { get; }
 
-    /// <summary>Whether it, or a process that it started, can still write.</summary>
+    /// <summary>Whether the process or one of its descendants can still write output.</summary>
     public bool IsOutputOpen => !_reading.IsCompleted;
 
     public int? ExitCode => _process switch
@@ -172,8 +178,8 @@ internal sealed partial class ChildProcess : IFrameworkProcess
 
     public bool IsGone => _process is null || (_process.HasExited && !HasOrphans(_process));
 
-    /// <summary>Completes when it has exited, and its output is read if nobody else has it open.
-    /// </summary>
+    /// <summary>Completes when the process has exited and, unless another process holds the pipes
+    /// open, its output has been read.</summary>
     public async Task WaitAsync()
     {
         if (_process is not null)
@@ -191,7 +197,8 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         {
             if (_process is not null && !_isDisposed && !OperatingSystem.IsWindows())
             {
-                // The group gets the signal first, since the search takes some milliseconds.
+                // The process group gets the signal first, since the search for descendants takes
+                // some milliseconds.
                 var signal = isSuspended ? SignalStop : SignalContinue;
                 TrySignalGroupOrProcess(_process, signal);
                 FindDescendants(_process);
@@ -213,7 +220,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         }
         catch (Exception error) when (error is IOException or InvalidOperationException)
         {
-            // It has ended or does not read, which its output shows.
+            // The process has ended or is not reading, which its output shows.
         }
     }
 
@@ -227,7 +234,8 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         return DisposeAsync();
     }
 
-    /// <summary>Ends it and what it has started: by SIGTERM, and after 10 s by SIGKILL.</summary>
+    /// <summary>Ends the process and its descendants: with SIGTERM, and after 10 s with
+    /// SIGKILL.</summary>
     public async ValueTask DisposeAsync()
     {
         if (_process is null)
@@ -281,10 +289,11 @@ internal sealed partial class ChildProcess : IFrameworkProcess
 
     private static bool TrySignal(int process, int signal) => SendSignal(process, signal) == 0;
 
-    /// <summary>Leaves out the members of its group, which would get each signal twice.</summary>
+    /// <summary>Finds the descendants outside the process group; its members would get each signal
+    /// twice.</summary>
     private void FindDescendants(Process process)
     {
-        // The id of an ended process is not given out again while its session has members.
+        // The ID of an ended process is not reused while its session has members.
         var ownsId = !process.HasExited || (_hasGroup && !TrySignal(process.Id, SignalNone));
         if (!OperatingSystem.IsWindows() && (ownsId || _descendants.Length > 0))
         {
@@ -304,7 +313,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         }
         catch (Exception error) when (error is AggregateException or Win32Exception)
         {
-            // One of them belongs to another user. The others must still end.
+            // One of the processes belongs to another user. The others must still end.
         }
 
         Send(process, SignalKill);
@@ -323,7 +332,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
 
     private bool IsAnyAlive(Process process) => Send(process, SignalNone);
 
-    /// <returns>Whether anybody is left to get the signal.</returns>
+    /// <returns>Whether any process is left to receive the signal.</returns>
     private bool Send(Process process, int signal)
     {
         if (OperatingSystem.IsWindows())
@@ -336,7 +345,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         return hasReachedDescendant || hasReachedProcess;
     }
 
-    /// <summary>Also forgets the descendants that have ended.</summary>
+    /// <summary>Signals the process's descendants, and forgets those that have ended.</summary>
     private bool TrySignalDescendants(int signal)
     {
         var survivors = new List<ProcessIdentity>();
@@ -354,7 +363,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
 
     private static bool TrySignalGroupOrProcess(Process process, int signal)
     {
-        // The number of an ended process is only given out again when its group is empty.
+        // The ID of an ended process is reused only when its group is empty.
         var hasExited = process.HasExited;
         var isIdReused = hasExited && TrySignal(process.Id, SignalNone);
         if (isIdReused)
@@ -371,8 +380,8 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         return !hasExited && TrySignal(process.Id, signal);
     }
 
-    /// <summary>The terminal's signals do not reach another session. This passes on SIGQUIT, which
-    /// ends this program at once, and a Ctrl-C of somebody who does not want to wait.</summary>
+    /// <summary>The terminal's signals do not reach another session. This forwards SIGQUIT, which
+    /// ends this program at once, and Ctrl-C from a user who does not want to wait.</summary>
     private void OnSignal(PosixSignalContext context)
     {
         lock (_disposal)
@@ -393,7 +402,8 @@ internal sealed partial class ChildProcess : IFrameworkProcess
             var count = await reader.ReadAsync(buffer).ConfigureAwait(false);
             if (count == 0)
             {
-                // Process leaves a pipe open that was read, and a probe opens two in each run.
+                // The Process class does not close a pipe that was read, and a probe opens two
+                // pipes in each run.
                 reader.Dispose();
                 return;
             }

@@ -1,7 +1,7 @@
 namespace MesosMock.Scenarios.Processes;
 
-/// <summary>What a <see cref="Supervisor"/> runs. Only a command line or the code of a test makes
-/// one, never a file or a request.</summary>
+/// <summary>The plan that a <see cref="Supervisor"/> runs. Only a command line or test code creates
+/// a plan, never a file or a request.</summary>
 internal sealed record FrameworkPlan
 {
     /// <summary>The limit for a command where no scenario's timeout sets one.</summary>
@@ -13,10 +13,11 @@ internal sealed record FrameworkPlan
     /// <summary>The command as a line of a shell, or the framework's name.</summary>
     public string CommandLine { get; init; } = "scheduler";
 
-    /// <summary>Where the command starts; null for the mock's folder.</summary>
+    /// <summary>The command's working directory; null for the mock's.</summary>
     public string? Folder { get; init; }
 
-    /// <summary>Further variables of the command, with their placeholders.</summary>
+    /// <summary>Additional environment variables for the command, with their
+    /// placeholders.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Variables { get; init; } = [];
 
     public FrameworkFlags Flags { get; init; } = FrameworkFlags.None;
@@ -34,13 +35,14 @@ internal sealed record FrameworkPlan
     /// <summary>A test's code in place of <c>--probe</c>; null for none.</summary>
     public ProbeRun? RunProbe { get; init; }
 
-    /// <summary>Takes the request for a replay; null if the host cannot play one.</summary>
+    /// <summary>Takes the request of <c>scheduler replay</c>; null if the program that hosts the
+    /// mock cannot replay.</summary>
     public IReplayHost? Replays { get; init; }
 
-    /// <summary>Gets what the command writes, piece by piece; null for nobody.</summary>
+    /// <summary>Receives the command's output in chunks; null for no callback.</summary>
     public Action<string>? OnOutput { get; init; }
 
-    /// <summary>Whether its commands show that no state outlives a mock.</summary>
+    /// <summary>Whether the plan's commands show that no state outlives a mock.</summary>
     public bool NamesStatePerMock => Flags.Reset is not null || MentionsStateFolder;
 
     public bool MentionsStateFolder => Flags.ToWords().Concat(Command ?? [])

@@ -8,7 +8,7 @@ internal static partial class IgnoredSignals
 {
     private const nint Ignore = 1; // SIG_IGN
 
-    // More than struct sigaction has, whose first word is the handler on Linux and macOS.
+    // Larger than struct sigaction, whose first word is the handler on Linux and macOS.
     private const int ActionWords = 32;
 
     // SIGINT, SIGQUIT and SIGPIPE. SIGHUP stays ignored, since nohup is meant for children, too.

@@ -16,7 +16,8 @@ internal sealed partial class JobObject() : SafeHandleZeroOrMinusOneIsInvalid(ow
     private const int FlagsOffset = 16;
     private static readonly int LimitsBytes = Environment.Is64BitProcess ? 144 : 112;
 
-    /// <summary>Puts a process into a new job, with all that it starts from now on.</summary>
+    /// <summary>Puts a process, and all processes that it starts from now on, into a new Windows
+    /// job object.</summary>
     /// <returns>Null on other systems, and if Windows refuses, as it does after an exit.</returns>
     public static JobObject? Enclose(Process process)
     {

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.Scenarios.Processes;
 
-/// <summary>The newest lines of a process, safe for a terminal. Any thread may call it.</summary>
+/// <summary>The latest output lines of a process, safe for a terminal. Thread-safe.</summary>
 /// <param name="isVerbatim">Keeps empty and long lines and control characters, for a test that
 /// parses them.</param>
 internal sealed partial class OutputLog(bool isVerbatim = false)
@@ -11,7 +11,7 @@ internal sealed partial class OutputLog(bool isVerbatim = false)
     /// <summary>Lines that are kept; older ones are dropped.</summary>
     public const int LinesMax = 2_000;
 
-    /// <summary>A longer line goes on in the next one.</summary>
+    /// <summary>A line longer than this continues on the next line.</summary>
     public const int LineLengthMax = 1_000;
 
     private const int VerbatimLengthMax = 100_000;
@@ -19,13 +19,13 @@ internal sealed partial class OutputLog(bool isVerbatim = false)
     private readonly Lock _lock = new();
     private readonly Queue<OutputLine> _lines = new();
 
-    // The lines whose ends have yet to come.
+    // The lines that are not terminated yet.
     private readonly OpenLine _stdout = new(OutputSource.Stdout);
     private readonly OpenLine _stderr = new(OutputSource.Stderr);
     private long _count;
     private OutputLine[]? _snapshot;
 
-    /// <summary>The same object as long as no line is added.</summary>
+    /// <summary>The kept output lines; the same list object as long as no line is added.</summary>
     public IReadOnlyList<OutputLine> Lines
     {
         get
@@ -89,7 +89,7 @@ internal sealed partial class OutputLog(bool isVerbatim = false)
         }
     }
 
-    /// <summary>Takes unfinished lines as they are, since their process has ended.</summary>
+    /// <summary>Adds unfinished lines as they are, since their process has ended.</summary>
     public void Flush()
     {
         lock (_lock)
@@ -99,8 +99,8 @@ internal sealed partial class OutputLog(bool isVerbatim = false)
         }
     }
 
-    /// <summary>Adds a line of the mock's own.</summary>
-    /// <returns>Its number.</returns>
+    /// <summary>Adds a line from the mock itself.</summary>
+    /// <returns>The line's number.</returns>
     public long Note(string text)
     {
         lock (_lock)
@@ -147,7 +147,7 @@ internal sealed partial class OutputLog(bool isVerbatim = false)
     [GeneratedRegex(@"\e\[[0-9;?]*[A-Za-z]")]
     private static partial Regex ControlSequence();
 
-    // The debuggers of Python, Ruby, C, Go and Node.
+    // Matches the prompts of the debuggers of Python, Ruby, C, Go and Node.
     [GeneratedRegex(@"^(\((Pdb\+*|byebug|rdbg|gdb|lldb|dlv)\)|ipdb>|debug>) \z")]
     private static partial Regex DebuggerPrompt();
 

@@ -8,7 +8,7 @@ internal static class OwnProgram
 {
     private const string Name = "mesosmock";
 
-    /// <summary>The words that start it.</summary>
+    /// <summary>The command line that starts this program.</summary>
     public static string[] Command
     {
         get

@@ -1,15 +1,15 @@
 namespace MesosMock.Scenarios.Processes;
 
 /// <summary>Runs a probe once.</summary>
-/// <param name="output">Gets what it writes.</param>
-/// <param name="cancellationToken">Ends it with <see cref="ProbeState.TimedOut"/>.</param>
+/// <param name="output">Receives the probe's output.</param>
+/// <param name="cancellationToken">Ends the probe with <see cref="ProbeState.TimedOut"/>.</param>
 internal delegate Task<(ProbeState State, int ExitCode)> ProbeRun(
     OutputLog output, CancellationToken cancellationToken);
 
 /// <summary>Runs a probe again and again, one run at a time.</summary>
 internal sealed class ProbeLoop(ProbeRun run, TimeProvider time)
 {
-    /// <summary>A result has so many of the last lines.</summary>
+    /// <summary>A result includes at most this many of the last output lines.</summary>
     public const int LinesMax = 5;
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
@@ -52,7 +52,7 @@ internal sealed class ProbeLoop(ProbeRun run, TimeProvider time)
         }
         catch (IOException error)
         {
-            // The file of a placeholder cannot be made. The verdict tells the user.
+            // The file for a placeholder cannot be created. The verdict reports that to the user.
             return new(number, ProbeState.NotStarted) { Output = [SafeText.Of(error.Message)] };
         }
     }

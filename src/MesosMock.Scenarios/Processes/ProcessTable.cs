@@ -10,9 +10,10 @@ internal static class ProcessTable
     private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>Finds the descendants of a process, and the orphans in its session.</summary>
-    /// <param name="root">The process; null if another one may have its id by now.</param>
+    /// <param name="root">The process; null if its ID may have been reused by now.</param>
     /// <param name="known">Descendants of an earlier search, which may be orphans by now.</param>
-    /// <param name="hasProc">Whether <c>/proc</c> can tell; else <c>ps</c> does.</param>
+    /// <param name="hasProc">Whether <c>/proc</c> is available; otherwise <c>ps</c> is
+    /// used.</param>
     public static ProcessIdentity[] FindDescendants(
         int? root, ProcessIdentity[] known, bool hasProc)
     {
@@ -30,7 +31,8 @@ internal static class ProcessTable
         return [.. found];
     }
 
-    /// <summary>On Linux it also ends if no parent reaps the process, as in a container.</summary>
+    /// <summary>On Linux the wait also ends if no parent reaps the process, as in a
+    /// container.</summary>
     public static async Task WaitForEndAsync(Process process, CancellationToken cancellationToken)
     {
         var id = $"{process.Id}";
@@ -75,7 +77,7 @@ internal static class ProcessTable
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // It has just ended, or belongs to another user.
+            // The process has just ended, or belongs to another user.
             return [];
         }
     }
@@ -120,5 +122,5 @@ internal static class ProcessTable
     }
 }
 
-/// <summary>A process id with the start time, since ids are given out again.</summary>
+/// <summary>A process ID with the start time, since IDs are reused.</summary>
 internal readonly record struct ProcessIdentity(int Id, string StartTime);

@@ -7,13 +7,13 @@ namespace MesosMock.Scenarios.Processes;
 /// code, which the program itself could have chosen.</summary>
 internal static class ProgramCheck
 {
-    // Linux reads no more of a script's first line.
+    // Linux reads at most this much of a script's first line.
     private const int FirstLineBytesMax = 256;
 
     private const UnixFileMode Executable =
         UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
-    /// <returns>Null if nothing speaks against a start.</returns>
+    /// <returns>Null if no problem was found.</returns>
     public static string? FindProblem(string program)
     {
         var completed = ProgramFinder.Complete(program);

@@ -15,15 +15,17 @@ internal static partial class ProgramStart
     }
 
     /// <summary>A line for the system's shell.</summary>
-    /// <param name="line">The line, with places such as <c>{ca_file}</c>.</param>
-    /// <param name="fill">Gives a place its value, which the shell must take as text.</param>
+    /// <param name="line">The line, with placeholders such as <c>{ca_file}</c>.</param>
+    /// <param name="fill">Returns a placeholder's value, which the shell must treat as literal
+    /// text.</param>
     public static ProcessStartInfo OfShell(string line, Func<string, string> fill) =>
         SocketThreads.HideFrom(OperatingSystem.IsWindows()
             // cmd.exe does not know the escapes that .NET writes for a list of arguments.
             ? new("cmd.exe", $"/s /c \"{Fill(line, fill, isOfWindows: true)}\"")
             : new("/bin/sh", ["-c", Fill(line, fill, isOfWindows: false)]));
 
-    /// <summary>Fills in the places, each as the quotes around it need.</summary>
+    /// <summary>Fills in the placeholders, quoting each value to suit the surrounding
+    /// quotes.</summary>
     public static string Fill(string line, Func<string, string> fill, bool isOfWindows)
     {
         var quotes = new QuoteTracker(isOfWindows);
@@ -51,15 +53,15 @@ internal static partial class ProgramStart
     private static string QuoteForWindows(string value, char? open) =>
         open is null ? $"\"{value}\"" : value;
 
-    /// <summary>Ends the user's quotes, adds the value in single ones, and opens them again.
-    /// </summary>
+    /// <summary>Closes the user's quotes, adds the value in single quotes, and reopens the user's
+    /// quotes.</summary>
     private static string Quote(string value, char? open)
     {
         var escaped = value.Replace("'", @"'\''", StringComparison.Ordinal);
         return $"{open}'{escaped}'{open}";
     }
 
-    // Matches a place such as {url}, "$(", ")", or a quote with the backslashes before it.
+    // Matches a placeholder such as {url}, "$(", ")", or a quote with the backslashes before it.
     [GeneratedRegex("""\{[a-z_]+\}|\$\(|\)|(?<!\\)\\*['"]""")]
     private static partial Regex Token();
 
@@ -72,7 +74,7 @@ internal static partial class ProgramStart
         // Inside $(…) the quotes begin anew.
         private readonly Stack<char?> _outer = new();
 
-        /// <summary>Null outside quotes.</summary>
+        /// <summary>The quote character that is open; null outside quotes.</summary>
         public char? Open { get; private set; }
 
         public void Read(string token)

@@ -1,23 +1,22 @@
 namespace MesosMock.Scenarios.Processes;
 
 /// <summary>Starts the framework once.</summary>
-/// <param name="onOutput">Gets its output piece by piece, and whether that is of stderr.</param>
+/// <param name="onOutput">Receives the framework's output in chunks, and whether each chunk is from
+/// stderr.</param>
 internal delegate IFrameworkProcess FrameworkStarter(Action<string, bool> onOutput);
 
-/// <summary>
-/// The process of a framework, through all its restarts. Any thread may ask for a change.
-/// <see cref="View"/> shows it at once, and one loop makes it.
-/// </summary>
-/// <param name="commandLine">Its command as a line of a shell, or its name.</param>
-/// <param name="start">Starts it.</param>
+/// <summary>The process of a framework, through all its restarts. Any thread may request a change.
+/// <see cref="View"/> shows the change at once, and a single loop carries it out.</summary>
+/// <param name="commandLine">The framework's shell command line, or its name.</param>
+/// <param name="start">Starts the framework.</param>
 /// <param name="time">Real time.</param>
 internal sealed class SchedulerProcess(
     string commandLine, FrameworkStarter start, TimeProvider time) : IAsyncDisposable
 {
-    // A report gets so many of the last lines.
+    // A report gets at most this many of the last lines.
     private const int ReportedLinesMax = 20;
 
-    // A story gets so many of the lines before an exit.
+    // A story gets at most this many of the lines before an exit.
     private const int StoryLinesMax = 12;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
@@ -34,22 +33,25 @@ internal sealed class SchedulerProcess(
     private int? _lastExitCode;
     private TimeSpan _startAt;
 
-    // The number of the line that tells of the newest start.
+    // The number of the output line that reports the latest start.
     private long _startLine;
 
     public SchedulerView View => _view;
 
     public StarvationMeter Starvation { get; } = new();
 
-    /// <summary>Fails if a start or a stop has thrown, as the code of a test may.</summary>
+    /// <summary>The loop that starts and stops the process. It fails if a start or a stop has
+    /// thrown, as the code of a test may.</summary>
     public Task Loop { get; private set; } = Task.CompletedTask;
 
     public Task FirstStart => _firstStart.Task;
 
     public bool IsDisposed => _isDisposed;
 
-    /// <summary>Null unless the command has exited by itself. The view shows that later: when the
-    /// output is read, and after a code of 0 when no child is left.</summary>
+    /// <summary>
+    /// The exit code; null unless the command has exited by itself. The process's snapshot shows
+    /// the exit later: once the output is read and, after exit code 0, once no child is left.
+    /// </summary>
     public int? ExitCode
     {
         get
@@ -73,7 +75,7 @@ internal sealed class SchedulerProcess(
         }
     }
 
-    /// <summary>What it has written last since its newest start.</summary>
+    /// <summary>The process's last output lines since its latest start.</summary>
     public IReadOnlyList<string> LastLines =>
         [.. _output.WrittenAfter(_startLine).TakeLast(ReportedLinesMax).Select(line => line.Text)];
 
@@ -92,7 +94,7 @@ internal sealed class SchedulerProcess(
     /// <param name="onChange">Gets the view whenever it has changed.</param>
     public void Begin(Action<SchedulerView> onChange) => Loop = Task.Run(() => RunAsync(onChange));
 
-    /// <returns>Why that is not possible now; null if it has begun.</returns>
+    /// <returns>Why the change is not possible now; null if it has begun.</returns>
     public string? Change(SchedulerChange change)
     {
         lock (_lock)
@@ -132,7 +134,8 @@ internal sealed class SchedulerProcess(
         }
     }
 
-    /// <summary>Kills the process. One that has exited then counts as killed, too.</summary>
+    /// <summary>Kills the process. A process that has already exited then counts as killed,
+    /// too.</summary>
     public void Kill()
     {
         lock (_lock)
@@ -165,7 +168,7 @@ internal sealed class SchedulerProcess(
         }
     }
 
-    /// <param name="played">What an export and a replay are to take; null for nothing.</param>
+    /// <param name="played">The scenario for an export or a replay to use; null for none.</param>
     public void Keep(PlayedScenario? played)
     {
         lock (_lock)
@@ -279,8 +282,8 @@ internal sealed class SchedulerProcess(
         }
     }
 
-    /// <summary>A script that ends well may have left the framework running in the background.
-    /// </summary>
+    /// <summary>A script that exits successfully may have left the framework running in the
+    /// background.</summary>
     private static int? FindFinalExitCode(IFrameworkProcess child)
     {
         var code = child.ExitCode;
@@ -300,7 +303,8 @@ internal sealed class SchedulerProcess(
             _lastExitCode = null;
         }
 
-        // A turn may need the lock, and the start may be a test's code that waits for a turn.
+        // A turn of the cluster's loop may need the lock, and the start may be a test's code that
+        // waits for a turn.
         _startLine = _output.Note($"started: {commandLine}");
         var child = start(_output.Append);
         lock (_lock)

@@ -3,19 +3,20 @@ using System.Collections.Concurrent;
 namespace MesosMock.Scenarios.Processes;
 
 /// <summary>Runs the commands of <c>--work</c>, <c>--reset</c> and <c>--probe</c>.</summary>
-/// <param name="settings">Gives their placeholders and variables.</param>
+/// <param name="settings">Provides the commands' placeholders and environment variables.</param>
 /// <param name="time">Real time.</param>
 internal sealed class ShellCommands(Func<FrameworkSettings> settings, TimeProvider time)
     : IAsyncDisposable
 {
-    // The codes of sh for a file that is not executable or not found, and that of cmd.exe.
+    // The exit codes of sh for a file that is not executable or not found, and the equivalent of
+    // cmd.exe.
     private static readonly int[] NotStartedCodes = [126, 127, 9009];
 
     // Commands that still run, or have left something running, such as a database.
     private readonly ConcurrentDictionary<ChildProcess, bool> _running = [];
 
     /// <summary>Runs a command. Its children may run on until this object is disposed.</summary>
-    /// <returns>Why it has failed; null if it has exited with 0.</returns>
+    /// <returns>Why the command failed; null if it exited with 0.</returns>
     public async Task<string?> RunAsync(
         string option, string line, TimeSpan timeMax, CancellationToken cancellationToken)
     {
@@ -62,7 +63,8 @@ internal sealed class ShellCommands(Func<FrameworkSettings> settings, TimeProvid
         };
     }
 
-    /// <summary>Ends what the commands have left. No call may be under way.</summary>
+    /// <summary>Ends the processes that the commands left running. No call may be in
+    /// progress.</summary>
     public async ValueTask DisposeAsync() =>
         await Task.WhenAll(_running.Keys.Select(child => child.DisposeAsync().AsTask()));
 

@@ -24,8 +24,8 @@ internal static class SocketThreads
         }
     }
 
-    /// <summary>With this setting, a .NET framework that blocks in a handler can deadlock.
-    /// </summary>
+    /// <summary>Hides inline socket completions from a child process: with them, a .NET framework
+    /// that blocks in a handler can deadlock.</summary>
     public static ProcessStartInfo HideFrom(ProcessStartInfo start)
     {
         if (IsSetByMock)

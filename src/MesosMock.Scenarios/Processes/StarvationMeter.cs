@@ -2,17 +2,16 @@ using System.Globalization;
 
 namespace MesosMock.Scenarios.Processes;
 
-/// <summary>
-/// Measures how long a framework's processes were ready to run, and got no processor. Only Linux
-/// tells that. The thread that has waited longest counts.
-/// </summary>
+/// <summary>Measures how long a framework's processes were ready to run, but got no processor. Only
+/// Linux reports that. The thread that has waited longest counts.</summary>
 /// <param name="root">The folder with the kernel's files of processes.</param>
 internal sealed class StarvationMeter(string root = "/proc")
 {
-    // The threads of further processes are not looked at.
+    // Beyond this many threads, further processes are ignored.
     private const int ThreadsMax = 1000;
 
-    // Every process of a busy computer waits a little. That must not change a limit.
+    // Every process of a busy computer waits a little for a processor. That must not extend a time
+    // limit.
     private const double ShareMin = 0.5;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
@@ -21,7 +20,8 @@ internal sealed class StarvationMeter(string root = "/proc")
     private TimeSpan _sampledAt;
     private long _ticks;
 
-    /// <summary>The time that was lost since the last call. Any thread may ask.</summary>
+    /// <summary>The time that the framework lost waiting for a processor since the last call of
+    /// this method. Thread-safe.</summary>
     public TimeSpan Take() => new(Interlocked.Exchange(ref _ticks, 0));
 
     /// <param name="process">The framework's first process; null while it has none.</param>
@@ -45,7 +45,8 @@ internal sealed class StarvationMeter(string root = "/proc")
         }
     }
 
-    /// <summary>In ticks; zero for a thread that the last sample did not have.</summary>
+    /// <summary>A thread's wait for a processor since the last sample, in ticks; zero if that
+    /// sample did not have the thread.</summary>
     private long WaitSinceLastSample(KeyValuePair<string, long> thread) =>
         _waits.TryGetValue(thread.Key, out var before) ? thread.Value - before : 0;
 

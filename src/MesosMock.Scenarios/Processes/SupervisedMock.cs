@@ -2,8 +2,8 @@ using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Scenarios.Processes;
 
-/// <summary>A server with its supervisor. Every host starts and ends its mocks through this.
-/// </summary>
+/// <summary>A server with its supervisor. All code that hosts mocks starts and ends them through
+/// this class.</summary>
 internal sealed class SupervisedMock : IAsyncDisposable
 {
     private SupervisedMock(MasterServerOptions options, MasterServer server, Supervisor supervisor)

@@ -60,20 +60,23 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
 
     public ProbeResult? NewestProbe => _probe?.Newest;
 
-    /// <summary>The process that actions aim at; null for none. Of those that a test has started,
-    /// it is the oldest that has not ended.</summary>
+    /// <summary>The process that actions target; null for none. Among the processes that a test has
+    /// started, this is the oldest that has not ended.</summary>
     public SchedulerProcess? Process => _own
         ?? Array.Find(_processes, static one => one is { IsDisposed: false, View.ExitCode: null })
         ?? Array.FindLast(_processes, static one => !one.IsDisposed);
 
-    /// <summary>Whether an exit code leads to a restart. A scenario sets it, since that knows the
-    /// kind of framework, and may expect an exit. Null leaves it to the flags.</summary>
+    /// <summary>
+    /// Whether an exit code leads to a restart. A scenario sets this rule, since the scenario knows
+    /// the kind of framework and may expect an exit. Null lets the flags decide.
+    /// </summary>
     public Func<int, bool>? RestartRule { get; set; }
 
-    /// <summary>Gets the newest lines of the process, also old ones; null for nobody.</summary>
+    /// <summary>Receives the latest output lines of the process, including old ones; null for no
+    /// callback.</summary>
     public Action<IReadOnlyList<OutputLine>>? OnLines { get; set; }
 
-    /// <param name="settings">What the mock tells its clients.</param>
+    /// <param name="settings">The settings that the mock passes to its clients.</param>
     /// <param name="tick">Makes the mock take a turn.</param>
     public void Attach(Func<FrameworkSettings> settings, Action tick)
     {
@@ -83,12 +86,13 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
 
     /// <summary>Runs the command of <c>--reset</c>, and begins to probe. The framework starts with
     /// its first restart.</summary>
-    /// <exception cref="IOException">That command has failed, or a file cannot be made.</exception>
+    /// <exception cref="IOException">The <c>--reset</c> command failed, or a file cannot be
+    /// created.</exception>
     public async Task BeginAsync(CancellationToken cancellationToken)
     {
         if (_plan.Command is not null || Flags != FrameworkFlags.None)
         {
-            // This makes the temporary files while a failure can still end the start.
+            // Create the temporary files now, while a failure can still abort the start.
             CreateSettings();
         }
 
@@ -111,7 +115,7 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     {
         lock (_lock)
         {
-            // In a scenario it is one start of the plan's process.
+            // In a scenario, the adopted process is one start of the plan's process.
             if (_own is null)
             {
                 _processes = [.. _processes.Where(other => !other.IsDisposed), process];
@@ -123,7 +127,8 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
 
     public SchedulerView? BeginTurn(SchedulerWatch watch)
     {
-        // The view is read first, so that no observer sees an exit that a restart follows.
+        // The process's state is read first, so that no observer sees an exit that a restart
+        // follows.
         var current = Process;
         var view = current?.View;
         foreach (var process in _processes)
@@ -171,7 +176,7 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     }
 
     /// <summary>Gives the framework its work.</summary>
-    /// <returns>Why that has failed; null if it has not.</returns>
+    /// <returns>Why submitting the work failed; null on success.</returns>
     public async Task<string?> WorkAsync(CancellationToken cancellationToken)
     {
         if (_plan.Work is { } work)
@@ -184,7 +189,7 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
             : "work needs --work CMD";
     }
 
-    /// <summary>Runs a job on the pool. Disposing cancels and awaits it.</summary>
+    /// <summary>Runs a job on the thread pool. Disposing cancels and awaits the job.</summary>
     public void RunInBackground(Func<CancellationToken, Task> job)
     {
         lock (_lock)
@@ -197,7 +202,8 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
         }
     }
 
-    /// <returns>Null if it cannot be made, and no command has its placeholder.</returns>
+    /// <returns>Null if the state folder cannot be created and no command uses its
+    /// placeholder.</returns>
     public string? FindStateFolder()
     {
         try
@@ -265,7 +271,8 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
         OnLines?.Invoke(view.Output);
     }
 
-    /// <summary>A command that never subscribed is broken, and a batch job may be done.</summary>
+    /// <summary>Whether an exited command is restarted. One that never subscribed is broken, and a
+    /// batch job may be done.</summary>
     private bool IsRestarted(int code, SchedulerWatch watch)
     {
         if (RestartRule is { } rule)

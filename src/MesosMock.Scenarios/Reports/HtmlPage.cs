@@ -10,8 +10,8 @@ internal static class HtmlPage
     private const int LineLengthMax = 200;
 
     /// <param name="stream">Gets the page.</param>
-    /// <param name="title">Its heading.</param>
-    /// <param name="summary">The paragraphs below it.</param>
+    /// <param name="title">The page's heading.</param>
+    /// <param name="summary">The paragraphs below the heading.</param>
     /// <param name="sections">The checks or scenarios.</param>
     public static void Write(
         Stream stream,
@@ -216,17 +216,17 @@ internal static class HtmlPage
 /// <summary>The cause that some checks share.</summary>
 internal sealed record HtmlGroup(int Number, string Title, string Remedy);
 
-/// <summary>A check or a scenario on the page.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Verdict">Decides its colour.</param>
+/// <summary>A check or a scenario in the HTML report.</summary>
+/// <param name="Name">The name of the check or scenario.</param>
+/// <param name="Verdict">Determines the section's colour.</param>
 /// <param name="Word">The verdict as it is shown.</param>
-/// <param name="Sentence">Why.</param>
+/// <param name="Sentence">The reason for the verdict.</param>
 internal sealed record HtmlSection(string Name, Verdict Verdict, string Word, string Sentence)
 {
-    /// <summary>What was tried.</summary>
+    /// <summary>A description of the test.</summary>
     public string Description { get; init; } = "";
 
-    /// <summary>Null if it has no cause to tell.</summary>
+    /// <summary>Null if the section has no cause to report.</summary>
     public HtmlGroup? Group { get; init; }
 
     public TimeSpan Duration { get; init; }
@@ -242,6 +242,6 @@ internal sealed record HtmlSection(string Name, Verdict Verdict, string Word, st
     /// <summary>The last lines of the framework's process.</summary>
     public IReadOnlyList<string> Output { get; init; } = [];
 
-    /// <summary>The words of the command that repeats it.</summary>
+    /// <summary>The words of the command that repeats the check or scenario.</summary>
     public IReadOnlyList<string> Again { get; init; } = [];
 }

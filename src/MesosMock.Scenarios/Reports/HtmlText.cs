@@ -12,7 +12,7 @@ internal sealed class HtmlText
 
     private readonly StringBuilder _html = new();
 
-    /// <summary>Shortens a text, and says so.</summary>
+    /// <summary>Truncates a text, and marks the cut.</summary>
     public static string Cut(string text, int lettersMax)
     {
         if (text.Length <= lettersMax)
@@ -20,7 +20,7 @@ internal sealed class HtmlText
             return text;
         }
 
-        // The ellipsis takes one place, and a surrogate pair must stay whole.
+        // The ellipsis takes one character, and a surrogate pair must stay whole.
         var end = lettersMax - 1;
         if (char.IsLowSurrogate(text[end]))
         {

@@ -99,10 +99,10 @@ internal static class JUnitFile
         span.TotalSeconds.ToString("0.000", CultureInfo.InvariantCulture);
 }
 
-/// <param name="Name">Its name.</param>
+/// <param name="Name">The suite's name.</param>
 /// <param name="Duration">Real time.</param>
-/// <param name="Properties">Those with an empty value are left out.</param>
-/// <param name="Cases">Its cases.</param>
+/// <param name="Properties">Properties with an empty value are left out.</param>
+/// <param name="Cases">The suite's test cases.</param>
 /// <param name="Output">The report for a terminal.</param>
 internal sealed record JUnitSuite(
     string Name,
@@ -117,13 +117,13 @@ internal sealed record JUnitCase(
     /// <summary>The kind of a failure or an error, in one word.</summary>
     public string Type { get; init; } = "";
 
-    /// <summary>Why it did not pass, in one line.</summary>
+    /// <summary>Why the test case did not pass, in one line.</summary>
     public string Message { get; init; } = "";
 
     public IReadOnlyList<string> Lines { get; init; } = [];
 }
 
-/// <summary>All but the first are the names of elements.</summary>
+/// <summary>All members but the first are names of XML elements.</summary>
 internal enum JUnitOutcome
 {
     Passed,

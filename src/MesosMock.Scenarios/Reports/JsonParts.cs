@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace MesosMock.Scenarios.Reports;
 
-/// <summary>What the JSON reports have in common.</summary>
+/// <summary>The parts that the JSON reports have in common.</summary>
 internal static class JsonParts
 {
     private const int Format = 1;

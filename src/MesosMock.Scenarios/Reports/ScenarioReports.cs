@@ -3,8 +3,8 @@ using System.Text.Json;
 namespace MesosMock.Scenarios.Reports;
 
 /// <summary>The reports of scenarios for files.</summary>
-/// <param name="results">What came of the scenarios.</param>
-/// <param name="commandFor">The words of the command that repeats one.</param>
+/// <param name="results">The results of the scenarios.</param>
+/// <param name="commandFor">The words of the command that repeats a scenario.</param>
 internal sealed class ScenarioReports(
     IReadOnlyList<ScenarioResult> results, Func<Scenario, IReadOnlyList<string>> commandFor)
     : IReports
@@ -13,7 +13,7 @@ internal sealed class ScenarioReports(
 
     public void WriteJson(Stream stream) => JsonParts.WriteReport(stream, WriteScenarios);
 
-    /// <summary>A file is a suite, and its claims are the cases.</summary>
+    /// <summary>Each scenario file is a suite, and its assertions are the test cases.</summary>
     public void WriteJUnit(Stream stream) =>
         JUnitFile.Write(stream, Title, results.Select(SuiteOf));
 
@@ -77,7 +77,8 @@ internal sealed class ScenarioReports(
         return isAmbiguous ? $"{scenario.Name} ({scenario.File})" : scenario.Name;
     }
 
-    /// <summary>Each expect and never is a case, and any other step that did not pass.</summary>
+    /// <summary>Each "expect" or "never" step is a test case, and so is any other step that did not
+    /// pass.</summary>
     private IEnumerable<JUnitCase> CasesOf(ScenarioResult result)
     {
         var className = $"scenario.{NameOf(result.Scenario)}";
@@ -94,7 +95,7 @@ internal sealed class ScenarioReports(
                 _ => JUnitOutcome.Skipped,
             };
 
-            // The name has no values, so that it is the same in each run.
+            // The test case's name has no values of variables, so that it is the same in each run.
             var name = $"step {step.Step.Number}: {step.Step.Text}";
             yield return new(className, name, step.Duration, outcome)
             {

@@ -100,8 +100,8 @@ internal static partial class TerminalLines
     /// <summary>Words as one line for a POSIX shell, or on Windows for PowerShell.</summary>
     public static string Join(IEnumerable<string> words) => string.Join(' ', words.Select(Quote));
 
-    /// <summary>The command that opens a test in the console, from the one that repeats it.
-    /// </summary>
+    /// <summary>Derives the command that opens a test in the console from the command that repeats
+    /// the test.</summary>
     public static string[] InConsole(IEnumerable<string> again)
     {
         string[] words = [.. again];
@@ -116,8 +116,8 @@ internal static partial class TerminalLines
         .. FormatCommand(indent, "console", InConsole(words)),
     ];
 
-    /// <summary>A backslash ends each line but the last, so that it can be pasted. The shells
-    /// of Windows have no such sign in common, so there it is one line.</summary>
+    /// <summary>A backslash ends each line but the last, so that the command can be pasted. Windows
+    /// shells have no common continuation character, so there the command is one line.</summary>
     private static List<string> FormatCommand(
         string indent, string label, IEnumerable<string> words)
     {
@@ -172,8 +172,8 @@ internal static partial class TerminalLines
         return $"'{escaped}'";
     }
 
-    /// <summary>Double quotes suit cmd.exe too, but PowerShell expands some signs in them.
-    /// </summary>
+    /// <summary>Double quotes suit cmd.exe too, but PowerShell expands some characters in
+    /// them.</summary>
     private static string QuoteForWindows(string word)
     {
         var needsSingleQuotes = word.AsSpan().ContainsAny('$', '`', '"');

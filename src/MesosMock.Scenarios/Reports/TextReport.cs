@@ -13,9 +13,10 @@ internal static class TextReport
         $"  {ScenarioResult.WordOf(step.Verdict),-6} {Watch.Text(step.Duration),8}  ",
         $"{step.Step.Number}. {step.Text}");
 
-    /// <summary>All that is to say at the end of a scenario.</summary>
-    /// <param name="result">What came of it.</param>
-    /// <param name="again">The words of the command that repeats it; empty for none.</param>
+    /// <summary>The summary at the end of a scenario.</summary>
+    /// <param name="result">The scenario's result.</param>
+    /// <param name="again">The words of the command that repeats the scenario; empty for
+    /// none.</param>
     public static IEnumerable<string> End(ScenarioResult result, IReadOnlyList<string> again)
     {
         var lines = new List<string>();

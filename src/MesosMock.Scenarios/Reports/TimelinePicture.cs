@@ -22,7 +22,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
     private const int TicksMax = 10;
     private const int TickSecondsMax = 1_000_000_000;
 
-    // More than these make no picture, only a large page.
+    // Beyond these limits the picture is unreadable and only makes the page large.
     private const int AgentsMax = 4;
     private const int BarsMax = 20;
     private const int StretchesMax = 8;
@@ -76,7 +76,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
 
         var (rows, calm, leftOut) = Arrange();
 
-        // Below the lanes comes one row for all calm tasks, if any, and one for the calls.
+        // Below the lanes comes one row for all undisturbed tasks, if any, and one for the calls.
         var extraRows = calm > 0 ? 2 : 1;
         var bottom = Top + ((rows.Count + extraRows) * RowHeight);
         var marks = GroupMarks();
@@ -109,7 +109,8 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
 
     private static bool IsOfTasks(Row row) => row.Lanes[0].Kind == LaneKind.Task;
 
-    /// <returns>The rows, how many tasks only ran, and how many lanes have no room.</returns>
+    /// <returns>The rows, the number of undisturbed tasks, and the number of lanes that do not
+    /// fit.</returns>
     private (List<Row> Rows, int Calm, int LeftOut) Arrange()
     {
         var lanes = timeline.Lanes.ToLookup(lane => lane.Kind);
@@ -140,7 +141,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
         return (rows, calm, tasksLeftOut + agentsLeftOut);
     }
 
-    /// <summary>A task that only ran is of interest if another one did the same work.</summary>
+    /// <summary>An undisturbed task is of interest if another task did the same work.</summary>
     private static IEnumerable<Lane> ShownOf(IGrouping<string, Lane> tasksOfWork)
     {
         var disturbed = tasksOfWork.Where(lane => !IsCalm(lane));
@@ -165,7 +166,8 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
     private double X(double seconds) =>
         Left + ((Right - Left) * Math.Min(1, seconds / timeline.Seconds));
 
-    /// <summary>The smallest round step that fits. A run too long for all is divided.</summary>
+    /// <summary>The smallest round tick interval that fits. If none fits, the run's length is
+    /// divided instead.</summary>
     private int ChooseSecondsPerTick()
     {
         foreach (var step in Ticks)
@@ -228,7 +230,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
             var shownDamage = stretch == lane.Stretches[^1] ? lane.Damage : null;
             if (shownDamage is { } damage)
             {
-                // After an end, the damage is the time in which the work does not run.
+                // After a task ends, the damage is the time in which its work does not run.
                 if (stretch.Phase == Phase.Ended)
                 {
                     from += GapBeforeDamage;
@@ -282,7 +284,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
         }
     }
 
-    /// <summary>Marks that would cover each other become one.</summary>
+    /// <summary>Marks that would overlap in the timeline picture are merged.</summary>
     private List<List<Moment>> GroupMarks()
     {
         var groups = new List<List<Moment>>();

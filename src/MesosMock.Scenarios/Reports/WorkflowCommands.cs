@@ -1,7 +1,7 @@
 namespace MesosMock.Scenarios.Reports;
 
-/// <summary>Keeps GitHub from taking lines of the log for commands while it lives, since they have
-/// the texts of a framework.</summary>
+/// <summary>Until disposed, keeps GitHub from treating log lines as workflow commands, since the
+/// lines contain text from a framework.</summary>
 internal sealed class WorkflowCommands : IDisposable
 {
     private readonly string _token = $"{Guid.NewGuid():N}";

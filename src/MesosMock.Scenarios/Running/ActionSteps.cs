@@ -1,10 +1,10 @@
 namespace MesosMock.Scenarios.Running;
 
-/// <summary>Plays the steps that run lines: <c>do</c> and <c>crash</c>.
-/// Each <c>yield</c> lasts until the next turn.</summary>
+/// <summary>Plays the scenario steps that run action lines: <c>do</c> and <c>crash</c>. Each
+/// <c>yield</c> lasts until the next turn.</summary>
 internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
 {
-    // The entry of the first line of the current step that was done; null for none.
+    // The journal entry of the current step's first executed line; null for none.
     private long? _firstLineEntry;
 
     // Gives each step with "every" random numbers of its own.
@@ -12,7 +12,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
 
     public IEnumerable<bool> Do(Step step)
     {
-        // These are lazy, so each begins when the one before it has ended.
+        // These sequences are lazy, so each begins when the previous one has ended.
         var condition = step.Expression is null ? [] : waits.Await(step);
         var variables = waits.AwaitVariables(step, withLines: true);
         var lines = RunLines(step, step.Lines);
@@ -50,7 +50,8 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
 
     public IEnumerable<bool> Crash(Step step)
     {
-        // The watch may run a line with {framework}, even if the step has no such variable.
+        // The crash watch may run an action line with {framework}, even if the step has no such
+        // variable.
         run.Variables.TryResolve(Template.Framework);
         var watch = new CrashWatch(
             step,
@@ -89,7 +90,8 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         run.Conclude(step, Verdict.Pass, details: []);
     }
 
-    /// <summary>Lets each step with <c>every</c> go on, and drops those that have ended.</summary>
+    /// <summary>Advances each step with <c>every</c>, and drops the steps that have
+    /// ended.</summary>
     public void AdvanceBackgroundSteps()
     {
         foreach (var background in run.BackgroundSteps.ToArray())
@@ -114,7 +116,8 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         _firstLineEntry = null;
         foreach (var line in lines)
         {
-            // A crash must come at its point, also while the user delivers message by message.
+            // A crash must happen at its crash point, even while the user delivers messages one by
+            // one.
             while (run.Stops.IsStopped && step.Verb != Verb.Crash)
             {
                 yield return true;
@@ -145,7 +148,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             _firstLineEntry ??= outcome.Result.Sequence ?? before;
             Disturb(line);
 
-            // The line may have hit a breakpoint.
+            // The action may have made the cluster stop at a breakpoint.
             run.LookForStop();
         }
     }
@@ -218,7 +221,8 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             return run.Process.StopAsync(isPause: line == Step.Pause, step.Down);
         }
 
-        // A variable may come from the framework, so the reader's check is not enough.
+        // A variable's value may come from the framework, so validating the action line when the
+        // file is read is not enough.
         var filled = run.Variables.Fill(line);
         if (ActionLines.FindDanger(filled) is { } danger)
         {

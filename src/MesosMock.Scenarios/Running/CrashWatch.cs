@@ -19,8 +19,8 @@ internal sealed class CrashWatch(Step step, Func<string, Watch?> startWatch, Act
     private bool _awaitsPrecondition = step.Following is not null;
     private Instant? _reactionEnd;
 
-    /// <summary>Whether the point has come, and only the framework's next call is awaited.
-    /// </summary>
+    /// <summary>Whether the crash point has been reached, and only the framework's next call is
+    /// awaited.</summary>
     public bool AwaitsReaction => _reactionEnd is not null;
 
     public IReadOnlyList<string> Unmet => _watch?.Unmet ?? [];

@@ -1,6 +1,6 @@
 namespace MesosMock.Scenarios.Running;
 
-/// <summary>What <see cref="Math"/> lacks for <see cref="TimeSpan"/>.</summary>
+/// <summary>The functions that <see cref="Math"/> lacks for <see cref="TimeSpan"/>.</summary>
 internal static class Durations
 {
     public static TimeSpan Min(TimeSpan left, TimeSpan right) => left < right ? left : right;

@@ -1,6 +1,6 @@
 namespace MesosMock.Scenarios.Running;
 
-/// <summary>Exit codes of the program, which reports have, too.</summary>
+/// <summary>Exit codes of the program, which also appear in reports.</summary>
 internal static class ExitCodes
 {
     public const int Good = 0;
@@ -11,7 +11,7 @@ internal static class ExitCodes
     /// <summary>Invalid command line or configuration.</summary>
     public const int Usage = 2;
 
-    /// <summary>No mock master is reachable, or no framework came to be judged.</summary>
+    /// <summary>No mock master is reachable, or no framework subscribed to be judged.</summary>
     public const int NotReachable = 3;
 
     /// <summary>No step or check failed, but one could not be carried out.</summary>

@@ -7,8 +7,8 @@ using EventType = MesosMock.Protocol.V1.Scheduler.EventType;
 
 namespace MesosMock.Scenarios.Running;
 
-/// <summary>The framework under test, through all scenarios on one mock. It tells the judge about
-/// the framework's process, and keeps the timeline.</summary>
+/// <summary>Tracks the framework under test through all scenarios on one mock. Reports the state of
+/// the framework's process to the judge, and keeps the timeline.</summary>
 internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal journal)
     : IScenarioFacts
 {
@@ -35,24 +35,26 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     /// <summary>The assumptions of the current scenario.</summary>
     public Assumptions Assumptions { get; private set; } = new();
 
-    /// <summary>What it has subscribed with; null until it has.</summary>
+    /// <summary>The FrameworkInfo that the framework subscribed with; null until it
+    /// subscribes.</summary>
     public FrameworkInfo? Info { get; private set; }
 
-    /// <summary>Null until a framework has subscribed.</summary>
+    /// <summary>The framework's name; null until a framework has subscribed.</summary>
     public string? Name => Info?.Name;
 
-    /// <summary>How many tasks it keeps running; null until that is learned.</summary>
+    /// <summary>How many tasks the framework keeps running; null until that is learned.</summary>
     public int? Replicas => _judge?.Steady?.Replicas;
 
     public KnownWork? KnownWork => _judge?.Steady?.Known;
 
-    /// <summary>Why it was not steady at the last look; null if it was.</summary>
+    /// <summary>Why the framework was not steady at the last poll; null if it was.</summary>
     public Problem? Problem => _judge?.Problem;
 
-    /// <summary>Why it is not to blame for that; null if it is.</summary>
+    /// <summary>Why the framework is not to blame for being unsteady; null if it is to
+    /// blame.</summary>
     public Doubt? Doubt => _judge?.Doubt;
 
-    /// <summary>Whether the judge could only compare the numbers of its tasks.</summary>
+    /// <summary>Whether the judge could compare only the framework's task counts.</summary>
     public bool IsByNumber
     {
         get
@@ -81,14 +83,16 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         }
     }
 
-    /// <summary>Whether it has launched nothing, although no obstacle is in its way.</summary>
+    /// <summary>Whether the framework has launched nothing, although no obstacle prevents
+    /// it.</summary>
     public bool LacksWork =>
         Record is { Launches: 0 } && Problem is { Damage: not Damage.Dead, EndsByItself: false }
         && Doubt is null;
 
     public bool IsStarted => host.IsStarted;
 
-    /// <summary>Null while it runs, and if its supervisor starts it again.</summary>
+    /// <summary>The framework's exit code; null while the process runs, or if its supervisor
+    /// restarts it.</summary>
     public int? ExitCode => host.ExitCode switch
     {
         { } code when !IsRestartedAfter(code) => code,
@@ -98,7 +102,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     /// <summary>Whether the process has exited with 0 and left the framework running.</summary>
     public bool IsDetached { get; private set; }
 
-    /// <summary>Whether the framework has gone with its process.</summary>
+    /// <summary>Whether the framework ended when its process exited.</summary>
     public bool HasExited
     {
         get
@@ -120,7 +124,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         RepeatsAllowed = RepeatsAllowed,
     };
 
-    /// <summary>With each task, a gang loses the work of its other members.</summary>
+    /// <summary>With each lost task, a gang also loses the work of its other members.</summary>
     private int RepeatsAllowed => _recorder.LostTasks * (Assumptions.GangSize - 1);
 
     private Framework? Record =>
@@ -160,7 +164,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     }
 
     /// <summary>Looks at the cluster after a turn.</summary>
-    /// <param name="isDown">Whether the scenario has killed or paused its process.</param>
+    /// <param name="isDown">Whether the scenario has killed or paused the framework's
+    /// process.</param>
     /// <param name="skipsStop">Whether the user has stopped the cluster.</param>
     public void Observe(bool isDown, bool skipsStop = false)
     {
@@ -199,7 +204,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         }
     }
 
-    /// <summary>A line of a <c>do</c> begins.</summary>
+    /// <summary>Records that an action line of a <c>do</c> step begins.</summary>
     public void MarkStart(string line)
     {
         if (line is Step.Work or Step.Restart or Step.Pause)
@@ -208,12 +213,12 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         }
     }
 
-    /// <summary>Records that a line was done, so the calm time must begin again.</summary>
+    /// <summary>Records that an action line was run, so the calm time must begin again.</summary>
     public void Disturb(string line)
     {
         if (line is Step.Restart or Step.Pause)
         {
-            // These are no actions, so the observers have not heard of them.
+            // These lines are not actions, so the observers have not been notified of them.
             _simulator.Observers.Health?.RestartCounts();
         }
 
@@ -238,7 +243,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     }
 
     /// <summary>Also learns the replicas, the first time that the framework is steady.</summary>
-    /// <returns>Unknown if it is too late to learn them.</returns>
+    /// <returns>Unknown if it is too late to learn the replicas.</returns>
     public Truth EvaluateSteady(out string whyNot)
     {
         var isLearning = Replicas is null && Assumptions.Kind != FrameworkKind.Batch;
@@ -265,7 +270,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         return Truth.True;
     }
 
-    /// <summary>Whether failures were injected after an entry, and none has hit anything.</summary>
+    /// <summary>Whether failures were injected after a journal entry, and none has hit
+    /// anything.</summary>
     public bool IsUntested(long entry) =>
         !_wasStopped && _simulator.Observers.Stories.HasOnlyMissed(entry);
 
@@ -317,7 +323,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         return timeline;
     }
 
-    /// <summary>What is known of it now.</summary>
+    /// <summary>The facts currently known about the framework.</summary>
     public SeenFramework Describe() => new(Info, Replicas, _judge?.Steady?.Naming)
     {
         Problem = Problem,
@@ -341,7 +347,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
             [.. Clients.Select(known => known.Info.Name).Where(name => name != Name).Distinct()],
     };
 
-    /// <summary>An addition to the message that it has not subscribed; may be empty.</summary>
+    /// <summary>Text to append to the message that the framework has not subscribed; may be
+    /// empty.</summary>
     public string DescribeOthers() => Describe().Others is { Count: > 0 } others
         ? $" under the name {Assumptions.Name}; only {JudgementText.List(others)} has"
         : "";

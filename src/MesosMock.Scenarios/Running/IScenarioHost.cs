@@ -6,16 +6,18 @@ internal interface IScenarioHost
     /// <summary>Whether the framework's process was started.</summary>
     bool IsStarted { get; }
 
-    /// <summary>Whether that process is killed or paused, or waits for its restart.</summary>
+    /// <summary>Whether the framework's process is killed or paused, or waits for its
+    /// restart.</summary>
     bool IsStopped { get; }
 
-    /// <summary>The exit code of that process; null while it runs, and without one.</summary>
+    /// <summary>The exit code of the framework's process; null while it runs, or if there is no
+    /// process.</summary>
     int? ExitCode { get; }
 
     /// <summary>How long a framework may take to subscribe; null for no limit of its own.</summary>
     TimeSpan? SubscribeTimeout { get; }
 
-    /// <summary>Whether a person watches, who may stop the cluster to look around.</summary>
+    /// <summary>Whether a user is watching, who may stop the cluster to inspect it.</summary>
     bool IsWatched => false;
 
     /// <summary>The cluster is ready for the framework. Called once.</summary>
@@ -25,7 +27,7 @@ internal interface IScenarioHost
     Task<LineOutcome> DoAsync(string line);
 
     /// <summary>Kills or pauses the process before the reply of this turn can reach it.</summary>
-    /// <returns>Why that is not possible; null if it is done.</returns>
+    /// <returns>Why the process cannot be stopped; null on success.</returns>
     string? Stop(bool isPause);
 
     /// <summary>Starts the killed process again, or resumes the paused one.</summary>
@@ -35,12 +37,12 @@ internal interface IScenarioHost
     void Report(StepResult result);
 }
 
-/// <summary>What came of a line.</summary>
-/// <param name="Sequence">The number of its entry in the journal; null without one.</param>
-/// <param name="Refusal">Why it was not done; null if it was.</param>
+/// <summary>The result of running an action line of a scenario.</summary>
+/// <param name="Sequence">The number of the line's journal entry; null if it has none.</param>
+/// <param name="Refusal">Why the line was not run; null if it was.</param>
 internal sealed record LineOutcome(long? Sequence, string? Refusal)
 {
-    /// <summary>The line was done, and has no entry in the journal.</summary>
+    /// <summary>The action line was run, and has no entry in the journal.</summary>
     public static LineOutcome Done { get; } = new(Sequence: null, Refusal: null);
 
     public static LineOutcome Refused(string reason) => new(Sequence: null, reason);

@@ -20,7 +20,7 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
     private long _lastReadSequence = after;
 
     /// <summary>Passes each new entry to a callback.</summary>
-    /// <returns>False if the journal has dropped some of them.</returns>
+    /// <returns>False if the journal has dropped some of the new entries.</returns>
     public bool Read(Action<JournalEntry> onEntry)
     {
         var isComplete = true;
@@ -81,7 +81,7 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
 
     /// <summary>The findings that were made or repeated in the time of the new entries.</summary>
     /// <param name="findings">All findings.</param>
-    /// <param name="before">All findings as they were before that time.</param>
+    /// <param name="before">All findings as they were before the new entries.</param>
     public IReadOnlyList<ProvenFinding> Prove(IEnumerable<Finding> findings, LintView before)
     {
         var counts =
@@ -91,7 +91,7 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
 
         ProvenFinding ProveOne(Finding finding)
         {
-            // A repetition keeps the evidence of the first time.
+            // A repeated finding keeps the evidence of its first occurrence.
             var hasOldEvidence = finding.Evidence is [.., var last] && last <= _lastReadSequence;
             var countBefore = counts.GetValueOrDefault(finding.Number, defaultValue: 1);
             var isRepeated = finding.Count > countBefore;
@@ -123,7 +123,7 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
         return [.. decisive.Select(entry => entry.Sequence)];
     }
 
-    /// <returns>None if the journal has forgotten it.</returns>
+    /// <returns>Empty if the journal has dropped the entry.</returns>
     private JournalEntry[] Find(long sequence)
     {
         var count = journal.Read(sequence - 1, _buffer.AsSpan(0, 1));
@@ -152,7 +152,7 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
         _ => false,
     };
 
-    /// <summary>The arrows are those of the framework's side: calls go out.</summary>
+    /// <summary>The arrows show the framework's point of view: calls go out.</summary>
     private static string PrefixOf(JournalKind kind) => kind switch
     {
         JournalKind.Call => "-> ",
@@ -164,7 +164,7 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
         _ => "",
     };
 
-    /// <summary>Ids of agents and offers lose the master's id, as in selectors.</summary>
+    /// <summary>Strips the master's ID from agent and offer IDs, as in selectors.</summary>
     private static JournalEntry WithShortIds(JournalEntry entry)
     {
         if (entry.Agent is { } agent)

@@ -29,15 +29,15 @@ internal sealed class NeverSteps(ScenarioRun run)
         }
     }
 
-    /// <summary>Ends all of them, because the scenario has reached its end.</summary>
+    /// <summary>Ends all <c>never</c> steps, because the scenario has reached its end.</summary>
     public void PassAll() => Pass([.. _watches]);
 
-    /// <summary>Ends those whose <c>until</c> names a step.</summary>
+    /// <summary>Ends the <c>never</c> steps whose <c>until</c> names the given step.</summary>
     public void PassUntil(string id) => Pass(_watches.FindAll(never => never.Step.Until == id));
 
     private void FailIfMet(Watch never)
     {
-        // The framework cannot be blamed for the cluster before it came.
+        // The framework cannot be blamed for the state of the cluster before it subscribed.
         if (run.IsOver || run.SubscribedAt is null || !never.Holds(run.Facts))
         {
             return;

@@ -3,8 +3,8 @@ using MesosMock.Simulation;
 namespace MesosMock.Scenarios.Running;
 
 /// <summary>
-/// The steps of one scenario while they run. It reads no clock and never waits: it is shown the
-/// cluster after each turn, and goes on as far as it can. In the methods that return
+/// Runs the steps of one scenario. The interpreter reads no clock and never waits: it gets the
+/// cluster after each turn, and advances as far as it can. In the methods that return
 /// <c>IEnumerable&lt;bool&gt;</c>, each <c>yield</c> lasts until the next turn.
 /// </summary>
 internal sealed class ScenarioInterpreter
@@ -26,13 +26,15 @@ internal sealed class ScenarioInterpreter
         _steps = PlayAll().GetEnumerator();
     }
 
-    /// <summary>Null until it has ended.</summary>
+    /// <summary>The scenario's result; null until the scenario has ended.</summary>
     public ScenarioResult? Result => _run.Result;
 
-    /// <summary>Whether it must see every turn, because a crash point is awaited.</summary>
+    /// <summary>Whether the interpreter must see every turn, because it is waiting for a crash
+    /// point.</summary>
     public bool IsUrgent => _run.CurrentStep?.Verb == Verb.Crash;
 
-    /// <summary>An exit decides a check, so the rest of a pause would change nothing.</summary>
+    /// <summary>An exit of the framework decides a check's verdict, so the rest of a pause would
+    /// change nothing.</summary>
     private bool IsDecidedByExit =>
         _run.Scenario.Assumptions.EndsAtFailure && _run.Subject.HasExited;
 
@@ -40,9 +42,9 @@ internal sealed class ScenarioInterpreter
         ? Durations.Max(usual, _run.Scenario.Assumptions.SubscribeTimeout)
         : null;
 
-    /// <summary>Goes on as far as it can.</summary>
+    /// <summary>Advances the scenario as far as possible.</summary>
     /// <param name="cluster">The cluster, between two turns.</param>
-    /// <param name="isInterrupted">Whether the user wants it to end.</param>
+    /// <param name="isInterrupted">Whether the user wants the scenario to end.</param>
     public void Advance(Cluster cluster, bool isInterrupted = false)
     {
         if (_run.IsOver)
@@ -71,7 +73,8 @@ internal sealed class ScenarioInterpreter
         }
     }
 
-    /// <summary>How far it is. Call it after <see cref="Advance"/>, in the same turn.</summary>
+    /// <summary>The scenario's progress. Call this after <see cref="Advance"/>, in the same
+    /// turn.</summary>
     public ScenarioProgress Describe() => ScenarioProgress.Of(_run, _nevers);
 
     private void AbortAtTimeout()
@@ -118,7 +121,8 @@ internal sealed class ScenarioInterpreter
     {
         foreach (var step in steps)
         {
-            // Each part begins only when the one before it has ended, and none after the end.
+            // Each part begins only when the previous part has ended, and no part begins after the
+            // scenario ends.
             Func<Step, IEnumerable<bool>>[] parts = [Prepare, Pause, AwaitVariables, Perform];
             foreach (var part in parts)
             {
@@ -166,7 +170,8 @@ internal sealed class ScenarioInterpreter
         var time = _run.Cluster.Simulator.Observers.RealTime;
         while (_run.Subject.Name is null)
         {
-            // A command that ends well may have left the framework running in the background.
+            // A command that exits successfully may have left the framework running in the
+            // background.
             if (_run.Host.ExitCode is { } code and not 0)
             {
                 _run.AbortWithoutFramework(
@@ -267,7 +272,7 @@ internal sealed class ScenarioInterpreter
                 yield break;
             }
 
-            // A round without a wait must not hold up the cluster.
+            // A round of a repeat step that waits for nothing must not hold up the cluster.
             yield return true;
         }
 

@@ -1,8 +1,8 @@
 namespace MesosMock.Scenarios.Running;
 
-/// <summary>How far a scenario is, for a person who watches it.</summary>
+/// <summary>A scenario's progress, for a user who is watching.</summary>
 /// <param name="Scenario">The scenario.</param>
-/// <param name="Steps">All its steps, in the order of the file.</param>
+/// <param name="Steps">All the scenario's steps, in file order.</param>
 internal sealed record ScenarioProgress(Scenario Scenario, IReadOnlyList<StepView> Steps)
 {
     /// <summary>The framework's name; null until it has subscribed.</summary>
@@ -25,7 +25,8 @@ internal sealed record ScenarioProgress(Scenario Scenario, IReadOnlyList<StepVie
         };
     }
 
-    /// <summary>What the user may have to do before it goes on; null for nothing.</summary>
+    /// <summary>What the user may have to do before the scenario continues; null for
+    /// nothing.</summary>
     /// <param name="supervisor">Runs the framework's commands.</param>
     /// <param name="url">The master's address.</param>
     public string? Advise(Supervisor supervisor, string url)

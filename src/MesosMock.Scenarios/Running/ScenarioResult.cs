@@ -4,18 +4,20 @@ using Finding = MesosMock.Simulation.Lint.Finding;
 
 namespace MesosMock.Scenarios.Running;
 
-/// <summary>What came of a scenario: all that reports are made of.</summary>
+/// <summary>The result of a scenario, with all the data for reports.</summary>
 /// <param name="Scenario">The scenario.</param>
-/// <param name="Steps">Its steps in the order of the file, each with its worst round.</param>
+/// <param name="Steps">The scenario's steps in file order, each with its worst round.</param>
 internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResult> Steps)
 {
-    /// <summary>Why it ended although no step said so, such as its timeout; else null.</summary>
+    /// <summary>Why the scenario ended although no step ended it, such as a timeout; otherwise
+    /// null.</summary>
     public string? AbortReason { get; init; }
 
-    /// <summary>The first and the last entries that tell its story.</summary>
+    /// <summary>The first and last journal entries that show what happened in the
+    /// scenario.</summary>
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
 
-    /// <summary>Whether it ended because no framework subscribed.</summary>
+    /// <summary>Whether the scenario ended because no framework subscribed.</summary>
     public bool HasNoFramework { get; init; }
 
     /// <summary>Whether the mock itself failed.</summary>
@@ -26,7 +28,7 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
 
     public TimeSpan Duration { get; init; }
 
-    /// <summary>How long it has waited for the framework's first subscription.</summary>
+    /// <summary>How long the scenario waited for the framework's first subscription.</summary>
     public TimeSpan SubscribeTime { get; init; }
 
     public SeenFramework Framework { get; init; } = SeenFramework.None;
@@ -40,7 +42,8 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     /// <summary>The last lines that the framework's process wrote.</summary>
     public IReadOnlyList<string> Output { get; init; } = [];
 
-    /// <summary>The worst verdict of its steps. An abort makes it at least unclear.</summary>
+    /// <summary>The worst verdict of the scenario's steps. An abort makes the verdict at least
+    /// unclear.</summary>
     public Verdict Verdict
     {
         get
@@ -78,7 +81,7 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
         return isUnclear ? ExitCodes.Broken : ExitCodes.Good;
     }
 
-    /// <summary>The word of reports for a verdict.</summary>
+    /// <summary>The word that reports use for a verdict.</summary>
     public static string WordOf(Verdict verdict) => verdict switch
     {
         Verdict.NotApplicable => "n/a",
@@ -88,64 +91,70 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
 }
 
 /// <summary>The framework under test at the end of a scenario.</summary>
-/// <param name="Info">What it has subscribed with; null if none subscribed.</param>
-/// <param name="Replicas">How many tasks it keeps running; null if that was not learned.</param>
-/// <param name="Naming">How its work was told apart; null if that was not learned.</param>
+/// <param name="Info">The FrameworkInfo that the framework subscribed with; null if none
+/// subscribed.</param>
+/// <param name="Replicas">How many tasks the framework keeps running; null if that was not
+/// learned.</param>
+/// <param name="Naming">How the framework's pieces of work were identified; null if that was not
+/// learned.</param>
 internal sealed record SeenFramework(FrameworkInfo? Info, int? Replicas, string? Naming)
 {
     public static SeenFramework None { get; } = new(Info: null, Replicas: null, Naming: null);
 
     public string? Name => Info?.Name;
 
-    /// <summary>Why it was not steady; null if it was.</summary>
+    /// <summary>Why the framework was not steady; null if it was.</summary>
     public Problem? Problem { get; init; }
 
-    /// <summary>How long it had been gone or deaf, although nothing kept it away.</summary>
+    /// <summary>How long the framework had been disconnected or unresponsive, although nothing was
+    /// blocking it.</summary>
     public TimeSpan DeadFor { get; init; }
 
-    /// <summary>Whether only the numbers of its tasks could be compared.</summary>
+    /// <summary>Whether only the framework's task counts could be compared.</summary>
     public bool IsByNumber { get; init; }
 
-    /// <summary>The code of a process that exited by itself; else null.</summary>
+    /// <summary>The exit code of a process that exited by itself; otherwise null.</summary>
     public int? ExitCode { get; init; }
 
-    /// <summary>Whether it has gone with that process.</summary>
+    /// <summary>Whether the framework ended when its process exited.</summary>
     public bool HasExited { get; init; }
 
-    /// <summary>Whether it lives and dies with the process that was started.</summary>
+    /// <summary>Whether the framework's lifetime is tied to the process that was started.</summary>
     public bool HasProcess { get; init; }
 
     /// <summary>The id in the first SUBSCRIBE that this mock got; null for none.</summary>
     public string? FirstId { get; init; }
 
-    /// <summary>The faults that have fired on its mock.</summary>
+    /// <summary>The faults that have fired on the framework's mock.</summary>
     public IReadOnlyList<string> Faults { get; init; } = [];
 
-    /// <summary>Whether a condition or a probe has said when it is healthy.</summary>
+    /// <summary>Whether a condition or a probe defined when the framework is healthy.</summary>
     public bool HasStatedHealth { get; init; }
 
-    /// <summary>Whether it has had tasks that end by themselves.</summary>
+    /// <summary>Whether the framework has had tasks that end by themselves.</summary>
     public bool HasJobs { get; init; }
 
-    /// <summary>Whether it ran task groups when it was first steady.</summary>
+    /// <summary>Whether the framework ran task groups when it was first steady.</summary>
     public bool HasPods { get; init; }
 
-    /// <summary>Whether its tasks had persistent volumes when it was first steady.</summary>
+    /// <summary>Whether the framework's tasks had persistent volumes when it was first
+    /// steady.</summary>
     public bool HasVolumes { get; init; }
 
-    /// <summary>Whether it has run a task on an executor of its own.</summary>
+    /// <summary>Whether the framework has run a task on a custom executor.</summary>
     public bool HasCustomExecutors { get; init; }
 
-    /// <summary>Whether it has got the status of an operation, and so gives them ids.</summary>
+    /// <summary>Whether the framework has received an operation status, which shows that it gives
+    /// operations IDs.</summary>
     public bool HasOperations { get; init; }
 
-    /// <summary>The sorts of task that it ran before the first failure.</summary>
+    /// <summary>The sorts of task that the framework ran before the first failure.</summary>
     public IReadOnlyList<TaskSort> Sorts { get; init; } = [];
 
     /// <summary>The sorts of <c>{task}</c>, and of the tasks on <c>{agent}</c>.</summary>
     public IReadOnlyList<TaskSort> HitSorts { get; init; } = [];
 
-    /// <summary>The work that has finished, if it is a batch job.</summary>
+    /// <summary>The work that has finished, if the framework is a batch job.</summary>
     public JobOutcome Job { get; init; } = new(Finished: [], ExitCode: null);
 
     /// <summary>The names of the frameworks that were not judged.</summary>
@@ -155,32 +164,33 @@ internal sealed record SeenFramework(FrameworkInfo? Info, int? Replicas, string?
 /// <summary>A finding, with those of its entries that the journal still had.</summary>
 internal sealed record ProvenFinding(Finding Finding, IReadOnlyList<Evidence> Evidence)
 {
-    /// <summary>Whether it is the late result of what happened before the scenario.</summary>
+    /// <summary>Whether the finding is a late result of events before the scenario.</summary>
     public bool IsLate { get; init; }
 }
 
-/// <summary>What came of a step.</summary>
+/// <summary>The result of a step.</summary>
 /// <param name="Step">The step.</param>
-/// <param name="Text">Its verb and what follows, with the variables filled in.</param>
-/// <param name="Verdict">Its verdict.</param>
+/// <param name="Text">The step's verb and operand, with the variables filled in.</param>
+/// <param name="Verdict">The step's verdict.</param>
 internal sealed record StepResult(Step Step, string Text, Verdict Verdict)
 {
-    /// <summary>Real time from the end of its pause to its verdict.</summary>
+    /// <summary>Real time from the end of the step's pause to its verdict.</summary>
     public TimeSpan Duration { get; init; }
 
-    /// <summary>Its <c>because</c>; null without one.</summary>
+    /// <summary>The step's <c>because</c>; null if it has none.</summary>
     public string? Because { get; init; }
 
-    /// <summary>Whether it is optional, and could not be done.</summary>
+    /// <summary>Whether the step is optional and could not be run.</summary>
     public bool IsLeftOut { get; init; }
 
     /// <summary>Whether the scenario was aborted during this step. The details say why.</summary>
     public bool IsAborted { get; init; }
 
-    /// <summary>How many entries its unmet condition has counted; null without one.</summary>
+    /// <summary>How many journal entries the step's unmet condition counted; null without such a
+    /// condition.</summary>
     public int? EntryCount { get; init; }
 
-    /// <summary>Why its <c>steady</c> never held; null for other steps.</summary>
+    /// <summary>Why the step's <c>steady</c> never held; null for other steps.</summary>
     public Problem? Problem { get; init; }
 
     /// <summary>Why nobody is to blame; null for no such reason.</summary>
@@ -203,16 +213,16 @@ internal sealed record StepResult(Step Step, string Text, Verdict Verdict)
 }
 
 /// <summary>An entry of the journal in a report.</summary>
-/// <param name="Sequence">Its number.</param>
-/// <param name="Time">Its simulated time.</param>
-/// <param name="Text">Its direction and its text.</param>
-/// <param name="LeftOut">How many entries of interest are left out before it.</param>
+/// <param name="Sequence">The entry's number.</param>
+/// <param name="Time">The entry's simulated time.</param>
+/// <param name="Text">The entry's direction and text.</param>
+/// <param name="LeftOut">How many relevant entries are left out before this entry.</param>
 internal sealed record Evidence(long Sequence, DateTime Time, string Text, int LeftOut)
 {
-    /// <summary>Whether it is one of the few entries that explain the verdict.</summary>
+    /// <summary>Whether this is one of the few entries that explain the verdict.</summary>
     public bool IsDecisive { get; init; } = true;
 
-    /// <summary>Its local time of day.</summary>
+    /// <summary>The entry's local time of day.</summary>
     public string Clock =>
         Time.ToLocalTime().ToString("HH:mm:ss.fff", CultureInfo.InvariantCulture);
 }

@@ -43,7 +43,7 @@ internal sealed class ScenarioRun(
     /// <inheritdoc cref="ScenarioResult.SubscribeTime"/>
     public TimeSpan SubscribeTime { get; set; }
 
-    /// <summary>Null while the scenario waits for the framework.</summary>
+    /// <summary>The running step; null while the scenario waits for the framework.</summary>
     public Step? CurrentStep { get; set; }
 
     /// <summary>The value of <see cref="Now"/> when the current step began.</summary>
@@ -71,7 +71,7 @@ internal sealed class ScenarioRun(
 
     public bool IsFirstOnMock => _firstEntry == 0;
 
-    /// <summary>Null until it has ended.</summary>
+    /// <summary>The scenario's result; null until the scenario has ended.</summary>
     public ScenarioResult? Result { get; private set; }
 
     public bool IsOver => Result is not null;
@@ -120,7 +120,7 @@ internal sealed class ScenarioRun(
         var since = step.Since is { } id ? _marks[id] : NewestDo;
         return new Watch(step, expression!, Journal, from ?? since, Now) // valid, so parsed
         {
-            // What an earlier step has waited for must not break a never that follows it.
+            // An event that an earlier step waited for must not fail a later "never" step.
             SkippedUpTo = step is { Verb: Verb.Never, Since: null } ? AwaitedUpTo : 0,
         };
     }
@@ -131,7 +131,7 @@ internal sealed class ScenarioRun(
         Variables.Set(id, sequence);
     }
 
-    /// <summary>Records the verdict of a step. One that cannot be judged ends the run.</summary>
+    /// <summary>Records the verdict of a step. A step that cannot be judged ends the run.</summary>
     public void Conclude(
         Step step,
         Verdict verdict,
@@ -204,7 +204,8 @@ internal sealed class ScenarioRun(
         };
     }
 
-    /// <summary>Whether an optional step has a problem, or as many failures as lines.</summary>
+    /// <summary>Whether an optional step has a problem, or as many failures as it has action
+    /// lines.</summary>
     private bool HasDoneNothing(Step step, IReadOnlyList<string> problems)
     {
         if (problems.Count > 0)

@@ -8,9 +8,11 @@ namespace MesosMock.Scenarios.Running;
 /// Disposing ends all processes that were started.</summary>
 internal interface IScenarioRunner : IAsyncDisposable
 {
-    /// <summary>Plays a scenario. Its cluster is ignored: the mock has one.</summary>
+    /// <summary>Runs a scenario. The scenario's cluster is ignored, because the mock already has a
+    /// cluster.</summary>
     /// <param name="scenario">The scenario.</param>
-    /// <param name="cancellationToken">Ends it early; the result has the steps so far.</param>
+    /// <param name="cancellationToken">Ends the scenario early; the result has the steps so
+    /// far.</param>
     Task<ScenarioResult> PlayAsync(Scenario scenario, CancellationToken cancellationToken);
 }
 
@@ -34,8 +36,8 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     private readonly TaskCompletionSource _subscribed =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    // What a turn of the loop leaves to be done outside it. A turn adds a few, and each tick takes
-    // all.
+    // Work that a turn of the loop defers until after the turn. A turn adds a few items, and each
+    // tick runs them all.
     private readonly ConcurrentQueue<Action> _deferred = new();
     private volatile ScenarioInterpreter? _interpreter;
     private volatile ScenarioResult? _result;
@@ -45,8 +47,9 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 
     /// <summary>Uses a mock that the caller has started, and that the caller ends.</summary>
     /// <param name="server">The mock.</param>
-    /// <param name="supervisor">Null if it has none, or that runs another framework.</param>
-    /// <param name="plan">Who hears of the progress.</param>
+    /// <param name="supervisor">Null if the mock has no supervisor, or its supervisor runs another
+    /// framework.</param>
+    /// <param name="plan">The progress callbacks.</param>
     /// <param name="time">Real time.</param>
     public ScenarioRunner(
         MasterServer server, Supervisor? supervisor, RunPlan plan, TimeProvider time)
@@ -82,7 +85,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 
     public IEnumerable<int> FollowerPorts => _server.EndPoints.Skip(1).Select(point => point.Port);
 
-    /// <summary>Null if the caller ends the mock.</summary>
+    /// <summary>The mock that this runner must stop; null if the caller stops the mock.</summary>
     public SupervisedMock? OwnMock { get; private init; }
 
     private RefusalLog? Refusals { get; init; }
@@ -91,7 +94,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 
     /// <summary>Starts a mock. The first scenario starts the framework.</summary>
     /// <param name="options">The mock.</param>
-    /// <param name="plan">The programs, and who hears of the progress.</param>
+    /// <param name="plan">The programs and the progress callbacks.</param>
     /// <param name="time">Real time.</param>
     /// <param name="cancellationToken">Ends the command of <c>--reset</c>.</param>
     /// <exception cref="IOException">The command of <c>--reset</c> has failed.</exception>
@@ -119,7 +122,8 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         _interpreter = new ScenarioInterpreter(scenario, this, _server.Journal, _subject);
         using var ticks = new PeriodicTimer(TickInterval, _time);
 
-        // Only a turn ends the scenario, and none comes during a long step; a shared mock goes on.
+        // Only a turn ends the scenario, and no turn happens during a long step; a shared mock
+        // keeps running.
         await using var ending = cancellationToken.Register(() => OwnMock?.Server.EndJumps());
         while (_result is null && !_server.Fault.IsCompleted)
         {
@@ -334,19 +338,18 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     }
 }
 
-/// <summary>The programs of a run, and who hears of its progress.</summary>
+/// <summary>The programs of a run, and its progress callbacks.</summary>
 internal sealed record RunPlan
 {
-    /// <summary>What each new mock runs.</summary>
+    /// <summary>The framework that each new mock runs.</summary>
     public FrameworkPlan Framework { get; init; } = new();
 
-    /// <summary>How long somebody may take to start the framework; null for no limit.</summary>
+    /// <summary>How long the user may take to start the framework manually; null for no
+    /// limit.</summary>
     public TimeSpan? ManualStartTimeout { get; init; }
 
-    /// <summary>
-    /// Keeps one authority for all mocks of the run, since a framework that is started by hand is
-    /// told only once; null for a new one each time.
-    /// </summary>
+    /// <summary>Keeps one certificate authority for all mocks of the run, since a manually started
+    /// framework is configured only once; null for a new authority each time.</summary>
     public PrivateFolder? Folder { get; init; }
 
     /// <summary>The token of the control API, unless the mock has one; null for none.</summary>
@@ -358,14 +361,14 @@ internal sealed record RunPlan
     /// <summary>Gets each verdict of a step as it comes.</summary>
     public Action<StepResult> OnStep { get; init; } = _ => { };
 
-    /// <summary>Gets the sequence number and the line of each action that was done, on any thread;
-    /// null for nobody.</summary>
+    /// <summary>Receives the sequence number and the line of each action that was run, on any
+    /// thread; null for no callback.</summary>
     public Action<long, string>? OnAction { get; init; }
 
     /// <summary>Shows the steps to a person; null if nobody watches.</summary>
     public Action<ScenarioProgress>? OnProgress { get; init; }
 
-    /// <summary>Gives a mock the token and the authority of the run.</summary>
+    /// <summary>Gives a mock the run's token and certificate authority.</summary>
     public MasterServerOptions Complete(MasterServerOptions options) => options with
     {
         ControlToken = options.ControlToken ?? Token,

@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 namespace MesosMock.Scenarios.Running;
 
 /// <summary>The variables of a running scenario.</summary>
-/// <param name="given">Those of its file.</param>
-/// <param name="subject">Knows the built-in ones.</param>
+/// <param name="given">The variables from the scenario file.</param>
+/// <param name="subject">Provides the built-in variables.</param>
 internal sealed partial class ScenarioVariables(
     IReadOnlyDictionary<string, string> given, FrameworkUnderTest subject)
 {
@@ -12,7 +12,8 @@ internal sealed partial class ScenarioVariables(
 
     public void Set(string name, long number) => _values[name] = $"{number}";
 
-    /// <summary>A check that aims at a sort of task hits the replacement next.</summary>
+    /// <summary>Forgets the chosen task, so that a check that aims at a sort of task hits the
+    /// replacement next.</summary>
     public void ForgetVictim()
     {
         if (subject.Assumptions.Victim is not null)
@@ -23,7 +24,7 @@ internal sealed partial class ScenarioVariables(
 
     /// <summary>The built-in variables of a step that have no value yet.</summary>
     /// <param name="step">The step.</param>
-    /// <param name="withLines">Whether those of its action lines count.</param>
+    /// <param name="withLines">Whether to include the variables in the step's action lines.</param>
     public IEnumerable<string> FindUnresolved(Step step, bool withLines = true)
     {
         var counted = withLines ? step : step with { Lines = [] };
@@ -32,7 +33,7 @@ internal sealed partial class ScenarioVariables(
     }
 
     /// <summary>Gives the built-in variables of a step their values, in order.</summary>
-    /// <returns>False as soon as one has no value yet.</returns>
+    /// <returns>False as soon as a variable has no value yet.</returns>
     public bool TryResolveAll(Step step, bool withLines)
     {
         foreach (var name in FindUnresolved(step, withLines))
@@ -47,7 +48,7 @@ internal sealed partial class ScenarioVariables(
     }
 
     /// <summary>Gives a built-in variable its value for the rest of the run.</summary>
-    /// <returns>Whether this call has given it one.</returns>
+    /// <returns>Whether this call gave the variable a value.</returns>
     public bool TryResolve(string name)
     {
         if (subject.Find(name) is not { } value)

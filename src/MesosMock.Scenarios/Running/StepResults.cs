@@ -33,14 +33,14 @@ internal sealed class StepResults(
         _results[step.Number] = _results[step.Number] with { Details = [note] };
     }
 
-    /// <summary>The evidence from an entry on, including that entry.</summary>
+    /// <summary>The evidence from a journal entry on, including that entry.</summary>
     public IReadOnlyList<Evidence> EvidenceSince(long since) =>
         new JournalCursor(journal, after: Math.Max(0, since - 1)).ReadEvidence(tasks: []);
 
-    /// <summary>What came of the scenario, without its findings.</summary>
+    /// <summary>The scenario's result, without its findings.</summary>
     /// <param name="scenario">The scenario.</param>
     /// <param name="firstEntry">The last entry before the scenario.</param>
-    /// <param name="skip">The result of a step that has none.</param>
+    /// <param name="skip">Creates the result for a step that has no result.</param>
     public ScenarioResult Close(Scenario scenario, long firstEntry, Func<Step, StepResult> skip)
     {
         var hasFailed = _results.Values.Any(step => step.Verdict == Verdict.Fail);

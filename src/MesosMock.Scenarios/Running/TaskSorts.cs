@@ -12,7 +12,7 @@ internal sealed class TaskSorts
     private readonly List<TaskSort> _seen = [];
     private HashSet<ClusterTask> _running = [];
 
-    /// <summary>In the order in which they first ran.</summary>
+    /// <summary>The sorts of task, in the order in which they first ran.</summary>
     public IReadOnlyList<TaskSort> Seen => [.. _seen];
 
     /// <summary>A pod is of one sort, since a master loses it only as a whole.</summary>

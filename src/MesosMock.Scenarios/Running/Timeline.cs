@@ -1,11 +1,12 @@
 namespace MesosMock.Scenarios.Running;
 
-/// <summary>What happened in a scenario. Times are seconds of the cluster since it began.</summary>
-/// <param name="Seconds">How long it ran.</param>
+/// <summary>The timeline of a scenario. Times are cluster seconds since the scenario
+/// began.</summary>
+/// <param name="Seconds">How long the scenario ran.</param>
 /// <param name="Lanes">The stream, the agents that were disturbed, and the tasks.</param>
-/// <param name="Marks">What was broken and healed.</param>
+/// <param name="Marks">The moments at which failures were injected and healed.</param>
 /// <param name="Messages">The types of the framework's calls, and its OFFERS.</param>
-/// <param name="IsIncomplete">Whether there was too much to keep.</param>
+/// <param name="IsIncomplete">Whether there was too much data to keep.</param>
 internal sealed record Timeline(
     double Seconds,
     IReadOnlyList<Lane> Lanes,
@@ -21,11 +22,11 @@ internal sealed record Timeline(
     public IEnumerable<Lane> Launches =>
         Lanes.Where(lane => lane.IsLaunch && lane.Stretches[0].From >= FirstMark);
 
-    /// <summary>Null if nothing was broken.</summary>
+    /// <summary>The first injected failure in the timeline; null if there was none.</summary>
     public Moment? FirstFailure => Marks.FirstOrDefault(mark => !mark.GivesWork);
 
-    /// <summary>The new tasks that were killed, while an older one for their work runs on.
-    /// </summary>
+    /// <summary>The new tasks that were killed while an older task for the same work keeps
+    /// running.</summary>
     public IEnumerable<Lane> WithdrawnCopies =>
         Lanes.Where(lane => lane.WasKilled && HasOlderCopy(lane));
 
@@ -42,32 +43,33 @@ internal sealed record Timeline(
 }
 
 /// <summary>The states of one stream, agent or task.</summary>
-/// <param name="Kind">Which of them.</param>
-/// <param name="Name">Its id.</param>
+/// <param name="Kind">Whether the lane is for a stream, an agent or a task.</param>
+/// <param name="Name">The ID of the stream, agent or task.</param>
 /// <param name="Work">The piece of work of a task; else empty.</param>
 internal sealed record Lane(LaneKind Kind, string Name, string Work)
 {
     /// <summary>The short id of a task's agent; else empty.</summary>
     public string Agent { get; init; } = "";
 
-    /// <summary>Whether it is a task that was not there at the start.</summary>
+    /// <summary>Whether the lane is for a task that did not exist at the start.</summary>
     public bool IsLaunch { get; init; }
 
-    /// <summary>Each lasts until the next one.</summary>
+    /// <summary>Each stretch lasts until the next one begins.</summary>
     public List<Stretch> Stretches { get; } = [];
 
     public bool HasEnded { get; set; }
 
-    /// <summary>The damage that its last stretch shows; null for none.</summary>
+    /// <summary>The damage that the lane's last stretch shows; null for none.</summary>
     public Damage? Damage { get; set; }
 
-    /// <summary>Whether the master has ever given a task up with its agent.</summary>
+    /// <summary>Whether the master has ever given up on the task along with its agent.</summary>
     public bool WasLost { get; set; }
 
-    /// <summary>Whether its framework has ended a task by a KILL.</summary>
+    /// <summary>Whether the framework ended the task with a KILL.</summary>
     public bool WasKilled { get; set; }
 
-    /// <summary>Whether a KILL came before a task's end. It may still have finished.</summary>
+    /// <summary>Whether a KILL arrived before the task ended. The task may still have
+    /// finished.</summary>
     public bool GotKillWhileLive { get; set; }
 }
 
@@ -78,28 +80,29 @@ internal enum LaneKind
     Task,
 }
 
-/// <summary>A time in one state.</summary>
-/// <param name="From">When it began.</param>
+/// <summary>A period spent in one state.</summary>
+/// <param name="From">When the period began.</param>
 /// <param name="Phase">What the state means.</param>
-/// <param name="State">The state in Mesos's word.</param>
+/// <param name="State">The state's name in Mesos.</param>
 internal sealed record Stretch(double From, Phase Phase, string State);
 
 internal enum Phase
 {
-    /// <summary>Connected, registered or running.</summary>
+    /// <summary>The timeline phase of a connected stream, a registered agent or a running
+    /// task.</summary>
     Well,
 
     /// <summary>Starting, or being killed.</summary>
     Changing,
 
-    /// <summary>Out of reach, or out of service.</summary>
+    /// <summary>Unreachable, or out of service.</summary>
     Away,
     Ended,
 }
 
-/// <summary>Something that took no time.</summary>
+/// <summary>An instantaneous event.</summary>
 internal sealed record Moment(double At, string Text)
 {
-    /// <summary>Whether it is the command of <c>--work</c>, which breaks nothing.</summary>
+    /// <summary>Whether the event is the command of <c>--work</c>, which breaks nothing.</summary>
     public bool GivesWork { get; init; }
 }

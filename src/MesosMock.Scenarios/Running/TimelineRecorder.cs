@@ -7,13 +7,12 @@ using MesosMock.Simulation.State;
 
 namespace MesosMock.Scenarios.Running;
 
-/// <summary>Writes down what a scenario's framework, tasks and agents did, for a timeline.
-/// </summary>
+/// <summary>Records what a scenario's framework, tasks and agents did, for a timeline.</summary>
 /// <param name="start">The time of the cluster when the scenario began.</param>
 /// <param name="keepsFinished">Whether <see cref="Finished"/> is wanted.</param>
 internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
 {
-    // Beyond these the timeline says that it is incomplete.
+    // Beyond these limits the timeline is marked as incomplete.
     private const int LanesMax = 2000;
     private const int StretchesMax = 200;
     private const int MarksMax = 200;
@@ -21,7 +20,8 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
 
     private const string Registered = "registered";
 
-    // This fault's rule outlasts the failover, so the timeline does not mark the rule's end.
+    // The rule of the master.failover fault outlasts the failover, so the timeline does not mark
+    // the rule's end.
     private const string Failover = "master.failover";
 
     private readonly Lane _stream = new(LaneKind.Stream, "stream", "");
@@ -34,7 +34,7 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
     // A real executor may miss the KILL of a task that the mock has ended, and do its work.
     private readonly HashSet<ClusterTask> _failedRealTasks = [];
 
-    // A new master hears again of a finished task whose update was not acknowledged.
+    // A finished task whose update was not acknowledged is reported again to a new master.
     private readonly OrderedDictionary<(TaskId, Instant), FinishedTask> _finished = [];
     private readonly HashSet<string> _lostLaunches = [];
     private double _now;
@@ -48,8 +48,9 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
 
     /// <summary>Looks at the cluster after a turn.</summary>
     /// <param name="simulator">The cluster.</param>
-    /// <param name="frameworks">The framework under test, and others of its name.</param>
-    /// <param name="known">Tells which piece of work a task is for.</param>
+    /// <param name="frameworks">The framework under test, and other frameworks with the same
+    /// name.</param>
+    /// <param name="known">Maps a task to its piece of work.</param>
     public void Observe(Simulator simulator, IReadOnlyList<Framework> frameworks, KnownWork? known)
     {
         _now = (simulator.Now - start).TotalSeconds;
@@ -93,9 +94,9 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
         }
     }
 
-    /// <summary>Takes note of an entry of the journal.</summary>
+    /// <summary>Records a journal entry.</summary>
     /// <param name="entry">The entry.</param>
-    /// <param name="isOwn">Whether it is about the framework under test.</param>
+    /// <param name="isOwn">Whether the entry is about the framework under test.</param>
     public void Observe(in JournalEntry entry, bool isOwn)
     {
         var at = Math.Max(0, (entry.Time - start).TotalSeconds);
@@ -117,11 +118,11 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
         }
     }
 
-    /// <summary>Takes note of a line that the journal knows nothing of.</summary>
+    /// <summary>Marks an action line that has no journal entry in the timeline.</summary>
     public void Mark(string line, bool givesWork) =>
         AddUpTo(_marks, new Moment(_now, line) { GivesWork = givesWork }, MarksMax);
 
-    /// <summary>What there is so far. Agents that were always well are left out.</summary>
+    /// <summary>The timeline so far. Agents that were always healthy are left out.</summary>
     public Timeline Close() => new(
         _now,
         [
@@ -153,8 +154,8 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
         return task.State == TaskState.Running ? Phase.Well : Phase.Changing;
     }
 
-    /// <summary>A launch that the master never took has no lane, and shows only in an update.
-    /// </summary>
+    /// <summary>A launch that the master never accepted has no lane, and appears only in an
+    /// update.</summary>
     private void NoteLostLaunch(string task, string? state)
     {
         TaskState[] losses =
@@ -195,7 +196,8 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
         var hasEnded = phase == Phase.Ended;
         if (keepsFinished && task.State == TaskState.Finished)
         {
-            // If its agent goes before the update is acknowledged, the framework may never hear.
+            // If the task's agent is lost before the update is acknowledged, the framework may
+            // never receive the update.
             var key = (task.Id, task.LaunchedAt);
             var wasLost = lane.WasLost
                 || task.Agent.Status != AgentStatus.Registered

@@ -2,8 +2,8 @@ using MesosMock.Simulation;
 
 namespace MesosMock.Scenarios.Running;
 
-/// <summary>Times the stops of the cluster that a person has made. A scenario goes on during its
-/// own stops, since one of its later steps must end them.</summary>
+/// <summary>Measures how long the user has stopped the cluster. A scenario continues during its own
+/// stops, since one of its later steps must end them.</summary>
 internal sealed class UserStops
 {
     private readonly HashSet<string> _ownBreakpoints = [];
@@ -15,7 +15,7 @@ internal sealed class UserStops
 
     public TimeSpan Total { get; private set; }
 
-    /// <summary>The scenario runs a line.</summary>
+    /// <summary>Notes that the scenario itself, and not the user, runs an action line.</summary>
     public void OnLine(string line)
     {
         _hasAskedForStop = ActionLines.Parse(line)?.Action.Info.Name == BreakActions.StopTime;
@@ -25,7 +25,7 @@ internal sealed class UserStops
         }
     }
 
-    /// <returns>For how long the cluster was stopped since the last look.</returns>
+    /// <returns>How long the cluster was stopped since the last poll.</returns>
     public TimeSpan Look(Simulator simulator)
     {
         var now = simulator.Observers.RealTime.Now;

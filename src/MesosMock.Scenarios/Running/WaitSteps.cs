@@ -30,7 +30,7 @@ internal sealed class WaitSteps(ScenarioRun run)
         run.CurrentWatch = null;
         run.AwaitedUpTo = run.Journal.Last;
 
-        // A do whose when holds gets its verdict later, after its lines.
+        // A "do" step whose "when" condition holds gets its verdict later, after its lines.
         var continuesWithLines = step.Verb == Verb.Do && watch.Verdict == Verdict.Pass;
         if (step.IsOptional && watch.Verdict != Verdict.Pass)
         {
@@ -68,7 +68,7 @@ internal sealed class WaitSteps(ScenarioRun run)
 
     private Recovery StartRecovery(Step step, Watch watch)
     {
-        // The limits of a step have room for the default calm time.
+        // A step's limits already allow for the default calm time.
         var simulator = run.Cluster.Simulator;
         var longerCalm = simulator.Options.Design.CalmTime - FrameworkDesign.CalmTimeDefault;
         var extra = watch.AsksJudge ? Durations.Max(longerCalm, TimeSpan.Zero) : TimeSpan.Zero;
@@ -96,8 +96,8 @@ internal sealed class WaitSteps(ScenarioRun run)
         };
     }
 
-    /// <summary>Other steps may be about the time of the failure, such as a <c>never</c> for the
-    /// KILL that is right once an agent has returned.</summary>
+    /// <summary>Other steps may apply only while the failure lasts, such as a <c>never</c> for a
+    /// KILL that becomes correct once an agent has returned.</summary>
     private bool MayOutlastFailure(Step closing)
     {
         var later = run.Scenario.Steps.SkipWhile(step => !ReferenceEquals(step, closing)).Skip(1);

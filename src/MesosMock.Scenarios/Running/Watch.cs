@@ -3,12 +3,12 @@ using MesosMock.Simulation.Journal;
 
 namespace MesosMock.Scenarios.Running;
 
-/// <summary>The expression of a step while it is looked at.</summary>
+/// <summary>A step's expression while it is being polled.</summary>
 /// <param name="step">The step, with its limits.</param>
-/// <param name="expression">Its expression.</param>
+/// <param name="expression">The step's expression.</param>
 /// <param name="journal">The journal.</param>
 /// <param name="since">The entry after which events and calls count.</param>
-/// <param name="began">Real time at its start.</param>
+/// <param name="began">Real time at the start of the watch.</param>
 internal sealed class Watch(
     Step step, WaitExpression expression, IClusterJournal journal, long since, TimeSpan began)
 {
@@ -26,22 +26,24 @@ internal sealed class Watch(
 
     public TimeSpan Began => began;
 
-    /// <summary>The entry up to which only findings count, and no events or calls.</summary>
+    /// <summary>The journal entry up to which only findings count, and no events or
+    /// calls.</summary>
     public long SkippedUpTo { get; init; }
 
-    /// <summary>Whether the last look needed entries that the journal has forgotten.</summary>
+    /// <summary>Whether the last poll needed entries that the journal has dropped.</summary>
     public bool IsForgotten => expression.IsForgotten;
 
-    /// <summary>What <see cref="Decide"/> has decided.</summary>
+    /// <summary>The verdict from <see cref="Decide"/>.</summary>
     public Verdict Verdict { get; private set; }
 
-    /// <summary>Why it has decided so.</summary>
+    /// <summary>The reasons for the verdict.</summary>
     public IReadOnlyList<string> Details { get; private set; } = [];
 
     /// <summary>Why a <c>steady</c> that stands alone never held; else null.</summary>
     public Problem? Problem { get; private set; }
 
-    /// <summary>Why nobody is to blame that it never held; null for no such reason.</summary>
+    /// <summary>Why nobody is to blame that the expression never held; null for no such
+    /// reason.</summary>
     public Doubt? Doubt { get; private set; }
 
     /// <inheritdoc cref="Judgement.Unverified"/>
@@ -51,10 +53,10 @@ internal sealed class Watch(
 
     public bool IsOnlySteady => expression.Words.SetEquals([SteadyCondition.Word]);
 
-    /// <summary>What was missing at the last look.</summary>
+    /// <summary>The conditions that were unmet at the last poll.</summary>
     public IReadOnlyList<string> Unmet => expression.DescribeUnmet();
 
-    /// <summary>How many entries its first unmet condition on the journal has counted; null
+    /// <summary>How many entries the expression's first unmet journal condition has counted; null
     /// without such a condition.</summary>
     public int? EntryCount =>
         expression.FindUnmet().FirstOrDefault(unmet => unmet.EntryCount is not null)?.EntryCount;
@@ -76,10 +78,11 @@ internal sealed class Watch(
         return expression.IsMet(facts);
     }
 
-    /// <summary>Looks once more.</summary>
+    /// <summary>Evaluates the expression again.</summary>
     /// <param name="recovery">Gives the verdict.</param>
     /// <param name="run">The scenario.</param>
-    /// <returns>The verdict, which is <see cref="Verdict.Open"/> while it waits.</returns>
+    /// <returns>The verdict, which is <see cref="Verdict.Open"/> while the step is still
+    /// waiting.</returns>
     public Verdict Decide(Recovery recovery, ScenarioRun run)
     {
         if (Holds(run.Facts))
@@ -117,7 +120,7 @@ internal sealed class Watch(
             doubt = subject.Doubt;
         }
 
-        // No problem ends the wait early while a step in the background may still mend it.
+        // No problem ends the wait early while a background step may still fix the problem.
         var decidingProblem = mayRevive ? null : problem;
         var judgement = recovery.Decide(new Observation(Holds: false, decidingProblem, doubt));
         var isDecidedByExit = !mayRevive && subject.HasExited && EndsAtExit(subject);

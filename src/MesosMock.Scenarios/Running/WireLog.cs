@@ -5,15 +5,15 @@ using MesosMock.Simulation.Master;
 
 namespace MesosMock.Scenarios.Running;
 
-/// <summary>What the framework under test sent and got in a scenario, and what was done to it.
-/// </summary>
-/// <param name="Entries">The newest such entries of the journal.</param>
+/// <summary>The messages that the framework under test sent and received in a scenario, and the
+/// actions taken against it.</summary>
+/// <param name="Entries">The newest journal entries that concern the framework.</param>
 /// <param name="Start">The time from which the timeline counts.</param>
 internal sealed record WireLog(IReadOnlyList<JournalEntry> Entries, Instant Start)
 {
     private const int EntriesMax = 20_000;
 
-    // Where agents differ, the first of these is named.
+    // If the cause differs between agents, the first cause in this list is reported.
     private static readonly NoOfferCause?[] OwnObstacles =
     [
         NoOfferCause.Filtered, NoOfferCause.Suppressed, NoOfferCause.Unanswered,
@@ -22,11 +22,11 @@ internal sealed record WireLog(IReadOnlyList<JournalEntry> Entries, Instant Star
 
     public static WireLog Empty { get; } = new([], default);
 
-    /// <summary>How the framework itself kept offers away at the end; null if it did not.
-    /// </summary>
+    /// <summary>How the framework itself was blocking offers at the end; null if it was
+    /// not.</summary>
     public NoOfferCause? OwnObstacle { get; init; }
 
-    /// <summary>Whether a REVIVE would remove that obstacle.</summary>
+    /// <summary>Whether a REVIVE would remove the framework's own obstacle to offers.</summary>
     public bool NeedsRevive => OwnObstacle is NoOfferCause.Filtered or NoOfferCause.Suppressed;
 
     /// <summary>The last fault that had a rule, even if it never fired; may be empty.</summary>
@@ -87,19 +87,19 @@ internal sealed record WireLog(IReadOnlyList<JournalEntry> Entries, Instant Star
     }
 }
 
-/// <summary>Questions about the entries of a <see cref="WireLog"/>.</summary>
+/// <summary>Queries on the entries of a <see cref="WireLog"/>.</summary>
 internal static class WireEntries
 {
     public static bool Is(this JournalEntry entry, CallType type) => entry.CallType == type;
 
     public static bool Is(this JournalEntry entry, EventType type) => entry.EventType == type;
 
-    /// <returns>Null if none matches.</returns>
+    /// <returns>Null if no entry matches.</returns>
     public static JournalEntry? Earliest(
         this IEnumerable<JournalEntry> entries, Func<JournalEntry, bool> matches) =>
         entries.Where(matches).Select(entry => (JournalEntry?)entry).FirstOrDefault();
 
-    /// <returns>Null if none matches.</returns>
+    /// <returns>Null if no entry matches.</returns>
     public static JournalEntry? Latest(
         this IEnumerable<JournalEntry> entries, Func<JournalEntry, bool> matches) =>
         entries.Where(matches).Select(entry => (JournalEntry?)entry).LastOrDefault();

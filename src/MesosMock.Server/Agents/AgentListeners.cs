@@ -206,5 +206,5 @@ internal sealed class AgentListener : IDisposable
 }
 
 /// <summary>The agent that a connection was made to.</summary>
-/// <param name="AgentId">Its id.</param>
+/// <param name="AgentId">The agent's ID.</param>
 internal sealed record AgentConnection(string AgentId);

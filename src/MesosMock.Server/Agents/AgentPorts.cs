@@ -6,11 +6,11 @@ namespace MesosMock.Server.Agents;
 /// <summary>Finds the address and the ports of agents that listen.</summary>
 internal static class AgentPorts
 {
-    // No system gives these ports to outgoing connections, so they stay free.
+    // No system gives ports of this range to outgoing connections, so they stay free.
     private const int FirstPortMin = 20_000;
     private const int FirstPortMax = 30_000;
 
-    // For agents that are added later.
+    // Spare ports for agents that are added later.
     private const int SparePorts = 32;
 
     private const int TriesMax = 100;

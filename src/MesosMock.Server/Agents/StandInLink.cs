@@ -7,7 +7,8 @@ namespace MesosMock.Server.Agents;
 
 /// <summary>
 /// The connection between the stand-ins for an agent and its master: an upgraded HTTP connection
-/// with one line of JSON for each message. Its end tells the master that the agent has died.
+/// with one line of JSON for each message. When the connection closes, the master knows that the
+/// agent has died.
 /// </summary>
 internal sealed class StandInLink(Stream stream)
 {
@@ -16,7 +17,7 @@ internal sealed class StandInLink(Stream stream)
     /// <summary>The value of the header Upgrade, which no web page can send.</summary>
     public const string Protocol = "mesosmock-agent/1";
 
-    /// <summary>A longer message ends the connection.</summary>
+    /// <summary>A message longer than this ends the connection.</summary>
     private const int MessageBytesMax = 1024 * 1024;
 
     public static readonly TimeSpan PingInterval = TimeSpan.FromSeconds(1);
@@ -70,10 +71,10 @@ internal sealed class StandInLink(Stream stream)
     }
 }
 
-/// <param name="Kind">What the message says.</param>
+/// <param name="Kind">The kind of message.</param>
 /// <param name="Text">The id of a registered agent, or the reason of a refusal.</param>
 /// <param name="Flags">The flags of an agent that starts, by name.</param>
-/// <param name="Saved">What that agent has found in its work directory.</param>
+/// <param name="Saved">The state that a starting agent found in its work directory.</param>
 internal sealed record StandInMessage(
     StandInMessageKind Kind,
     string? Text = null,
@@ -93,8 +94,9 @@ internal enum StandInMessageKind
 /// <summary>The flags of a stand-in for an agent, as far as its master uses them.</summary>
 /// <param name="Settings">The agent.</param>
 /// <param name="Ip">A loopback address; null for the address of the master.</param>
-/// <param name="Port">Its port; 0 picks a free one.</param>
-/// <param name="Problems">The mistakes, one line each. With any, the rest is not valid.</param>
+/// <param name="Port">The agent's port; 0 picks a free one.</param>
+/// <param name="Problems">The errors, one line each. If there are any, the other values are not
+/// valid.</param>
 internal sealed record StandInFlags(
     StandInSettings Settings, string? Ip, int Port, IReadOnlyList<string> Problems);
 

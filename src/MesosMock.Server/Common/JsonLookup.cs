@@ -8,7 +8,8 @@ internal static class JsonLookup
     private static readonly JsonElement NoItems = JsonElement.Parse("[]");
     private static readonly JsonElement NoMembers = JsonElement.Parse("{}");
 
-    /// <summary>Finds a member; null if there is none, or if this is no object.</summary>
+    /// <summary>Finds a member; null if there is none, or if the element is not an
+    /// object.</summary>
     public static JsonElement? Find(this JsonElement element, string name)
     {
         if (element.ValueKind != JsonValueKind.Object

@@ -14,7 +14,7 @@ internal sealed class LineFile : IDisposable
 
     private const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
-    // These numbers are those of Linux.
+    // These are the Linux values.
     private const int Locked = 11; // EAGAIN
     private const int SetFlags = 4; // F_SETFL
     private const int AppendFlag = 0x400; // O_APPEND
@@ -28,14 +28,14 @@ internal sealed class LineFile : IDisposable
     /// <summary>Opens a file. With <see cref="FileMode.Create"/>, lines wait and the old content
     /// stays until <see cref="Replace"/>.</summary>
     /// <exception cref="IOException">The file cannot be opened.</exception>
-    /// <exception cref="UnauthorizedAccessException">Access to it is denied.</exception>
+    /// <exception cref="UnauthorizedAccessException">Access to the file is denied.</exception>
     public LineFile(string path, FileMode mode, Action<string> warn)
         : this(Open(path, mode), reason => warn(FormatError(reason, path)))
     {
         _keepsOldContent = mode == FileMode.Create && _file is { CanSeek: true, Length: > 0 };
     }
 
-    /// <summary>Writes to a stream, which it owns.</summary>
+    /// <summary>Writes to a stream, and takes ownership of it.</summary>
     public LineFile(Stream file, Action<string> warn)
     {
         _file = file;
@@ -61,10 +61,8 @@ internal sealed class LineFile : IDisposable
         }
     }
 
-    /// <summary>
-    /// Replaces the old content with the lines so far. From now on only the user may read the file,
-    /// since a record has the environments and secrets of tasks.
-    /// </summary>
+    /// <summary>Replaces the old content with the lines so far. From now on only the user may read
+    /// the file, since a record file has the environments and secrets of tasks.</summary>
     public void Replace()
     {
         if (_keepsOldContent)
@@ -82,7 +80,8 @@ internal sealed class LineFile : IDisposable
         }
     }
 
-    /// <summary>Writes the buffered lines. A timer may call it after the file is closed.</summary>
+    /// <summary>Writes the buffered lines. A timer may call this after the file is
+    /// closed.</summary>
     public void Flush()
     {
         if (IsBroken || _isClosed || _keepsOldContent || _waiting.WrittenCount == 0)
@@ -188,8 +187,8 @@ internal sealed class LineFile : IDisposable
         return file;
     }
 
-    /// <summary>Keeps other mocks from writing the same record. Windows does that by itself.
-    /// </summary>
+    /// <summary>Keeps other mocks from writing the same record file. Windows does that by
+    /// itself.</summary>
     private static void LockExclusively(FileStream file)
     {
         try

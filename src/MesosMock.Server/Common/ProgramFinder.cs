@@ -4,10 +4,11 @@ namespace MesosMock.Server.Common;
 /// but <c>npm</c>, <c>mvn</c> and <c>gradlew</c> are <c>.cmd</c> or <c>.bat</c> files.</summary>
 internal static class ProgramFinder
 {
-    /// <summary>The file to start; the name itself on other systems, and if there is none.
-    /// </summary>
+    /// <summary>The file to start on Windows; the name itself on other systems, and if no file is
+    /// found.</summary>
     /// <param name="name">The program as the user wrote it.</param>
-    /// <param name="folder">The folder in which it is started; empty for the current one.</param>
+    /// <param name="folder">The program's working directory; empty for the current
+    /// directory.</param>
     public static string Complete(string name, string folder = "")
     {
         if (!OperatingSystem.IsWindows())

@@ -10,7 +10,8 @@ public sealed class RefusalLog : ILoggerFactory, ILogger
 {
     private volatile string? _lastRefusal;
 
-    /// <summary>The line about credentials or TLS; null if nobody was refused.</summary>
+    /// <summary>The last log line about a client refused for its credentials or TLS; null if nobody
+    /// was refused.</summary>
     public string? Last => _lastRefusal;
 
     /// <inheritdoc/>

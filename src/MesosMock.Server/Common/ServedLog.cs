@@ -6,7 +6,8 @@ namespace MesosMock.Server.Common;
 /// The log that Mesos's endpoints serve in place of the log file. Any web page can read them, and
 /// the file also holds the user's commands and their output, of this run and of others.
 /// </summary>
-/// <param name="bytesMax">The size at which it starts again, like a file that rolls over.</param>
+/// <param name="bytesMax">The size at which the log starts over, like a file that rolls
+/// over.</param>
 internal sealed class ServedLog(int bytesMax = 16 * 1024 * 1024)
 {
     /// <summary>The only logger whose lines are served. Never give it a user's command or its
@@ -42,7 +43,7 @@ internal sealed class ServedLog(int bytesMax = 16 * 1024 * 1024)
         }
     }
 
-    /// <summary>The lines so far; later ones do not change the stream.</summary>
+    /// <summary>The lines so far; later lines do not change the returned stream.</summary>
     public Stream Open()
     {
         lock (_lock)

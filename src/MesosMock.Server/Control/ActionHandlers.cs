@@ -43,7 +43,7 @@ internal sealed class ActionHandlers(EndpointServices services)
         return AnswerOf(reply);
     }
 
-    /// <summary>Runs a line that is not forbidden.</summary>
+    /// <summary>Runs an action line that is not forbidden.</summary>
     public async Task<CallReply> RunAsync(string line)
     {
         var reply = await services.Loop.PostAsync(new Command.Act(line));
@@ -70,9 +70,8 @@ internal sealed class ActionHandlers(EndpointServices services)
         };
     }
 
-    /// <summary>
-    /// Reports which lines would be refused now, and what the others would do. Runs none of them.
-    /// </summary>
+    /// <summary>Reports which action lines would be refused now, and what the others would do,
+    /// without running any.</summary>
     public async Task<ControlAnswer?> CheckAsync(HttpContext context)
     {
         var (request, unreadable) = await ControlBody.ReadAsync(context, services.Bodies, "lines");

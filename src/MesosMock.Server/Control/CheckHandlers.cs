@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Control;
 
-/// <summary><c>checks</c>: lists, plays and cancels the checks of <c>grade</c>.</summary>
+/// <summary><c>checks</c>: lists, runs and cancels the checks of <c>grade</c>.</summary>
 internal sealed class CheckHandlers(EndpointServices services)
 {
     private const string Unavailable =
@@ -108,8 +108,9 @@ internal sealed class CheckHandlers(EndpointServices services)
         return ControlAnswer.Create(json => Write(run, json));
     }
 
-    /// <summary>Waits for the host of checks, which is ready a moment after the server.</summary>
-    /// <returns>Null if this mock plays no checks.</returns>
+    /// <summary>Waits for the component that runs the <c>grade</c> checks, which is ready a moment
+    /// after the server.</summary>
+    /// <returns>Null if this mock cannot run checks.</returns>
     private async Task<ICheckHost?> FindHostAsync()
     {
         var hostReady = services.Options.Checks;

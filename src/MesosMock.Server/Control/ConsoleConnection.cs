@@ -10,10 +10,10 @@ namespace MesosMock.Server.Control;
 /// </summary>
 internal sealed class ConsoleConnection(EndpointServices services, int connectionNumber)
 {
-    // The size of a part of a large snapshot, so that not much more waits to be sent.
+    // The size of one part of a large snapshot, which limits the data waiting to be sent.
     private const int AnswerSize = 512 * 1024;
 
-    // A console that is further behind misses the oldest entries.
+    // A console that is further behind than this misses the oldest entries.
     private const int EntriesBehindMax = 50_000;
     private const int EntriesMax = 4_000;
     private const int TrafficBytesMax = 512 * 1024;
@@ -124,7 +124,7 @@ internal sealed class ConsoleConnection(EndpointServices services, int connectio
         var bytes = 0L;
         foreach (var record in traffic.Read(_lastSentMessage))
         {
-            // At least one record is sent, however large it is.
+            // At least one recorded call or event is sent, however large it is.
             bytes += record.Size;
             if (bytes > TrafficBytesMax && records.Count > 0)
             {

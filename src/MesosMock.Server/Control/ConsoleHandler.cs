@@ -7,7 +7,7 @@ namespace MesosMock.Server.Control;
 /// <summary><c>console</c>: sends snapshots to consoles in other processes.</summary>
 internal sealed class ConsoleHandler(EndpointServices services)
 {
-    /// <summary>The most consoles at one time; further ones are refused.</summary>
+    /// <summary>The maximum number of concurrent consoles; further consoles are refused.</summary>
     public const int ConsolesMax = 16;
 
     private static readonly object Key = new();
@@ -52,7 +52,7 @@ internal sealed class ConsoleHandler(EndpointServices services)
         return null;
     }
 
-    /// <summary>The state of the console that asks; null if there are too many.</summary>
+    /// <summary>The state of the requesting console; null if there are too many consoles.</summary>
     private ConsoleConnection? GetOrAddConnection(HttpContext context)
     {
         // The state of a console lasts as long as its connection.

@@ -89,7 +89,8 @@ internal static class ControlBody
         {
             if (reader.TokenType is JsonTokenType.String or JsonTokenType.PropertyName)
             {
-                // GetString throws InvalidOperationException for such a string.
+                // GetString throws InvalidOperationException for a string that is not valid
+                // Unicode.
                 reader.GetString();
             }
         }

@@ -12,7 +12,7 @@ internal sealed class ControlEndpoint(EndpointServices services)
 
     private const string EvidencePath = "/evidence";
 
-    /// <summary>All routes below it. The reply to an unknown path lists them.</summary>
+    /// <summary>All routes of the control API. The reply to an unknown path lists them.</summary>
     public static readonly IReadOnlyList<ControlRoute> Routes =
     [
         new("/actions", HttpMethods.Get, _ => ActionHandlers.ListAsync),
@@ -100,7 +100,8 @@ internal sealed class ControlEndpoint(EndpointServices services)
 
         if (rest != EvidencePath)
         {
-            // A test that goes on has caught the last report, so nobody reads that.
+            // A test that sends another request has caught the last failure, so nobody reads that
+            // failure's report.
             services.Evidence.ReportedOutput = [];
         }
 

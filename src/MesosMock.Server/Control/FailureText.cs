@@ -20,7 +20,7 @@ internal sealed record FailedExpectation(
     /// <summary>The frameworks that the test started.</summary>
     public IReadOnlyList<(string Status, IReadOnlyList<string> Output)> Started { get; init; } = [];
 
-    /// <summary>What followed the actions, the oldest first.</summary>
+    /// <summary>The stories of the actions, oldest first.</summary>
     public IReadOnlyList<ActionStory> Stories { get; init; } = [];
 
     /// <summary>Why frameworks get no new offer.</summary>
@@ -33,7 +33,7 @@ internal sealed record FailedExpectation(
     public IReadOnlyList<string> Repeat { get; init; } = [];
 }
 
-/// <summary>What a report shows of a cluster, in the words of the control API.</summary>
+/// <summary>The cluster state that a report shows, in the terms of the control API.</summary>
 internal sealed record ReportedCluster
 {
     public required string Address { get; init; }
@@ -54,7 +54,7 @@ internal sealed record ReportedCluster
 
     public required IEnumerable<ReportedEntry> Journal { get; init; }
 
-    /// <summary>What to change for each broken rule of the linter, the worst first.</summary>
+    /// <summary>The remedy for each broken lint rule, the worst first.</summary>
     public IEnumerable<string> Remedies { get; init; } = [];
 
     public static ReportedCluster Of(
@@ -94,15 +94,13 @@ internal sealed record ReportedCluster
 
 internal sealed record ReportedTask(string Id, string Name, string State, string AgentId);
 
-/// <summary>
-/// What a report needs of a journal entry, be it the simulator's or the client's. Only the few
-/// entries that are shown need their texts.
-/// </summary>
+/// <summary>The fields that a report needs from a journal entry of either the simulator or the
+/// client. Only the few entries that are shown need their texts.</summary>
 internal sealed record ReportedEntry(
     long Sequence, DateTimeOffset Time, string Kind, Func<string> Text);
 
-/// <summary>Formats the report of a wait that ran out, for the control API and the test library.
-/// </summary>
+/// <summary>Formats the report of a wait that timed out, for the control API and the test
+/// library.</summary>
 internal static partial class FailureText
 {
     public const string CannotRecover = "the framework can no longer recover";
@@ -176,7 +174,7 @@ internal static partial class FailureText
         {
             var id = match.Value;
 
-            // A story has only the first digits.
+            // A story has only the first digits of a task ID.
             var found = Array.Find(tasks, task => task.Id == id) ?? FindByStart(tasks, id);
             var name = found?.Name ?? "";
             var hasName = name == found?.Id
@@ -187,7 +185,7 @@ internal static partial class FailureText
         text.Append(named);
     }
 
-    /// <returns>Null unless exactly one id begins so.</returns>
+    /// <returns>Null unless exactly one task ID has this prefix.</returns>
     private static ReportedTask? FindByStart(ReportedTask[] tasks, string start)
     {
         var found =
@@ -287,9 +285,8 @@ internal static partial class FailureText
         text.Append(Printable(content)).Append('\n');
     }
 
-    /// <summary>
-    /// A framework's output and names must not steer the terminal, nor break a report in XML.
-    /// </summary>
+    /// <summary>A framework's output and names must not control the terminal, or break an XML
+    /// report.</summary>
     public static string Printable(string text)
     {
         var plain = Colour().Replace(text, "").Replace('\t', ' ');

@@ -1,11 +1,12 @@
 namespace MesosMock.Server.Control;
 
-/// <summary>Plays a check or a scenario to its verdict. The executable supplies it, since the
-/// server knows no scenarios.</summary>
+/// <summary>Runs a check or a scenario to its verdict. The executable supplies the implementation,
+/// since the server knows no scenarios.</summary>
 internal interface ITestHost
 {
     /// <param name="id">A check of <c>grade</c>, or a mistyped name.</param>
-    /// <param name="timeout">Replaces <c>[framework] timeout</c>; null to keep that.</param>
+    /// <param name="timeout">Overrides <c>[framework] timeout</c>; null to keep the configured
+    /// value.</param>
     /// <param name="cancellationToken">Cancels the check.</param>
     Task<PlayOutcome> RunCheckAsync(
         string id, TimeSpan? timeout, CancellationToken cancellationToken);
@@ -15,7 +16,8 @@ internal interface ITestHost
 }
 
 /// <param name="Title">Names the check or the scenario.</param>
-/// <param name="Verdict">The verdict; <see cref="Verdict.Skipped"/> if it was not played.</param>
+/// <param name="Verdict">The verdict; <see cref="Verdict.Skipped"/> if the check or scenario was
+/// not run.</param>
 /// <param name="Sentence">The reason for the verdict.</param>
 internal sealed record PlayOutcome(string Title, Verdict Verdict, string Sentence)
 {
@@ -23,13 +25,14 @@ internal sealed record PlayOutcome(string Title, Verdict Verdict, string Sentenc
 
     public IReadOnlyList<string> Unverified { get; init; } = [];
 
-    /// <summary>Whether there is no check of that name.</summary>
+    /// <summary>Whether no check has the requested name.</summary>
     public bool IsUnknown { get; init; }
 
     /// <summary>Whether the verdict covers an exit of the framework's process.</summary>
     public bool CoversExit { get; init; }
 
-    /// <summary>The cluster on which it played; null for that of the request.</summary>
+    /// <summary>The cluster on which the check or scenario ran; null for the cluster that received
+    /// the request.</summary>
     public OtherCluster? OtherCluster { get; init; }
 
     public static PlayOutcome Refuse(string reason) => new(Title: "", Verdict.Skipped, reason);

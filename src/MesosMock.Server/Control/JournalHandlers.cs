@@ -132,7 +132,7 @@ internal sealed class JournalHandlers(EndpointServices services)
         body.Write("\n"u8);
     }
 
-    /// <summary>The last entry that a reconnecting browser received.</summary>
+    /// <summary>The last journal entry that a reconnecting browser received.</summary>
     private static string? LastSeen(HttpContext context)
     {
         var header = context.Request.Headers["Last-Event-ID"];

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Control;
 
-/// <summary><c>output</c>: what a real task has written.</summary>
+/// <summary><c>output</c>: the output of a real task.</summary>
 internal sealed class OutputHandler(EndpointServices services)
 {
     public async Task<ControlAnswer?> ReadAsync(HttpContext context)

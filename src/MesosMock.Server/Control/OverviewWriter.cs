@@ -6,7 +6,7 @@ using MesosMock.Simulation.State;
 
 namespace MesosMock.Server.Control;
 
-/// <summary>What the web page asks of the part <c>overview</c> of the state.</summary>
+/// <summary>The web page's query for the <c>overview</c> part of the state.</summary>
 /// <param name="Match">Text in the agents and tasks that are listed; empty for all.</param>
 /// <param name="After">The last entry of the journal that the page knows.</param>
 internal sealed record OverviewQuery(string Match, long After);
@@ -26,18 +26,19 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
     private const int EventsMax = 50;
     private const int CharactersMax = 300;
 
-    // Entries of the journal that one request looks at. The journal is locked meanwhile.
+    // The maximum number of journal entries that one request examines. The journal is locked
+    // meanwhile.
     private const int EntriesMax = 4000;
 
     /// <param name="run">Differs after a restart, when the journal's numbers begin anew.</param>
     /// <param name="notes">Why frameworks get no new offer.</param>
-    /// <param name="services">Its options and journal are read.</param>
+    /// <param name="services">Provides the options and the journal.</param>
     public void Write(string run, IReadOnlyList<OfferNote> notes, EndpointServices services)
     {
         json.WriteStartObject("overview"u8);
         json.WriteString("run"u8, run);
 
-        // As text, since numbers of JavaScript have only 53 bits.
+        // The seed is written as text, since JavaScript numbers have only 53 bits.
         json.WriteString("seed"u8, view.Options.Seed.ToString(CultureInfo.InvariantCulture));
         json.WriteBoolean("read_only"u8, services.Options.IsControlReadOnly);
         json.WriteBoolean("has_leader"u8, view.HasLeader);
@@ -71,7 +72,8 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
     private static bool IsRemoved(AgentView agent) =>
         agent.Status is AgentStatus.Gone or AgentStatus.Removed;
 
-    /// <summary>Leaves out the routine of a healthy cluster, which would hide the rest.</summary>
+    /// <summary>Leaves out the routine entries of a healthy cluster, which would hide the
+    /// rest.</summary>
     private static bool IsRelevant(JournalEntry entry) => entry.Kind switch
     {
         JournalKind.Call =>
@@ -104,7 +106,8 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
     private static int CountRunning(FrameworkView framework) =>
         framework.Tasks.Count(task => task.State == TaskState.Running);
 
-    /// <summary>Without PARTITION_AWARE such tasks are TASK_LOST, and count as ended.</summary>
+    /// <summary>Without PARTITION_AWARE, unreachable tasks are TASK_LOST, and count as
+    /// ended.</summary>
     private static int CountUnreachable(FrameworkView framework) =>
         framework.UnreachableTasks.Count(task => task.State == TaskState.Unreachable);
 
@@ -146,7 +149,8 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         json.WriteEndObject();
     }
 
-    /// <summary>Lists agents in order. If they are too many, unreachable ones come first.</summary>
+    /// <summary>Lists agents in order. If there are too many, unreachable agents come
+    /// first.</summary>
     private void WriteAgents()
     {
         var agents = view.AllAgents.Where(Matches).ToArray();
@@ -216,7 +220,8 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
     private bool MatchesText(string text) =>
         text.Contains(query.Match, StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Only the end of an id counts: all agents share its beginning.</summary>
+    /// <summary>A search matches only the end of an agent id: all agents share its
+    /// beginning.</summary>
     private bool MatchesId(AgentId id) =>
         id.Value.EndsWith(query.Match, StringComparison.OrdinalIgnoreCase);
 

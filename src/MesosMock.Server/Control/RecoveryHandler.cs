@@ -83,7 +83,8 @@ internal sealed class RecoveryHandler(EndpointServices services)
             return null;
         }
 
-        // The names of faults and ratios are only checked by a run, here in a new cluster.
+        // The names of faults and ratios are only validated when the action runs, so it is tried in
+        // a new cluster.
         var trial = new Cluster(new ClusterOptions(), Instant.Epoch).Apply(new Command.Act(line));
         return trial.Status == StatusCodes.Status400BadRequest
             ? ActionHandlers.AnswerOf(trial)
@@ -96,7 +97,7 @@ internal sealed class RecoveryHandler(EndpointServices services)
         SteadyQuestion question,
         CancellationToken cancellationToken)
     {
-        // A short limit for the recovery must not hurry the framework's start.
+        // A short recovery timeout must not shorten the time that the framework has to start.
         var startTime = question.Timeout > TimeoutDefault ? question.Timeout.Value : TimeoutDefault;
         var start = question with { Timeout = startTime, PrecedesAction = true };
         var before = await AskAsync(context, start, cancellationToken);
@@ -134,7 +135,7 @@ internal sealed class RecoveryHandler(EndpointServices services)
         }
     }
 
-    /// <summary>A framework with jobs is also steady between two of them.</summary>
+    /// <summary>A framework with jobs is also steady between two jobs.</summary>
     private async Task<CallReply> RunOnTargetAsync(
         string line, TimeSpan limit, CancellationToken cancellationToken)
     {
@@ -144,7 +145,7 @@ internal sealed class RecoveryHandler(EndpointServices services)
         {
             if (!await MayWaitAsync())
             {
-                // The last job may have ended since that look.
+                // The last job may have ended since the last poll.
                 var reply = await _actions.RunAsync(line);
                 if (reply.IsSuccess || !await MayWaitAsync())
                 {
@@ -212,12 +213,13 @@ internal sealed class RecoveryHandler(EndpointServices services)
     private async Task<int?> AwaitVerdictAsync(
         PendingWait wait, CancellationToken cancellationToken)
     {
-        // This empty turn makes the loop look at the wait.
+        // This empty turn makes the loop evaluate the wait.
         await services.Loop.ReadAsync(static _ => true);
         var decided = Task.WhenAny(wait.Met, wait.Failed).WaitAsync(cancellationToken);
         var exitCode = await _answers.WaitForExitAsync(decided);
 
-        // A batch job exits with 0 when it is done. The judge finds out whether it was.
+        // A batch job exits with 0 when it is done. The judge verifies that the job really was
+        // done.
         if (exitCode is null || (exitCode == 0 && !await _answers.RunsServicesAsync()))
         {
             await decided;

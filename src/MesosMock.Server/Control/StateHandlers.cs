@@ -7,7 +7,7 @@ namespace MesosMock.Server.Control;
 /// <summary><c>state</c> and <c>faults</c>: the cluster as it is now.</summary>
 internal sealed class StateHandlers(EndpointServices services)
 {
-    // The part for the web page. It is sent only to those who name it.
+    // The part of the state for the web page. It is sent only when requested by name.
     private const string Overview = "overview";
 
     private static readonly string[] Parts =
@@ -77,8 +77,8 @@ internal sealed class StateHandlers(EndpointServices services)
         });
     }
 
-    /// <summary>Programs poll the whole state, so only this part alone examines a large cluster.
-    /// </summary>
+    /// <summary>Programs poll the whole state, so a large cluster is examined only when the
+    /// no-offer reasons are requested on their own.</summary>
     private ValueTask<OfferReason[]> FindReasonsAsync(string[] parts)
     {
         var pairsMax = parts is [_] ? OfferReasons.PairsMax : OfferReasons.WatchedPairsMax;

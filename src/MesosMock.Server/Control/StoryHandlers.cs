@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Control;
 
-/// <summary><c>stories</c>: what followed each action.</summary>
+/// <summary><c>stories</c>: the story of each action.</summary>
 internal sealed class StoryHandlers(EndpointServices services)
 {
     public static void Write(ActionStory story, Utf8JsonWriter json)

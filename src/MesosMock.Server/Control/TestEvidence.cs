@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace MesosMock.Server.Control;
 
-/// <summary>What a failed test leaves. Any thread may use it.</summary>
+/// <summary>The evidence that a failed test leaves behind. Thread-safe.</summary>
 internal sealed class TestEvidence
 {
     private const int BatchMax = 1000;
@@ -13,10 +13,11 @@ internal sealed class TestEvidence
     /// <summary>The cluster of the last report; null for the test's own.</summary>
     public OtherCluster? OtherCluster { get; set; }
 
-    /// <summary>The framework's lines in the report that has answered the last request.</summary>
+    /// <summary>The framework's output lines in the report that has answered the last
+    /// request.</summary>
     public IReadOnlyList<string> ReportedOutput { get; set; } = [];
 
-    /// <summary>Each write replaces the one before.</summary>
+    /// <summary>Saves the journal to a file; each save replaces the one before.</summary>
     public SavedJournal Save(IClusterJournal journal)
     {
         lock (_lock)
@@ -59,7 +60,7 @@ internal sealed class TestEvidence
 }
 
 /// <param name="Path">The file; null if it was not written.</param>
-/// <param name="Problem">Why it was not written; null if it was.</param>
+/// <param name="Problem">Why the file was not written; null if it was.</param>
 internal readonly record struct SavedJournal(string? Path, string? Problem)
 {
     public string Text => Path ?? $"not written: {Problem}";

@@ -145,7 +145,7 @@ internal sealed class TestHandlers(EndpointServices services)
             return NotOfTest;
         }
 
-        // The answer must leave before the listeners close.
+        // The response must be sent before the listeners close.
         await ControlAnswer.Create(_ => { }).SendAsync(context);
         await context.Response.CompleteAsync();
         requestStop();
@@ -232,7 +232,7 @@ internal sealed class TestHandlers(EndpointServices services)
     private static ControlAnswer Fail(
         HttpContext context, Verdict verdict, string error, string report)
     {
-        // Without this header OkHttp repeats a request after a 408.
+        // Without Retry-After, OkHttp repeats a request after a 408.
         context.Response.Headers.RetryAfter = "1";
         return ControlAnswer.Create(
             json =>

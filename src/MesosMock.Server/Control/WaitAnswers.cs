@@ -3,10 +3,10 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Control;
 
-/// <summary>How the routes <c>wait</c> and <c>recovery</c> end.</summary>
+/// <summary>The final responses of the routes <c>wait</c> and <c>recovery</c>.</summary>
 internal sealed class WaitAnswers(EndpointServices services)
 {
-    // A journal may keep millions, and reading them holds up the cluster.
+    // A journal may keep millions of entries, and reading them blocks the cluster.
     private const int ReportedEntriesMax = 100_000;
 
     private static readonly TimeSpan ExitInterval = TimeSpan.FromMilliseconds(100);
@@ -16,7 +16,8 @@ internal sealed class WaitAnswers(EndpointServices services)
         $"{PendingWaits.WaitsMax} waits are under way already");
 
     /// <param name="sequence">The newest entry when the expression held.</param>
-    /// <param name="judgement">The judgement of its <c>steady</c>; null without one.</param>
+    /// <param name="judgement">The judgement of the expression's <c>steady</c>; null if it has
+    /// none.</param>
     public static ControlAnswer Held(long sequence, Judgement? judgement) =>
         ControlAnswer.Create(json =>
         {
@@ -60,7 +61,7 @@ internal sealed class WaitAnswers(EndpointServices services)
     public async Task<ControlAnswer> FailAsync(
         HttpContext context, PendingWait wait, string error, FailedExpectation failed)
     {
-        // Without this header OkHttp repeats a request after a 408, which doubles the limit.
+        // Without Retry-After, OkHttp repeats a request after a 408, which doubles the time limit.
         context.Response.Headers.RetryAfter = "1";
 
         var noOffers = await ExplainOffersAsync(wait);
@@ -89,7 +90,7 @@ internal sealed class WaitAnswers(EndpointServices services)
         json.WriteString("nearest"u8, condition.Nearest);
     }
 
-    /// <returns>No line if the wait has surely failed for something else than an offer.</returns>
+    /// <returns>Empty if the wait has certainly failed for a reason other than offers.</returns>
     private async Task<string[]> ExplainOffersAsync(PendingWait wait)
     {
         var mayLackOffers = wait.Expression is

@@ -19,7 +19,7 @@ internal sealed class WaitHandler(EndpointServices services)
 
     private static readonly TimeSpan TimeoutDefault = TimeSpan.FromSeconds(30);
 
-    // .NET timers cannot wait longer.
+    // .NET timers cannot wait longer than this.
     private static readonly TimeSpan TimeoutMax = TimeSpan.FromDays(49);
 
     private readonly WaitAnswers _answers = new(services);
@@ -63,10 +63,10 @@ internal sealed class WaitHandler(EndpointServices services)
     }
 
     /// <summary>Replaces a default by the request's timeout, if it has one.</summary>
-    /// <returns>What is wrong with that timeout; null if nothing is.</returns>
+    /// <returns>The error in the request's timeout; null if there is none.</returns>
     public static string? ReadTimeout(JsonElement request, ref TimeSpan timeout)
     {
-        // Generated clients send null for what is not set, which Find treats as missing.
+        // Generated clients send null for unset fields, which Find treats as missing.
         if (request.Find("timeout") is { } time && !TryReadTimeout(time, out timeout))
         {
             return $"{time.GetRawText()} is not a valid timeout; allowed: "
@@ -225,7 +225,8 @@ internal sealed class WaitHandler(EndpointServices services)
         return notBoolean is null ? null : $"\"{notBoolean}\" must be true or false";
     }
 
-    /// <summary>The default timeout has room for all times that are stated.</summary>
+    /// <summary>The default timeout allows for all the times stated in the framework's
+    /// design.</summary>
     private static TimeSpan TimeoutOfSteady(FrameworkDesign design)
     {
         var wait = design.UnreachableWait ?? TimeSpan.Zero;

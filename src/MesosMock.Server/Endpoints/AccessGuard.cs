@@ -3,21 +3,20 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Endpoints;
 
-/// <summary>
-/// Applies the master's ACLs to what is answered outside the simulator. They do not apply to
-/// agents, which have ACLs of their own in Mesos.
-/// </summary>
+/// <summary>Applies the master's ACLs to requests that are answered outside the simulator. These
+/// ACLs do not apply to agents, which have their own in Mesos.</summary>
 internal sealed class AccessGuard(EndpointServices services)
 {
     private readonly Authorizer? _authorizer = Authorizer.Of(services.Options.Cluster);
 
     public bool HasAcls => _authorizer is not null;
 
-    /// <summary>Answers 403 in a master's words.</summary>
+    /// <summary>Responds with 403 and the same text as a real master.</summary>
     public static Task ForbidAsync(HttpContext context) =>
         PlainResponse.SendReply(context, Authorizer.Forbidden);
 
-    /// <summary>Decides a request. A refusal is logged, since the caller is not told why.</summary>
+    /// <summary>Authorizes a request. A refusal is logged, since the caller gets no
+    /// reason.</summary>
     public bool Allows(HttpContext context, AclAction action, string? value = null)
     {
         var isAtAgent = context.Features.Get<AgentConnection>() is not null;
@@ -36,8 +35,8 @@ internal sealed class AccessGuard(EndpointServices services)
         return false;
     }
 
-    /// <summary>Decides a request for a file (src/files/files.cpp, FilesProcess::authorize).
-    /// </summary>
+    /// <summary>Authorizes a request for a file (src/files/files.cpp,
+    /// FilesProcess::authorize).</summary>
     public bool AllowsFile(HttpContext context, string path)
     {
         if (!HasAcls || !services.Files.Attached.ContainsKey(VirtualFiles.MasterLog))
@@ -53,7 +52,7 @@ internal sealed class AccessGuard(EndpointServices services)
     public ViewRights RightsOf(HttpContext context) =>
         _authorizer is null ? ViewRights.All : ViewRights.Of(_authorizer, Principal.Of(context));
 
-    /// <summary>What the sender of a request sees of a snapshot.</summary>
+    /// <summary>The part of a snapshot that the sender of a request may see.</summary>
     public ClusterView ViewFor(HttpContext context, ClusterView current)
     {
         var view = services.Addresses.Adapt(context, ReadGuard.ViewFor(context, current));

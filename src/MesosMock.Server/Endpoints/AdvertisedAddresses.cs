@@ -4,9 +4,9 @@ using Microsoft.AspNetCore.Http;
 namespace MesosMock.Server.Endpoints;
 
 /// <summary>
-/// Tells each client an address of the master and its agents that it can reach. Differs from Mesos,
-/// which needs <c>--advertise_ip</c> and <c>--advertise_port</c> behind a container's mapped port:
-/// a test does not know that port before the container runs.
+/// Advertises to each client an address of the master and its agents that the client can reach.
+/// Differs from Mesos, which needs <c>--advertise_ip</c> and <c>--advertise_port</c> behind a
+/// container's mapped port: a test does not know that port before the container runs.
 /// </summary>
 internal readonly struct AdvertisedAddresses(ClusterOptions options)
 {
@@ -16,7 +16,7 @@ internal readonly struct AdvertisedAddresses(ClusterOptions options)
     private static readonly ClusterOptions Defaults = new();
 
     /// <summary>The address for the client of a request.</summary>
-    /// <returns>The address; null if the configured one stands.</returns>
+    /// <returns>The address; null if the configured address applies.</returns>
     public ClientAddress? Of(HttpContext context)
     {
         var hostHeader = context.Request.Host;
@@ -63,7 +63,8 @@ internal readonly struct AdvertisedAddresses(ClusterOptions options)
             return hostHeader.Port.Value;
         }
 
-        // A local client without a port has set Host itself. Others mean the scheme's default.
+        // A local client that sends no port has set the Host header itself. For other clients, no
+        // port means the scheme's default.
         if (!isOutside)
         {
             return options.Port;

@@ -25,8 +25,8 @@ internal sealed class EndpointMap
 
     /// <summary>Creates the endpoints of a listener.</summary>
     /// <param name="rows">The endpoints.</param>
-    /// <param name="services">What they need.</param>
-    /// <param name="main">The process that paths without one mean.</param>
+    /// <param name="services">The services that the endpoints need.</param>
+    /// <param name="main">The default process for paths that name no process.</param>
     public EndpointMap(
         IEnumerable<EndpointRow> rows, EndpointServices services, string main = "master")
     {
@@ -97,7 +97,8 @@ internal sealed class EndpointMap
         return _unknown;
     }
 
-    /// <summary>Mesos CHANGELOG, 1.8.0: the names that end in <c>.json</c> are removed.</summary>
+    /// <summary>Mesos CHANGELOG, 1.8.0: the endpoint names that end in <c>.json</c> are
+    /// removed.</summary>
     private static bool HasOldNames(string version)
     {
         // .NET cannot parse a single number such as "1" as a version.

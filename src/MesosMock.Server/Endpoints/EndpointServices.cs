@@ -11,7 +11,7 @@ internal sealed record EndpointServices
 
     public required StreamContext Streams { get; init; }
 
-    /// <summary>The names that this listener has.</summary>
+    /// <summary>The host names of this listener.</summary>
     public required HostCheck Hosts { get; init; }
 
     public PageGuard Pages
@@ -48,7 +48,7 @@ internal sealed record EndpointServices
     /// <summary>The number of the master whose endpoints these are, from 1.</summary>
     public int Master { get; private init; } = 1;
 
-    /// <summary>What that master does now.</summary>
+    /// <summary>The current status of this master.</summary>
     public MasterStatus OwnStatus => Loop.Masters.All[Master - 1];
 
     /// <summary>The Mesos version that the master reports.</summary>
@@ -75,7 +75,8 @@ internal sealed record EndpointServices
         return reply;
     }
 
-    /// <summary>A copy for a listener that has its own token.</summary>
+    /// <summary>A copy of the endpoint services for a listener that has its own control
+    /// token.</summary>
     public EndpointServices WithControlToken(string? token)
     {
         var access = new ControlAccess(token, Authenticator);
@@ -83,7 +84,8 @@ internal sealed record EndpointServices
         return this with { ControlAccess = access, Pages = pages };
     }
 
-    /// <summary>A copy for another master, which has its own port.</summary>
+    /// <summary>A copy of the endpoint services for another master, which has its own
+    /// port.</summary>
     public EndpointServices OfMaster(int number, int port) => this with
     {
         Master = number,

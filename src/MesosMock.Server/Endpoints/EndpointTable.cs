@@ -8,7 +8,7 @@ internal static class EndpointTable
     private const string Get = "GET";
     private const string Post = "POST";
 
-    // A row without methods allows any.
+    // An endpoint that lists no methods allows any HTTP method.
     private static readonly string[] Any = [];
 
     /// <summary>The endpoints that a master has.</summary>
@@ -158,10 +158,10 @@ internal static class EndpointTable
 }
 
 /// <summary>Describes an endpoint.</summary>
-/// <param name="Path">Its canonical path, which begins with the process's name.</param>
+/// <param name="Path">The endpoint's canonical path, which begins with the process's name.</param>
 /// <param name="Methods">The allowed methods, in a master's order; empty for any.</param>
-/// <param name="Help">What it does; empty if no page lists it.</param>
-/// <param name="Create">Creates what answers its requests at a server.</param>
+/// <param name="Help">What the endpoint does; empty if no page lists it.</param>
+/// <param name="Create">Creates the endpoint's request handler for a server.</param>
 internal sealed record EndpointRow(
     string Path, string[] Methods, string Help, Func<EndpointServices, RequestDelegate> Create)
 {
@@ -174,7 +174,7 @@ internal sealed record EndpointRow(
     /// <summary>Whether a GET may change something, too.</summary>
     public bool ChangesByGet { get; init; }
 
-    /// <summary>Whether a browser can follow a link to it.</summary>
+    /// <summary>Whether a browser can follow a link to the endpoint.</summary>
     public bool IsForReading => Allows("GET");
 
     public bool Allows(string method)

@@ -19,7 +19,7 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> findFil
     // An offset or a length that is not given. The web interface also sends this number.
     private const long NotGiven = -1;
 
-    // Null for the files of an agent.
+    // Applies the master's ACLs; null for the files of an agent.
     private readonly AccessGuard? _access;
 
     /// <summary>The files of the master.</summary>
@@ -133,7 +133,8 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> findFil
 
         if (offset == NotGiven)
         {
-            // Such a request asks for the file's size, which is sent as the offset.
+            // A request without an offset asks for the file's size, which is returned as the
+            // offset.
             var size = file.Read(offset: 0, length: 0).Size;
             return SendPartAsync(context, data: [], offset: size);
         }
@@ -228,7 +229,7 @@ internal sealed class FileCalls(IFiles files)
         files.Browse(path) is { } entries ? [.. entries.Select(Describe)] : null;
 
     /// <summary>Reads a part of a file.</summary>
-    /// <returns>The refusal; null if there is a part.</returns>
+    /// <returns>The refusal; null if the read succeeded.</returns>
     public CallReply? Read(string path, ulong offset, ulong? length, out FilePart part)
     {
         part = new(0, []);

@@ -69,7 +69,8 @@ internal sealed class QuotaEndpoint(OperatorRelay relay)
             return;
         }
 
-        // Unlike the call, this endpoint names the path, and tells an unknown role apart.
+        // Unlike the REMOVE_QUOTA call, /quota names the path in its errors, and has a separate
+        // error for an unknown role.
         var error = relay.IsWhitelisted(role)
             ? $"Failed to remove quota for path '{path}': Role '{role}' has no quota set"
             : $"Failed to validate remove quota request for path '{path}': Unknown role '{role}'";
@@ -144,7 +145,8 @@ internal sealed class MaintenanceEndpoint(OperatorRelay relay)
     }
 }
 
-/// <summary>The calls that forms make (src/master/http.cpp).</summary>
+/// <summary>Turns the bodies posted to the older operator endpoints into v1 calls
+/// (src/master/http.cpp).</summary>
 internal static class OperatorForms
 {
     private const string FrameworkKey = "frameworkId";

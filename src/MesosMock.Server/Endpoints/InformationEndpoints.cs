@@ -118,7 +118,7 @@ internal sealed class LoggingEndpoint(EndpointServices services)
             : 0;
     }
 
-    /// <returns>What is wrong with the parameters; null if they make a call.</returns>
+    /// <returns>The error in the parameters; null if they form a valid call.</returns>
     private static string? Read(string? level, string? duration, out Call call)
     {
         call = new();
@@ -134,7 +134,7 @@ internal sealed class LoggingEndpoint(EndpointServices services)
             return $"Failed to convert '{level}' to number";
         }
 
-        // No level is below that of a freshly started master, which is 0.
+        // No logging level is below that of a freshly started master, which is 0.
         if (number < 0)
         {
             return $"Invalid level '{number}'";

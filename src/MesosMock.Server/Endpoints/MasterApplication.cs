@@ -5,13 +5,12 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace MesosMock.Server.Endpoints;
 
-/// <summary>
-/// Handles the requests of the web server. There is no middleware and no framework's routing in
-/// between: that saves more than half of the startup time.
-/// </summary>
+/// <summary>Handles the requests of the web server. There is no middleware and no ASP.NET Core
+/// routing in between: that saves more than half of the startup time.</summary>
 /// <param name="endpoints">The endpoints of the listener.</param>
 /// <param name="pages">Keeps other web pages out.</param>
-/// <param name="gate">What a master or an agent does first; null for the control API.</param>
+/// <param name="gate">The master's or agent's handling before the endpoint; null for the control
+/// API.</param>
 internal sealed class MasterApplication(
     EndpointMap endpoints, PageGuard pages, IRequestGate? gate = null)
     : IHttpApplication<DefaultHttpContext>
@@ -90,7 +89,7 @@ internal sealed class MasterApplication(
     }
 }
 
-/// <summary>What happens to a request before its endpoint sees it.</summary>
+/// <summary>Handles a request before it reaches its endpoint.</summary>
 internal interface IRequestGate
 {
     /// <summary>Answers a request that does not go straight to its endpoint.</summary>

@@ -6,16 +6,17 @@ using Microsoft.AspNetCore.Http;
 namespace MesosMock.Server.Endpoints;
 
 /// <summary>
-/// What one master does with a request before its endpoint sees it: first it authenticates
-/// (3rdparty/libprocess/src/process.cpp, ProcessBase::_consume), then it redirects unless it leads
-/// (the first lines of the handlers in src/master/http.cpp).
+/// One master's handling of a request before the request reaches its endpoint: first the master
+/// authenticates (3rdparty/libprocess/src/process.cpp, ProcessBase::_consume), then it redirects
+/// unless it is the leader (the first lines of the handlers in src/master/http.cpp).
 /// </summary>
 internal sealed class MasterGate(EndpointServices services) : IRequestGate
 {
     private readonly RedirectEndpoint _redirects = new(services);
     private readonly CallReader _calls = new(services);
 
-    // Each cause is logged once. They are few: a handful, and two for each known principal.
+    // Each cause of a failed authentication is logged once. There are only a handful of causes,
+    // plus two for each known principal.
     private readonly ConcurrentDictionary<(Realm, string), bool> _logged = new();
 
     public Task? Answer(ServedEndpoint endpoint, HttpContext context)
@@ -31,7 +32,8 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
         var isAway = self.State == MasterState.Down || faults.PortOutages > 0;
         if (isAway && !IsMockPath(path))
         {
-            // Differs from Mesos, whose port is closed: the control API is at this port, too.
+            // Differs from Mesos, where the port of a master that is down is closed: the control
+            // API is at this port, too.
             context.Abort();
             return Task.CompletedTask;
         }
@@ -74,8 +76,8 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
         && !context.Request.Headers.ContainsKey(SchedulerEndpoint.StreamIdHeader);
 
     /// <summary>
-    /// An HTTP client may follow a circle of redirects dozens of times in one try. So the linter
-    /// sees only correct redirects to a master that leads, or that has led until it died.
+    /// An HTTP client may follow a redirect loop dozens of times in one attempt. So the linter sees
+    /// only correct redirects to a master that is the leader, or was until it died.
     /// </summary>
     private bool IsLinted(MasterStatus self, HttpFaults faults)
     {
@@ -147,7 +149,7 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
 
     private Task SendAsync(HttpContext context, ServedEndpoint endpoint, CallReply reply)
     {
-        // The console lists calls, also those whose body nobody has read.
+        // The console lists calls, including those whose body was never read.
         if (endpoint.Row.Path.StartsWith("/master/api/", StringComparison.Ordinal))
         {
             services.Traffic.Begin(context, [], WireFormat.Json);

@@ -7,7 +7,7 @@ namespace MesosMock.Server.Endpoints;
 
 /// <summary>Turns the body of a request into a call.</summary>
 /// <param name="body">The body as text.</param>
-/// <param name="problem">The error in a master's words, if there is no call.</param>
+/// <param name="problem">The error as a real master words it, if there is no call.</param>
 /// <returns>The call; null if the body is invalid.</returns>
 internal delegate Call? BodyParser(string body, out string problem);
 
@@ -81,8 +81,8 @@ internal static class FormJson
 {
     /// <summary>Reads a message.</summary>
     /// <param name="text">The JSON: an object, or the list that is the message's one field.</param>
-    /// <param name="list">The name of that field; null for an object.</param>
-    /// <param name="problem">The error in a master's words, if there is no message.</param>
+    /// <param name="list">The name of the list field; null for an object.</param>
+    /// <param name="problem">The error as a real master words it, if there is no message.</param>
     /// <param name="malformed">The text before an error in the JSON itself.</param>
     /// <param name="invalid">The text before an error in the message.</param>
     public static T? Read<T>(

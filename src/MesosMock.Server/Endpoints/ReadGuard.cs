@@ -4,13 +4,11 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace MesosMock.Server.Endpoints;
 
-/// <summary>
-/// Lets faults change what is read of a master or an agent. Without such a fault a request costs no
-/// command.
-/// </summary>
+/// <summary>Lets faults change the responses to read requests at a master or an agent. Without such
+/// a fault, a request needs no simulator command.</summary>
 internal sealed class ReadGuard(EndpointServices services)
 {
-    /// <summary>Guards an endpoint, if it is one that is read.</summary>
+    /// <summary>Lets faults change an endpoint's responses if it serves read requests.</summary>
     public RequestDelegate Guard(EndpointRow row, RequestDelegate answer)
     {
         if (ReadEndpoints.OfPath(row.Path) is not { } endpoint)
@@ -25,8 +23,8 @@ internal sealed class ReadGuard(EndpointServices services)
 
     /// <summary>Answers a request that only reads.</summary>
     /// <param name="context">The request.</param>
-    /// <param name="endpoint">One of <see cref="ReadEndpoints.All"/>; null if it changes something.
-    /// </param>
+    /// <param name="endpoint">One of <see cref="ReadEndpoints.All"/>; null if the request changes
+    /// something.</param>
     /// <param name="answer">Gives the usual answer.</param>
     public Task AnswerAsync(HttpContext context, string? endpoint, RequestDelegate answer) =>
         endpoint is not null && services.Hub.AsksBeforeRead
@@ -42,7 +40,8 @@ internal sealed class ReadGuard(EndpointServices services)
         HttpContext context, IReadOnlyList<MetricGroup> current) =>
         context.Features.Get<ReplyContent.Older>()?.Groups ?? current;
 
-    /// <summary>Endpoints without methods of their own only read, whatever the method.</summary>
+    /// <summary>Endpoints that list no HTTP methods only read, whatever the request's
+    /// method.</summary>
     private static bool IsRead(EndpointRow row, string method) =>
         row.Methods.Length == 0 || HttpMethods.IsGet(method);
 
@@ -70,7 +69,7 @@ internal sealed class ReadGuard(EndpointServices services)
                 await CutResponse.SendAsync(context, cut, answer, time);
                 return;
 
-            // A master that does not lead keeps its own view.
+            // A master that does not lead keeps its own snapshot of the cluster.
             case ReplyContent.Older older when context.Features.Get<MasterStatus>() is null:
                 context.Features.Set(older);
                 await answer(context);
@@ -85,7 +84,7 @@ internal sealed class ReadGuard(EndpointServices services)
 /// <summary>Sends the beginning of an answer.</summary>
 internal static class CutResponse
 {
-    // Only so much of an answer is buffered. A longer answer is cut within this prefix.
+    // At most this much of a response is buffered. A longer response is cut within this prefix.
     private const int BytesMax = 1024 * 1024;
 
     public static async Task SendAsync(
@@ -103,7 +102,7 @@ internal static class CutResponse
         }
         catch (OperationCanceledException) when (beginning.IsFull)
         {
-            // The rest is not needed.
+            // A fault truncates the response, so the rest is not needed.
         }
         finally
         {
@@ -128,7 +127,7 @@ internal static class CutResponse
         }
     }
 
-    /// <summary>Keeps what is written first, and takes no more than that.</summary>
+    /// <summary>Keeps the first bytes written, up to a limit, and accepts no more.</summary>
     private sealed class PrefixStream(int bytesMax) : SequentialStream(FileAccess.Write)
     {
         private readonly ArrayBufferWriter<byte> _written = new();

@@ -34,7 +34,7 @@ internal static class ReadOnlyGuard
             return CallReply.Forbidden(Refusal);
         }
 
-        // What a deposed master changes is lost with it.
+        // A deposed master's changes are lost with that master.
         var changesCluster = !isRead && call.Type != CallType.SetLoggingLevel;
         var isLost = services.OwnStatus.State == MasterState.Deposed && changesCluster;
         if (isLost)

@@ -14,7 +14,7 @@ internal sealed class RedirectEndpoint(EndpointServices services)
     private const string Process = "/master";
     private const string ShortPath = "/redirect";
 
-    // RFC 6761: names that end like this never resolve.
+    // RFC 6761: names that end in .invalid never resolve.
     private const string UnknownHost = "leader.mesos.invalid";
 
     private static readonly CallReply NoLeader =
@@ -66,7 +66,8 @@ internal sealed class RedirectEndpoint(EndpointServices services)
         return new CallReply(status, "");
     }
 
-    /// <summary>The query as it was sent, but for characters that a header cannot hold.</summary>
+    /// <summary>The query as it was sent, except for characters that a header cannot
+    /// hold.</summary>
     private static string QueryOf(HttpContext context)
     {
         var target = context.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget;
@@ -87,7 +88,7 @@ internal sealed class RedirectEndpoint(EndpointServices services)
             return new HostString(services.Options.Cluster.Hostname, (int)master.Info.Port);
         }
 
-        // Behind mapped ports a master knows only the one that the client has used.
+        // Behind mapped ports a master knows only the port that the client has used.
         var port = master.Number == services.Master ? own.Port : (int)master.Info.Port;
         return new HostString(own.Host, port);
     }

@@ -43,7 +43,7 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
     private static Func<Call, string?> CreateValidator(string principal) =>
         call => CallValidation.Validate(call, principal);
 
-    /// <summary>A framework that names no principal gets the authenticated one.</summary>
+    /// <summary>A framework that names no principal gets the authenticated principal.</summary>
     private static Call WithPrincipal(Call call, string? principal)
     {
         if (principal is null || call.Subscribe is not { } subscribe)
@@ -113,7 +113,7 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
         var reply = await services.Loop.PostAsync(command, MasterLifetime.Of(context));
         if (reply.Status == StatusCodes.Status307TemporaryRedirect)
         {
-            // A fault asks for it, and only the server knows the address.
+            // A fault asks for a redirect, and only the server knows the address.
             reply = new RedirectEndpoint(services).Redirect(context);
         }
 
@@ -147,10 +147,8 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
             ? RequestHeader.ValueOf(header)
             : null;
 
-    /// <summary>
-    /// Tells the linter if a client waits too long for an answer that a fault holds back. The
-    /// answer also ends if its client gives up.
-    /// </summary>
+    /// <summary>Notifies the linter if a client waits too long for a response that a fault holds
+    /// back. The response also ends if the client gives up.</summary>
     private async Task ReportIfLateAsync(Task answer, string? streamId, CallType type)
     {
         var answerOrTimeout = answer.WaitAsync(SeenRequest.Unanswered.Limit, services.Streams.Time);

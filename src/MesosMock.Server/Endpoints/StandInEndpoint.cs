@@ -6,15 +6,15 @@ using Microsoft.AspNetCore.Http.Features;
 namespace MesosMock.Server.Endpoints;
 
 /// <summary>
-/// Where stand-ins for <c>mesos-agent</c> register. Only a stand-in for <c>mesos-master</c> has it.
-/// Like a master by default, it asks for no credential of Mesos. It takes only agents of this
-/// computer, and demands the token of the control API if there is one.
+/// The endpoint where stand-ins for <c>mesos-agent</c> register. Only a stand-in for
+/// <c>mesos-master</c> has it. Like a master by default, it requires no Mesos credential. It
+/// accepts only agents on this computer, and requires the control API's token if there is one.
 /// </summary>
 internal sealed class StandInEndpoint(EndpointServices services)
 {
     private static readonly TimeSpan SilenceMax = 3 * StandInLink.PingInterval;
 
-    // Each task completes when the process that has the address has ended.
+    // Each of these .NET tasks completes when the agent process that has the address has ended.
     private readonly ConcurrentDictionary<AgentEndPoint, Task> _processes = new();
 
     public async Task HandleAsync(HttpContext context)
@@ -96,7 +96,7 @@ internal sealed class StandInEndpoint(EndpointServices services)
 
     private async Task<bool> TryTakeAsync(AgentEndPoint listener, Task ended)
     {
-        // A restarted agent may come before the end of its old connection has been read.
+        // A restarted agent may reconnect before the end of its old connection has been read.
         if (_processes.TryGetValue(listener, out var earlier))
         {
             await Task.WhenAny(earlier, Task.Delay(SilenceMax, services.Streams.Time));
@@ -131,7 +131,7 @@ internal sealed class StandInEndpoint(EndpointServices services)
         await link.SendAsync(new(StandInMessageKind.Shutdown));
     }
 
-    /// <summary>Reads the next message, and takes a long silence for SIGSTOP.</summary>
+    /// <summary>Reads the next message, and treats a long silence as SIGSTOP.</summary>
     private async Task<StandInMessage?> ReceiveAsync(StandInLink link, AgentEndPoint listener)
     {
         var receiving = link.ReceiveAsync(services.Stopping);

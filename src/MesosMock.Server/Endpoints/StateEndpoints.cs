@@ -239,10 +239,8 @@ internal static class TasksEndpoint
         return task.Statuses[0].Timestamp ?? 0;
     }
 
-    /// <summary>
-    /// Numbers are parsed as signed and used as unsigned. So -1 means all, and overflows if there
-    /// is an offset.
-    /// </summary>
+    /// <summary>The limit and offset of <c>/tasks</c> are parsed as signed and used as unsigned. So
+    /// a limit of -1 means all, and overflows if there is an offset.</summary>
     private static (int Start, int End) RangeOf(RequestQuery query, int count)
     {
         unchecked

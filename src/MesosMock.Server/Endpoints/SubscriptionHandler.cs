@@ -14,7 +14,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
     private static readonly CallReply Opened = new(StatusCodes.Status200OK, "");
 
     /// <summary>Opens a scheduler's stream and waits for its end.</summary>
-    /// <returns>Completes when the stream has ended and the simulator knows.</returns>
+    /// <returns>Completes when the stream has ended and the simulator knows that.</returns>
     public async Task ServeSchedulerAsync(HttpContext context, Call call, WireFormat format)
     {
         // Random even if the run has a given seed: a stream id must never repeat.
@@ -40,7 +40,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
     }
 
     /// <summary>Opens an operator's stream and waits for its end. Its id is not sent.</summary>
-    /// <returns>Completes when the stream has ended and the simulator knows.</returns>
+    /// <returns>Completes when the stream has ended and the simulator knows that.</returns>
     public async Task ServeOperatorAsync(
         HttpContext context, MasterCall call, WireFormat format, ViewRights rights)
     {
@@ -62,7 +62,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
     }
 
     /// <summary>Opens an executor's stream and waits for its end.</summary>
-    /// <returns>Completes when the stream has ended and the simulator knows.</returns>
+    /// <returns>Completes when the stream has ended and the simulator knows that.</returns>
     public async Task ServeExecutorAsync(
         HttpContext context, Protocol.V1.AgentId agent, ExecutorCall call, WireFormat format)
     {
@@ -108,8 +108,8 @@ internal sealed class SubscriptionHandler(EndpointServices services)
 
     private static async Task<StreamEnd> WaitForEndAsync(HttpContext context, EventStream stream)
     {
-        // Kestrel also cancels this if the client only closes its sending side, which ends a stream
-        // at a master, too (3rdparty/libprocess/src/process.cpp).
+        // Kestrel also cancels this token if the client only closes its sending side, which ends a
+        // stream at a master, too (3rdparty/libprocess/src/process.cpp).
         using var whenGone = context.RequestAborted.UnsafeRegister(FinishByClient, stream);
         return await stream.Ended;
 
@@ -164,7 +164,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
     {
         if (stream.Cut == StreamCut.MidRecord)
         {
-            // The beginning of a record that never ends.
+            // The beginning of a RecordIO record that never ends.
             await output.WriteAsync("100\n{"u8);
         }
 

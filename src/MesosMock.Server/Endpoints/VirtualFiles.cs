@@ -92,7 +92,8 @@ internal sealed partial class VirtualFiles : IFiles
             return [];
         }
 
-        // Exists leaves out what was deleted meanwhile, and caches all that Describe reads.
+        // Exists filters out entries that were deleted meanwhile, and caches everything that
+        // Describe reads.
         var children = new DirectoryInfo(path).EnumerateFileSystemInfos()
             .Where(info => info.Exists)
             .OrderBy(info => info.Name, StringComparer.Ordinal);
@@ -199,8 +200,8 @@ internal interface IFiles
 }
 
 /// <summary>A file or a directory that a path leads to.</summary>
-/// <param name="Name">Its name without its directory.</param>
-/// <param name="IsDirectory">Whether it is a directory, which cannot be read.</param>
+/// <param name="Name">The file name without its directory.</param>
+/// <param name="IsDirectory">Whether the entry is a directory, which cannot be read.</param>
 internal abstract record FoundFile(string Name, bool IsDirectory)
 {
     // src/files/files.cpp, FilesProcess::_read: 16 pages.
@@ -208,7 +209,7 @@ internal abstract record FoundFile(string Name, bool IsDirectory)
 
     public abstract Stream Open();
 
-    /// <summary>Reads a part.</summary>
+    /// <summary>Reads a part of the file.</summary>
     /// <param name="offset">The first byte to read.</param>
     /// <param name="length">The number of bytes; null for all. At most 16 pages.</param>
     public FilePart Read(long offset, long? length)
@@ -237,9 +238,9 @@ internal sealed record LogInMemory(string Name, ServedLog Log) : FoundFile(Name,
 }
 
 /// <summary>A file or a directory as a listing shows it (src/common/http.cpp, model).</summary>
-/// <param name="Path">Its virtual path.</param>
+/// <param name="Path">The entry's virtual path.</param>
 /// <param name="Size">Bytes.</param>
-/// <param name="Modified">When it was last written.</param>
+/// <param name="Modified">When the entry was last written.</param>
 /// <param name="Mode">Kind and permissions as <c>ls</c> prints them.</param>
 internal sealed record FileEntry(string Path, long Size, DateTimeOffset Modified, string Mode)
 {

@@ -7,7 +7,7 @@ namespace MesosMock.Server.Http;
 /// <summary>
 /// Reads <c>Accept</c> and <c>Accept-Encoding</c> as libprocess does
 /// (3rdparty/libprocess/src/http.cpp, Request::acceptsMediaType and Request::acceptsEncoding): the
-/// first entry that names the candidate decides, and of a quality only zero matters.
+/// first entry that names the candidate decides, and a quality value matters only if it is zero.
 /// </summary>
 internal static class AcceptHeader
 {
@@ -37,7 +37,8 @@ internal static class AcceptHeader
             .Replace("\t", "", StringComparison.Ordinal)
             .Split(',');
 
-    /// <summary>The first candidate that the header names decides.</summary>
+    /// <summary>Whether an accept header allows a response; the first candidate that the header
+    /// names decides.</summary>
     private static bool Allows(StringValues header, ReadOnlySpan<string> candidates)
     {
         var entries = Entries(header);
@@ -68,7 +69,8 @@ internal static class AcceptHeader
         return null;
     }
 
-    // Several qualities count as none. One that is not a number above zero refuses the entry.
+    // Several quality values count as none. A quality value that is not a number above zero rejects
+    // the entry.
     private static bool HasAcceptedQuality(string[] parts)
     {
         const string Prefix = "q=";
@@ -86,16 +88,16 @@ internal static class AcceptHeader
     }
 }
 
-/// <summary>Which of the two formats a response has (src/master/http.cpp).</summary>
+/// <summary>Chooses between JSON and protobuf for a response (src/master/http.cpp).</summary>
 internal static class AcceptedFormat
 {
-    /// <summary>The reply to a client that accepts neither.</summary>
+    /// <summary>The reply to a client that accepts neither JSON nor protobuf.</summary>
     public static CallReply Refusal => new(
         StatusCodes.Status406NotAcceptable,
         $"Expecting 'Accept' to allow '{MediaType.Protobuf}' or '{MediaType.Json}'");
 
     /// <summary>JSON wherever it is acceptable, whatever quality the client gives it.</summary>
-    /// <returns>The format; null if the client accepts neither.</returns>
+    /// <returns>The format; null if the client accepts neither JSON nor protobuf.</returns>
     public static WireFormat? Negotiate(HttpContext context)
     {
         var accept = context.Request.Headers.Accept;
@@ -116,10 +118,8 @@ internal static class RequestHeader
     /// <summary>Limits all headers: twice the size seen from a Java client with tokens.</summary>
     public const int BytesMax = 64 * 1024;
 
-    /// <summary>
-    /// A header's value; empty if it is missing. Of several lines the last one counts
-    /// (3rdparty/libprocess/src/decoder.hpp, on_header_field).
-    /// </summary>
+    /// <summary>A header's value; empty if it is missing. If the header is repeated, the last line
+    /// wins (3rdparty/libprocess/src/decoder.hpp, on_header_field).</summary>
     public static string ValueOf(StringValues header)
     {
         var last = header.Count > 0 ? header[^1] : null;

@@ -13,7 +13,8 @@ namespace MesosMock.Server.Http;
 /// </summary>
 internal sealed class ChunkedResponse(HttpContext context, string contentType) : IChunkWriter
 {
-    // Up to this size a response is sent in one piece with its length, as a master sends all.
+    // Up to this size a response is sent in one piece with its length, as a master sends every
+    // response.
     private const int WholeMax = 1024 * 1024;
 
     // A longer response is sent in chunks of about this size.
@@ -24,7 +25,7 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType) :
 
     public IBufferWriter<byte> Buffer => _buffer;
 
-    /// <summary>Answers 200 with what a function writes.</summary>
+    /// <summary>Responds with 200 and the body that a function writes.</summary>
     public static async Task SendAsync(
         HttpContext context, string contentType, Func<IChunkWriter, Task> write)
     {
@@ -72,7 +73,7 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType) :
         await _output.WriteAsync(_buffer.WrittenMemory, context.RequestAborted);
         _buffer.ResetWrittenCount();
 
-        // Lets other work have the thread, which may be one that receives calls.
+        // Yields the thread to other work, since it may be a thread that receives calls.
         await Task.Yield();
     }
 
@@ -89,7 +90,7 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType) :
 
         try
         {
-            // A socket completes its sends in order, also an empty one.
+            // A socket completes its sends in order, even an empty send.
             await socket.SendAsync(ReadOnlyMemory<byte>.Empty, context.RequestAborted);
         }
         catch (Exception error) when (error is SocketException or ObjectDisposedException)
@@ -113,7 +114,7 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType) :
     }
 }
 
-/// <summary>Receives something long, piece by piece.</summary>
+/// <summary>Receives long output, chunk by chunk.</summary>
 internal interface IChunkWriter
 {
     IBufferWriter<byte> Buffer { get; }
@@ -123,8 +124,8 @@ internal interface IChunkWriter
     ValueTask FlushAsync();
 }
 
-/// <summary>Something long in JSON, written part by part.</summary>
-/// <param name="pieces">Where it goes.</param>
+/// <summary>A long JSON document, written part by part.</summary>
+/// <param name="pieces">The writer that receives the JSON.</param>
 /// <param name="isFirst">Whether the next name or item needs no comma before it.</param>
 internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
 {

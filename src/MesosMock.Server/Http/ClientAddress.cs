@@ -6,7 +6,7 @@ namespace MesosMock.Server.Http;
 
 /// <summary>Where one client reaches the mock.</summary>
 /// <param name="Host">The name or address.</param>
-/// <param name="Ip">The address behind it.</param>
+/// <param name="Ip">The IP address that the host resolves to.</param>
 /// <param name="Port">The master's port.</param>
 /// <param name="AgentIp">The IP that agents on a wildcard address advertise; null for none.</param>
 internal sealed record ClientAddress(string Host, string Ip, int Port, string? AgentIp)

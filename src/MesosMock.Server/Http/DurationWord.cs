@@ -28,7 +28,7 @@ internal static class DurationWord
     private const double SecondsMax = long.MaxValue / 1e9;
 
     /// <summary>Reads a duration.</summary>
-    /// <returns>Null, or the error in a master's words.</returns>
+    /// <returns>Null, or the error as a real master words it.</returns>
     public static string? Read(string text, out TimeSpan duration)
     {
         duration = default;

@@ -12,7 +12,7 @@ internal sealed class HostCheck(params IEnumerable<string> names)
 {
     private readonly string[] _names = ["localhost", Dns.GetHostName(), .. names.Select(Trim)];
 
-    /// <summary>Why a request for this name is refused, and what allows it.</summary>
+    /// <summary>Why a request for this host name is refused, and how to allow the name.</summary>
     public static string Refusal(HttpContext context) =>
         $"\"{context.Request.Host.Host}\" is no address of this listener; allow it with "
         + $"--hostname {Trim(context.Request.Host.Host)} or [control] hosts, or start the mock "
@@ -38,7 +38,7 @@ internal sealed class HostCheck(params IEnumerable<string> names)
                 || Unmapped(address).Equals(Unmapped(context.Connection.LocalIpAddress));
         }
 
-        // No other computer can have a name that ends like this (RFC 6761).
+        // No other computer can have a name that ends in .localhost (RFC 6761).
         return name.EndsWith(".localhost", StringComparison.OrdinalIgnoreCase);
     }
 

@@ -9,8 +9,8 @@ internal delegate void ItemWriter(object item, IBufferWriter<byte> output);
 /// Writes the long lists of one response. Pages of their items are encoded on several processors,
 /// ahead of the page that is sent; docs/PERFORMANCE.md has the gain, under Cores.
 /// </summary>
-/// <param name="pieces">Where they go.</param>
-/// <param name="separator">What stands between two items.</param>
+/// <param name="pieces">The writer that receives the lists.</param>
+/// <param name="separator">The bytes between two items.</param>
 internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
 {
     private const int ItemsPerPage = 64;
@@ -32,7 +32,7 @@ internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
             return;
         }
 
-        // Most lists have only one page, which is not worth another thread.
+        // Most lists have only one batch of items, which is not worth another thread.
         await WriteSinglyAsync(new ItemPage(chunks.Current, write, separator), first: 0);
         while (chunks.MoveNext())
         {
@@ -70,7 +70,7 @@ internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
         _spare.Push(bytes);
         await pieces.FlushAsync();
 
-        // A page of large items was encoded only in part.
+        // A batch of large items was encoded only in part.
         await WriteSinglyAsync(page, first: encodedCount);
     }
 
@@ -90,7 +90,7 @@ internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
 /// <summary>Some items of a list, and how they are written.</summary>
 internal sealed class ItemPage(object[] items, ItemWriter write, byte[] separator)
 {
-    /// <summary>After so many bytes no further item is encoded ahead.</summary>
+    /// <summary>After this many bytes no further item is encoded ahead.</summary>
     public const int BytesMax = 512 * 1024;
 
     public int Count => items.Length;
@@ -106,8 +106,8 @@ internal sealed class ItemPage(object[] items, ItemWriter write, byte[] separato
         write(items[index], output);
     }
 
-    /// <summary>Writes its first items into an empty buffer.</summary>
-    /// <returns>How many: all, unless they are large.</returns>
+    /// <summary>Writes the page's first items into an empty buffer.</summary>
+    /// <returns>The number of items written: all, unless they are large.</returns>
     public int Encode(ArrayBufferWriter<byte> output)
     {
         var count = 0;

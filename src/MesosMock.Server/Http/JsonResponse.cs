@@ -63,7 +63,8 @@ internal static class JsonResponse
     public static string ContentTypeOf(RequestQuery query) =>
         query[Callback] is null ? MediaType.Json : JavaScript;
 
-    /// <summary>Writes the text before the value. The function's name is not checked.</summary>
+    /// <summary>Writes the JSONP prefix before the value. The callback's name is not
+    /// checked.</summary>
     public static void Begin(RequestQuery query, IBufferWriter<byte> body)
     {
         if (query[Callback] is { } name)
@@ -73,7 +74,7 @@ internal static class JsonResponse
         }
     }
 
-    /// <summary>Writes the text after the value, without a semicolon.</summary>
+    /// <summary>Writes the JSONP suffix after the value, without a semicolon.</summary>
     public static void End(RequestQuery query, IBufferWriter<byte> body)
     {
         if (query[Callback] is not null)

@@ -5,7 +5,8 @@ namespace MesosMock.Server.Http;
 /// <summary>Writes a message that grows with the cluster in JSON, item by item.</summary>
 internal static class LargeJsonWriter
 {
-    /// <summary>Writes a whole message: its first, small fields, and its last one.</summary>
+    /// <summary>Writes a whole message: its small leading fields, and then its last
+    /// field.</summary>
     public static async Task WriteAsync<T>(T head, AnswerPart.Message body, IChunkWriter pieces)
         where T : IWireMessage<T>
     {

@@ -21,7 +21,8 @@ internal sealed class LargeProtobufWriter
     // The length of each message's content.
     private readonly Dictionary<AnswerPart.Message, long> _lengths = [];
 
-    /// <summary>Writes a whole message: its first, small fields, and its last one.</summary>
+    /// <summary>Writes a whole message: its small leading fields, and then its last
+    /// field.</summary>
     public async Task WriteAsync<T>(T head, AnswerPart.Message body, IChunkWriter pieces)
         where T : IWireMessage<T>
     {
@@ -120,7 +121,7 @@ internal sealed class LargeProtobufWriter
         return (highestBit / VarintBits) + 1;
     }
 
-    /// <summary>Writes the tag and the length of what follows.</summary>
+    /// <summary>Writes a field's tag and the length of its content.</summary>
     private static void WriteHead(int number, long length, IBufferWriter<byte> output)
     {
         Span<byte> head = stackalloc byte[2 * VarintBytesMax];

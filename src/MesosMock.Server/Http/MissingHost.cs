@@ -70,7 +70,7 @@ internal static partial class MissingHost
         }
         catch (Exception error) when (error is IOException or OperationCanceledException)
         {
-            // Kestrel meets the same end of the connection.
+            // Kestrel will also see that the connection has ended.
             return null;
         }
     }

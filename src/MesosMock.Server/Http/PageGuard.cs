@@ -4,9 +4,9 @@ using Microsoft.Extensions.Primitives;
 namespace MesosMock.Server.Http;
 
 /// <summary>
-/// Keeps web pages from elsewhere from changing the cluster: a browser sends their plain requests
-/// without asking. Differs from Mesos, which takes them. Clients that are no browsers send neither
-/// of the headers that are looked at.
+/// Keeps web pages of other origins from changing the cluster: a browser sends their simple
+/// requests without a CORS preflight. Differs from Mesos, which accepts them. Clients other than
+/// browsers send neither of the headers that are checked.
 /// </summary>
 internal sealed class PageGuard(HostCheck hosts, ControlAccess access, bool isJsonpEnabled)
 {

@@ -18,10 +18,8 @@ internal static class PlainResponse
 
     private const string Text = "text/plain; charset=utf-8";
 
-    /// <summary>
-    /// Answers without a body. Only an error has a content type then: libprocess makes each from a
-    /// text, even from an empty one.
-    /// </summary>
+    /// <summary>Responds without a body. Only an error then has a content type, because libprocess
+    /// builds every error from a text, even an empty one.</summary>
     public static Task SendEmpty(HttpContext context, int status)
     {
         context.Response.StatusCode = status;
@@ -49,11 +47,11 @@ internal static class PlainResponse
         return SendAsync(context, status, MediaType.Of(format), body.WrittenMemory);
     }
 
-    /// <summary>404 in libprocess's words.</summary>
+    /// <summary>Responds with 404 and libprocess's text.</summary>
     public static Task SendNotFound(HttpContext context) =>
         SendText(context, StatusCodes.Status404NotFound, "404 Not Found.");
 
-    /// <summary>405 in libprocess's words.</summary>
+    /// <summary>Responds with 405 and libprocess's text.</summary>
     public static Task SendMethodNotAllowed(HttpContext context, params string[] allowed)
     {
         context.Response.Headers.Allow = string.Join(", ", allowed);
@@ -159,7 +157,7 @@ internal static class CorruptedResponse
 /// <summary>Ends connections as a broken network does, not as a web server does.</summary>
 internal static class BrokenConnection
 {
-    /// <summary>Time for written bytes to leave, since a reset discards the rest.</summary>
+    /// <summary>Time for written bytes to be sent, since a reset discards the rest.</summary>
     public static readonly TimeSpan UntilSent = TimeSpan.FromMilliseconds(100);
 
     // Time for the client to close its side before the connection is aborted.
@@ -172,12 +170,12 @@ internal static class BrokenConnection
         context.Abort();
     }
 
-    /// <summary>
-    /// Closes the connection after what was written, but without the end of the response: TCP FIN.
-    /// </summary>
+    /// <summary>Closes the connection (TCP FIN) after the bytes written so far, without completing
+    /// the response.</summary>
     public static async Task CloseAsync(HttpContext context, TimeProvider time)
     {
-        // The transport sends what it has and then FIN; Kestrel would first complete the response.
+        // The transport sends its buffered bytes and then FIN; Kestrel would first complete the
+        // response.
         context.Features.Get<TlsConnection>()?.End(isAnnounced: false);
         var transport = context.Features.Get<IConnectionTransportFeature>();
         if (transport is not null)

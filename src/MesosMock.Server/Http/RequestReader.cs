@@ -9,19 +9,21 @@ namespace MesosMock.Server.Http;
 
 /// <summary>Collects request bodies.</summary>
 /// <param name="bytesMax">Longest body, after decompression.</param>
-/// <param name="logger">Is told of longer ones.</param>
+/// <param name="logger">Logs bodies that exceed the limit.</param>
 internal sealed class RequestBodyReader(long bytesMax, ILogger logger)
 {
     /// <summary>
-    /// What is read and thrown away of a body that is too long. Many clients look for an answer
-    /// only when they have sent everything: to them a closed connection is a broken one.
+    /// How many bytes of an oversized body are read and discarded. Many clients read the response
+    /// only after they have sent everything, and would treat a closed connection as broken.
     /// </summary>
     private const long BytesDiscardedMax = 1L << 30;
 
     /// <summary>Reads the body to its end.</summary>
     /// <returns>The body; the caller disposes it.</returns>
-    /// <exception cref="BadHttpRequestException">It is too long (413) or incomplete.</exception>
-    /// <exception cref="InvalidDataException">The header says gzip, but it is not.</exception>
+    /// <exception cref="BadHttpRequestException">The body is too long (413) or
+    /// incomplete.</exception>
+    /// <exception cref="InvalidDataException">The header says gzip, but the body is not
+    /// gzip.</exception>
     public async ValueTask<RecordBuffer> ReadAsync(HttpContext context)
     {
         var body = await CollectAsync(context);
@@ -46,13 +48,13 @@ internal sealed class RequestBodyReader(long bytesMax, ILogger logger)
 
     /// <summary>The reply to a request whose body could not be read.</summary>
     /// <param name="context">The request; its connection is closed if there is no answer.</param>
-    /// <param name="error">What <see cref="ReadAsync"/> threw.</param>
+    /// <param name="error">The exception that <see cref="ReadAsync"/> threw.</param>
     public static CallReply Refuse(HttpContext context, Exception error)
     {
         const int TooLarge = StatusCodes.Status413PayloadTooLarge;
         if (error is BadHttpRequestException { StatusCode: TooLarge })
         {
-            // A master has no limit; this text is ours, in libprocess's style.
+            // A master has no limit on the body's size; this text is ours, in libprocess's style.
             return new(TooLarge, "413 Request Entity Too Large.");
         }
 

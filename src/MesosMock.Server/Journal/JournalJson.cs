@@ -19,7 +19,7 @@ internal static class JournalJson
     /// <summary>The text of a moment in answers.</summary>
     public static string TimeOf(Instant moment)
     {
-        // The limit keeps a far moment within the range of DateTime.
+        // The limit keeps a time in the far future within the range of DateTime.
         var ticks = Math.Min(moment.Ticks, DateTime.MaxValue.Ticks / 2);
         return DateTime.UnixEpoch.AddTicks(ticks)
             .ToString("yyyy-MM-ddTHH:mm:ss.ffffffZ", CultureInfo.InvariantCulture);

@@ -89,7 +89,7 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
             }
         }
 
-        // Stored first, so that a watcher that starts now finds the entry there.
+        // The entry is stored first, so that a watcher that starts now finds it in the store.
         Watcher?.Invoke(entry);
     }
 
@@ -148,7 +148,7 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
         }
     }
 
-    /// <summary>Starts a record: writes new entries to another file, too.</summary>
+    /// <summary>Starts a journal recording: writes new entries to another file, too.</summary>
     /// <param name="path">The file; it must not exist.</param>
     /// <returns>False if there is a record already.</returns>
     /// <exception cref="IOException">The file cannot be created.</exception>
@@ -167,9 +167,9 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
         }
     }
 
-    /// <summary>Ends the record.</summary>
-    /// <returns>Whether there was one.</returns>
-    /// <exception cref="IOException">It could not be written completely.</exception>
+    /// <summary>Ends the journal recording to the additional file.</summary>
+    /// <returns>Whether a record was being written.</returns>
+    /// <exception cref="IOException">The record could not be written completely.</exception>
     public bool TryEndRecord()
     {
         lock (_lock)
@@ -271,7 +271,7 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
 }
 
 /// <summary>Selects entries of the journal.</summary>
-/// <param name="Kinds">Their kinds; empty for all.</param>
+/// <param name="Kinds">The kinds of entries; empty for all.</param>
 /// <param name="Match">Text in the entry, or a pattern with a star; null for any.</param>
 internal sealed record JournalQuery(IReadOnlySet<JournalKind> Kinds, string? Match)
 {

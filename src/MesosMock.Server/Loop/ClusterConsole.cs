@@ -31,7 +31,7 @@ internal sealed class ClusterConsole(ClusterLoop loop)
         await TaskOutputs.ReadAsync(loop, task.FrameworkId.Value, task.Id.Value)
             .ConfigureAwait(false);
 
-    // One command at a time, so that two quick keys keep their order.
+    // One command at a time, so that two quick key presses keep their order.
     private void Post<T>(Func<ValueTask<T>> post, Action<T> take)
     {
         lock (_lock)

@@ -15,11 +15,12 @@ namespace MesosMock.Server.Loop;
 /// </remarks>
 internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
 {
-    // A posting thread hands the loop on after this many turns, so that a busy mailbox does not
+    // A posting thread hands the loop over after this many turns, so that a busy mailbox does not
     // delay its own caller.
     private const int TurnsPerRunMax = 64;
 
-    // Quicker steps go on after EndJumps, since the framework needs time to pass to shut down.
+    // Steps of simulated time that take less real time than this still run after EndJumps, since
+    // the framework needs time to pass in order to shut down.
     private static readonly TimeSpan StepTimeMax = TimeSpan.FromSeconds(1);
 
     // A null entry is a tick of the clock, for which nobody awaits a reply.
@@ -34,19 +35,22 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     private readonly WakeUp _wakeUp;
     private readonly Action _tick;
 
-    // Posted and unfinished commands and ticks. The thread that raises it from 0 runs the loop.
+    // The number of posted but unfinished commands and ticks. The thread that raises it from 0 runs
+    // the loop.
     private int _unfinished;
     private bool _isBroken;
     private volatile bool _endsJumps;
     private Func<bool>? _isStepOverdue;
 
-    // The real time at which the current step first saw EndJumps; null before that.
+    // The real time at which the current step of simulated time first saw EndJumps; null before
+    // that.
     private long? _stepWarnedAt;
 
-    // Why the host could not carry out the current action; null if nothing failed.
+    // Why the server could not carry out the current action for the simulator; null if nothing
+    // failed.
     private string? _hostFailure;
 
-    // Written by the current runner only.
+    // Written only by the thread that currently runs the loop.
     private long _commands;
     private long _ticks;
     private long _stopsSeen;
@@ -90,22 +94,23 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     /// <summary>Runs the processes of real tasks; null if all tasks are simulated.</summary>
     public ProcessHost? Processes { get; init; }
 
-    /// <summary>Tells observers the real time; null if they use simulated time instead.</summary>
+    /// <summary>Gives observers the real time; null if they use simulated time instead.</summary>
     public RealTimeDriver? RealTime { get; init; }
 
     /// <summary>Runs the linter; null if there is none.</summary>
     public LintDriver? Lint { get; init; }
 
-    /// <summary>Null if the mock has no supervisor.</summary>
+    /// <summary>Connects the loop to the framework's process; null if the mock has no
+    /// supervisor.</summary>
     public SchedulerDriver? Scheduler { get; init; }
 
-    /// <summary>The run so far; only read it after the last command.</summary>
+    /// <summary>The cluster's totals so far; only read them after the last command.</summary>
     public ClusterSummary Summary => _cluster.Summary;
 
     private bool NeedsTurns =>
         _waits is { IsWatching: true } || _cluster.Simulator.Observers.NeedsTurns;
 
-    /// <summary>The loop's figures so far; may be one turn old.</summary>
+    /// <summary>The loop's statistics so far; may be one turn old.</summary>
     public LoopFigures Figures => new(
         Volatile.Read(ref _commands),
         Volatile.Read(ref _ticks),
@@ -135,7 +140,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         }
     }
 
-    /// <summary>Makes most of the next snapshot in short turns, with others between them.</summary>
+    /// <summary>Builds most of the next snapshot in short turns, letting other turns run in
+    /// between.</summary>
     public async ValueTask PrepareViewAsync()
     {
         ViewPreparation? preparation = null;
@@ -166,14 +172,14 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         return await ReadAsync(cluster => cluster.ViewForConsole(described)).ConfigureAwait(false);
     }
 
-    /// <summary>Makes the simulator do what is due.</summary>
+    /// <summary>Makes the simulator run the work that is due.</summary>
     public void Tick() => Enter(null);
 
     /// <summary>Ends a long jump in time, such as <c>time step 365d</c>, because the mock stops.
     /// </summary>
     public void EndJumps() => _endsJumps = true;
 
-    /// <summary>Continues a run that a posting thread handed over.</summary>
+    /// <summary>Continues running the loop after a posting thread has handed it over.</summary>
     void IThreadPoolWorkItem.Execute() => Run();
 
     public void Dispose()
@@ -301,7 +307,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
             reply = CarryOut(posted, now);
         }
 
-        // The log is written before any effect or reply leaves the loop.
+        // The record file is written before any effect or reply leaves the loop.
         _log?.Flush();
 
         var isClockSet = ApplyEffects();
@@ -371,7 +377,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         return reply;
     }
 
-    /// <returns>Why it failed; null if it worked.</returns>
+    /// <returns>Why the effect failed; null if it succeeded.</returns>
     private string? CarryOutNow(Effect effect) => effect switch
     {
         Effect.ChangeScheduler(var change) when Scheduler is not null => Scheduler.Change(change),
@@ -391,7 +397,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         }
         finally
         {
-            // A command that breaks the simulator is the one that a replay needs most.
+            // A command that breaks the simulator is the one that a replay of the record file needs
+            // most.
             log.Write(now, command, _hostFailure);
         }
 
@@ -465,7 +472,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         }
     }
 
-    /// <summary>A command or a read. Its poster must not continue inside the turn.</summary>
+    /// <summary>A command or a read. The poster's continuation must not run inside the
+    /// turn.</summary>
     private sealed class MailboxEntry()
         : TaskCompletionSource<CallReply>(TaskCreationOptions.RunContinuationsAsynchronously)
     {
@@ -477,7 +485,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     }
 }
 
-/// <summary>What a loop has done so far.</summary>
+/// <summary>A loop's statistics so far.</summary>
 /// <param name="Commands">Commands and reads that were carried out.</param>
 /// <param name="Ticks">Wake-ups by the clock.</param>
 /// <param name="Waiting">Commands and wake-ups in the mailbox and the current one.</param>

@@ -9,7 +9,7 @@ namespace MesosMock.Server.Loop;
 internal sealed class FileEffects(Action<IReadOnlyList<SavedRatio>>? save, JournalStore journal)
 {
     /// <summary>Carries out an effect.</summary>
-    /// <returns>Why it failed; null if it worked.</returns>
+    /// <returns>Why the effect failed; null if it succeeded.</returns>
     public string? Apply(Effect effect)
     {
         try

@@ -1,7 +1,7 @@
 namespace MesosMock.Server.Loop;
 
-/// <summary>Runs the framework's process. The loop calls it in a turn, so nothing may block.
-/// </summary>
+/// <summary>Runs the framework's process. The loop calls the host during a turn, so nothing may
+/// block.</summary>
 internal interface ISchedulerHost
 {
     FrameworkFlags Flags { get; }
@@ -16,16 +16,16 @@ internal interface ISchedulerHost
     /// <summary>How long the process has waited for a processor since the last call.</summary>
     TimeSpan TakeStarvedTime();
 
-    /// <returns>Why that is not possible now; null if it has begun.</returns>
+    /// <returns>Why the change is not possible now; null if it has begun.</returns>
     string? Change(SchedulerChange change);
 
     /// <param name="view">The cluster now.</param>
-    /// <param name="journal">What has happened in it.</param>
-    /// <param name="story">The story to play; null for the one that failed.</param>
-    /// <returns>Why that is not possible; null if a fresh cluster is about to start.</returns>
+    /// <param name="journal">The cluster's journal.</param>
+    /// <param name="story">The story to replay; null for the story that failed.</param>
+    /// <returns>Why a replay is not possible; null if a fresh cluster is about to start.</returns>
     string? Replay(ClusterView view, IClusterJournal journal, long? story);
 
-    /// <summary>Waits until an action is done. Call it outside a turn.</summary>
-    /// <returns>Why that has failed; null if it has not.</returns>
+    /// <summary>Waits until an action is done. Call this outside a turn.</summary>
+    /// <returns>Why the action failed; null if it succeeded.</returns>
     Task<string?> SettleAsync(ActionFacts action, CancellationToken cancellationToken);
 }

@@ -3,15 +3,16 @@ using Microsoft.Extensions.Logging;
 namespace MesosMock.Server.Loop;
 
 /// <summary>
-/// Gives the linter what the simulator must not read: real time, and the state of sockets. Logs its
-/// findings. Only the loop's current runner may call it.
+/// Gives the linter the inputs that the simulator must not read: real time, and the state of
+/// sockets. Logs the linter's findings. Only the loop's current runner may call this class.
 /// </summary>
 internal sealed class LintDriver(Linter linter, StreamHub hub, RealTime time, ILogger logger)
 {
     private TimeSpan _lastTickAt;
     private TimeSpan _pausedTotal;
 
-    /// <summary>Whether time counts towards no limit, because the framework is suspended.</summary>
+    /// <summary>Whether the linter's time limits are paused, because the framework is
+    /// suspended.</summary>
     public bool IsPaused { get; set; }
 
     public void BeginTurn()
@@ -21,8 +22,9 @@ internal sealed class LintDriver(Linter linter, StreamHub hub, RealTime time, IL
         var wallTime = time.Now + time.Stalled;
         var frameworkTime = wallTime - time.Starved;
 
-        // The time since the last turn is negative if such a wait has only now become known. The
-        // linter's clock never goes back, so it then stands until the difference is made up.
+        // The time since the last turn is negative if the framework's wait for a processor has only
+        // now become known. The linter's clock never goes back, so it then stands still until the
+        // difference is made up.
         var accountedTime = linter.Now + _pausedTotal;
         var elapsed = frameworkTime - accountedTime;
         if (IsPaused)

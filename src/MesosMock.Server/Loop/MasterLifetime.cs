@@ -3,8 +3,9 @@ using Microsoft.AspNetCore.Http;
 namespace MesosMock.Server.Loop;
 
 /// <summary>
-/// One run of a master's process. A request belongs to the run that has got its headers, and no
-/// other answers it: a master that loses the lead exits (src/master/master.cpp, lostCandidacy).
+/// One run of a master's process. A request belongs to the run that received its headers, and no
+/// other run answers it: a master that loses leadership exits (src/master/master.cpp,
+/// lostCandidacy).
 /// </summary>
 internal sealed class MasterLifetime
 {

@@ -1,9 +1,7 @@
 namespace MesosMock.Server.Loop;
 
-/// <summary>
-/// The masters' states and the HTTP faults, for requests on any thread: most are answered without
-/// the loop.
-/// </summary>
+/// <summary>The masters' states and the HTTP faults, for requests on any thread: most requests are
+/// answered without the loop.</summary>
 internal sealed class MasterWatch(Cluster cluster)
 {
     private readonly Lock _gate = new();
@@ -18,10 +16,11 @@ internal sealed class MasterWatch(Cluster cluster)
 
     public HttpFaults Faults => _faults;
 
-    /// <summary>Read it before the master's state, which is then at least as new.</summary>
+    /// <summary>Read the lifetime before the master's state, so that the state is at least as
+    /// new.</summary>
     public MasterLifetime LifetimeOf(int number) => Volatile.Read(ref _lifetimes[number - 1]);
 
-    /// <summary>Tells one listener how it is now, and then each change.</summary>
+    /// <summary>Notifies one listener of the current state, and then of each change.</summary>
     /// <param name="listener">Called within a turn of the loop, so it must be quick.</param>
     public void Subscribe(Action<IReadOnlyList<MasterStatus>, HttpFaults> listener)
     {
@@ -32,7 +31,8 @@ internal sealed class MasterWatch(Cluster cluster)
         }
     }
 
-    /// <summary>Looks at the cluster. Called before the effects of a turn leave the loop.</summary>
+    /// <summary>Reads the cluster's current state. Called before the effects of a turn leave the
+    /// loop.</summary>
     public void Update()
     {
         if (ReferenceEquals(_master, cluster.Master)

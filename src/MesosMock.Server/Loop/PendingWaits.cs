@@ -6,7 +6,7 @@ namespace MesosMock.Server.Loop;
 /// </summary>
 internal sealed class PendingWaits(JournalStore journal)
 {
-    /// <summary>The most waits at one time; further ones are refused.</summary>
+    /// <summary>The maximum number of concurrent waits; further waits are refused.</summary>
     public const int WaitsMax = 1000;
 
     private readonly Lock _lock = new();
@@ -115,16 +115,16 @@ internal sealed class PendingWait(WaitExpression expression, long after)
 
     public WaitExpression Expression => expression;
 
-    /// <summary>The entry after which calls and events count.</summary>
+    /// <summary>The journal entry after which calls and events count for this wait.</summary>
     public long After { get; } = after;
 
-    /// <summary>The number of the last entry that it observed.</summary>
+    /// <summary>The number of the last entry that the wait observed.</summary>
     public long LastObserved { get; private set; } = after;
 
     /// <summary>Whether the wait has yet to count the findings from before its start.</summary>
     public bool NeedsFindings { get; set; }
 
-    /// <summary>Observes an entry, unless it has already observed it.</summary>
+    /// <summary>Observes an entry, unless the wait has already seen it.</summary>
     public void Observe(in JournalEntry entry)
     {
         if (entry.Sequence <= LastObserved)
@@ -140,7 +140,7 @@ internal sealed class PendingWait(WaitExpression expression, long after)
 
         LastObserved = entry.Sequence;
 
-        // ObserveEarlierFindings will count such a finding, and it must not count twice.
+        // ObserveEarlierFindings will count this finding, and it must not be counted twice.
         var isCountedLater = NeedsFindings && entry.Kind == JournalKind.Lint;
         if (!isCountedLater)
         {
@@ -149,7 +149,7 @@ internal sealed class PendingWait(WaitExpression expression, long after)
     }
 
     /// <summary>Counts the findings so far, once. A finding is a state and not an event: without
-    /// this, <c>not lint(error)</c> would hold beside an error.</summary>
+    /// this, <c>not lint(error)</c> would hold despite an existing error.</summary>
     public void ObserveEarlierFindings(Cluster cluster)
     {
         if (!NeedsFindings)
@@ -172,7 +172,8 @@ internal sealed class PendingWait(WaitExpression expression, long after)
         NeedsFindings = false;
     }
 
-    /// <summary>Completes with the number of the newest entry at that moment.</summary>
+    /// <summary>Completes when the expression holds, with the number of the newest entry at that
+    /// moment.</summary>
     public Task<long> Met => _met.Task;
 
     /// <summary>Completes when the expression can no longer become true.</summary>

@@ -1,10 +1,10 @@
 namespace MesosMock.Server.Loop;
 
 /// <summary>
-/// Tells the cluster's observers the real time, and wakes the loop while they need turns. A wake-up
-/// that comes late shows that the mock did not run, as after Ctrl-Z. That time is left out.
+/// Gives the cluster's observers the real time, and wakes the loop while they need turns. A late
+/// wake-up shows that the mock did not run, as after Ctrl-Z. That time is left out.
 /// </summary>
-/// <param name="real">What the observers read.</param>
+/// <param name="real">The clock that the observers read.</param>
 /// <param name="time">Real time.</param>
 /// <param name="detectsStalls">False for a clock that a test makes jump on purpose.</param>
 internal sealed class RealTimeDriver(RealTime real, TimeProvider time, bool detectsStalls)
@@ -26,7 +26,8 @@ internal sealed class RealTimeDriver(RealTime real, TimeProvider time, bool dete
         _lastTurnAt = now;
         if (detectsStalls && _isArmed && gap >= StallMin)
         {
-            // One interval counts as running time, so that limits run out even if all turns stall.
+            // One wake-up interval counts as running time, so that time limits run out even if all
+            // turns stall.
             real.OnStall(gap - WakeInterval);
         }
 
@@ -34,7 +35,7 @@ internal sealed class RealTimeDriver(RealTime real, TimeProvider time, bool dete
     }
 
     /// <param name="needsTurns">Whether an observer waits for time to pass.</param>
-    /// <param name="wake">Makes a turn.</param>
+    /// <param name="wake">Triggers a turn.</param>
     public void EndTurn(bool needsTurns, Action wake)
     {
         var never = Timeout.InfiniteTimeSpan;

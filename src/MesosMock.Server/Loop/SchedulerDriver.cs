@@ -1,17 +1,18 @@
 namespace MesosMock.Server.Loop;
 
-/// <summary>Tells the observers about the framework's process and probe, and passes actions on to
-/// their host. Only the loop's current runner may call it.</summary>
+/// <summary>Reports the state of the framework's process and probe to the observers, and forwards
+/// actions to the scheduler host. Only the loop's current runner may call this class.</summary>
 internal sealed class SchedulerDriver(
     ISchedulerHost host, Simulator simulator, IClusterJournal journal, LintDriver? lint)
 {
     private readonly FrameworkFlags? _flags = host.Flags == FrameworkFlags.None ? null : host.Flags;
 
-    /// <summary>Null unless the process has exited by itself. Any thread may ask.</summary>
+    /// <summary>The framework's exit code; null unless its process has exited by itself.
+    /// Thread-safe.</summary>
     public int? ExitCode => Watch.View?.ExitCode;
 
-    /// <summary>Whether a test has asked for the exit of this process, so that it is no crash. Any
-    /// thread may use it.</summary>
+    /// <summary>Whether a test expects this process to exit, so that the exit does not count as a
+    /// crash. Thread-safe.</summary>
     public bool IsExitExpected { get; set; }
 
     private SchedulerWatch Watch => simulator.Observers.Scheduler;
@@ -35,7 +36,7 @@ internal sealed class SchedulerDriver(
         simulator.Observers.RealTime.Starved += host.TakeStarvedTime();
     }
 
-    /// <returns>Why it is refused; null if it has begun.</returns>
+    /// <returns>Why the change is refused; null if it has begun.</returns>
     public string? Change(SchedulerChange change)
     {
         if (host.Change(change) is { } refusal)
@@ -53,6 +54,6 @@ internal sealed class SchedulerDriver(
         return null;
     }
 
-    /// <returns>Why it is refused; null if it has begun.</returns>
+    /// <returns>Why the replay is refused; null if it has begun.</returns>
     public string? Replay(long? story) => host.Replay(new ClusterView(simulator), journal, story);
 }

@@ -71,7 +71,7 @@ internal sealed class SimulationClock(TimeProvider time, Instant start, double s
 /// </summary>
 internal sealed class WakeUp(TimeProvider time, SimulationClock clock, Action tick) : IDisposable
 {
-    /// <summary>The longest single wait of a timer; a longer one takes several.</summary>
+    /// <summary>The longest single wait of a timer; a longer delay takes several waits.</summary>
     /// <value>Milliseconds: 30 days.</value>
     public const double DelayMax = 30d * 24 * 60 * 60 * 1000;
 

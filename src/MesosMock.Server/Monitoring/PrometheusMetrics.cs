@@ -122,9 +122,8 @@ internal static class ServerMetrics
     }
 }
 
-/// <summary>
-/// Writes metrics in Prometheus's text format 0.0.4. All samples of a metric follow its head.
-/// </summary>
+/// <summary>Writes metrics in Prometheus's text format 0.0.4. All samples of a metric follow its
+/// header.</summary>
 internal sealed class PrometheusText
 {
     public const string ContentType = "text/plain; version=0.0.4; charset=utf-8";
@@ -170,9 +169,9 @@ internal sealed class PrometheusText
     }
 
     /// <summary>Writes a whole histogram.</summary>
-    /// <param name="name">Its name.</param>
-    /// <param name="help">What it counts.</param>
-    /// <param name="bounds">The upper bounds of its buckets.</param>
+    /// <param name="name">The histogram's name.</param>
+    /// <param name="help">The histogram's help text.</param>
+    /// <param name="bounds">The upper bounds of the buckets.</param>
     /// <param name="counts">The number of values in each bucket, and above the last.</param>
     /// <param name="sum">The sum of all values.</param>
     public void Histogram(

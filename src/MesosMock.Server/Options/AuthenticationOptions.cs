@@ -7,21 +7,25 @@ public sealed record AuthenticationOptions
     private static readonly IReadOnlyList<AuthenticationScheme> Basic =
         [AuthenticationScheme.Basic];
 
-    /// <summary>For schedulers. Mesos flag <c>--authenticate_http_frameworks</c>.</summary>
+    /// <summary>Whether schedulers must authenticate. Mesos flag
+    /// <c>--authenticate_http_frameworks</c>.</summary>
     /// <value>Default false.</value>
     public bool AuthenticatesFrameworks { get; init; }
 
-    /// <summary>For operators. Mesos flag <c>--authenticate_http_readwrite</c>.</summary>
+    /// <summary>Whether operators must authenticate. Mesos flag
+    /// <c>--authenticate_http_readwrite</c>.</summary>
     /// <value>Default false.</value>
     public bool AuthenticatesReadWrite { get; init; }
 
-    /// <summary>For readers. Mesos flag <c>--authenticate_http_readonly</c>.</summary>
+    /// <summary>Whether readers must authenticate. Mesos flag
+    /// <c>--authenticate_http_readonly</c>.</summary>
     /// <value>Default false.</value>
     public bool AuthenticatesReadOnly { get; init; }
 
     /// <summary>
-    /// For operators and readers at agents, with the master's credentials. Mesos agent flags
-    /// <c>--authenticate_http_readonly</c> and <c>--authenticate_http_readwrite</c>.
+    /// Whether operators and readers must authenticate at agents, with the master's credentials.
+    /// Mesos agent flags <c>--authenticate_http_readonly</c> and
+    /// <c>--authenticate_http_readwrite</c>.
     /// </summary>
     /// <value>Default false.</value>
     public bool AuthenticatesAtAgents { get; init; }
@@ -34,7 +38,7 @@ public sealed record AuthenticationOptions
     public IReadOnlyList<KeyValuePair<string, string>> Credentials { get; init; } = [];
 
     /// <summary>The file of the credentials, which <c>/flags</c> names.</summary>
-    /// <value>A path. Default null: they are from no file.</value>
+    /// <value>A path. Default null: the credentials do not come from a file.</value>
     public string? CredentialsFile { get; init; }
 
     /// <summary>

@@ -29,9 +29,8 @@ public sealed record MasterServerOptions
     /// <value>Bytes, 1 to 1 GiB. Default 64 MiB.</value>
     public long BodyBytesMax { get; init; } = 64 << 20;
 
-    /// <summary>
-    /// Encoded bytes that may wait for a slow client before it is cut. One record always fits.
-    /// </summary>
+    /// <summary>Encoded bytes that may be queued for a slow client before it is disconnected. One
+    /// record always fits.</summary>
     /// <value>Bytes, above 0. Default 256 MiB.</value>
     public long StreamBacklogBytesMax { get; init; } = 256L << 20;
 
@@ -47,8 +46,8 @@ public sealed record MasterServerOptions
     /// <value>0 to 65535; 0 picks a free one. Default null.</value>
     public int? ControlPort { get; init; }
 
-    /// <summary>What clients of the control API must send, as a bearer token.</summary>
-    /// <value>Default null: nothing.</value>
+    /// <summary>The bearer token that clients of the control API must send.</summary>
+    /// <value>Default null: no token.</value>
     public string? ControlToken { get; init; }
 
     /// <summary>
@@ -65,8 +64,8 @@ public sealed record MasterServerOptions
     public bool IsControlReadOnly { get; init; }
 
     /// <summary>
-    /// Whether reading endpoints wrap their JSON into the function that <c>jsonp</c> names, which
-    /// lets web pages from elsewhere read it. The official web interface needs that.
+    /// Whether read endpoints wrap their JSON in the function that <c>jsonp</c> names, which lets
+    /// web pages of other origins read it. The official web interface needs that.
     /// </summary>
     /// <value>Default true.</value>
     public bool IsJsonpEnabled { get; init; } = true;
@@ -74,7 +73,7 @@ public sealed record MasterServerOptions
     /// <summary>Who must authenticate.</summary>
     public AuthenticationOptions Authentication { get; init; } = new();
 
-    /// <summary>Whether and how TLS is spoken.</summary>
+    /// <summary>The TLS settings.</summary>
     public TlsOptions Tls { get; init; } = new();
 
     /// <summary>Where the masters register. Mesos flag <c>--zk</c>.</summary>
@@ -99,23 +98,28 @@ public sealed record MasterServerOptions
     public int JournalEntriesMax { get; init; } = 100_000;
 
     /// <summary>Writes settings into the configuration file.</summary>
-    /// <value>Default null: there is no such file.</value>
+    /// <value>Default null: there is no configuration file.</value>
     public Action<IReadOnlyList<SavedRatio>>? SaveRatios { get; init; }
 
-    /// <summary>Whether the host calls <see cref="MasterServer.BeginRecord"/> itself.</summary>
+    /// <summary>Whether the hosting program calls <see cref="MasterServer.BeginRecord"/>
+    /// itself.</summary>
     internal bool BeginsRecordLater { get; init; }
 
-    /// <summary>Completes when the host can play checks; null if it plays none.</summary>
+    /// <summary>Completes when the hosting program can run the checks of <c>grade</c>; null if it
+    /// runs none.</summary>
     internal Task<ICheckHost>? Checks { get; init; }
 
-    /// <summary>Completes when the host can play for a test; null if it cannot.</summary>
+    /// <summary>Completes when the host can run checks and scenarios for a test; null if it
+    /// cannot.</summary>
     internal Task<ITestHost>? Tests { get; init; }
 
-    /// <summary>Whether a test in another process has started the mock. It then keeps calls, saves
-    /// its journal after a failure, and has no TLS at <see cref="SpareControlPort"/>.</summary>
+    /// <summary>
+    /// Whether a test in another process has started the mock. The mock then keeps calls, saves its
+    /// journal after a failure, and has no TLS at <see cref="SpareControlPort"/>.
+    /// </summary>
     internal bool IsDrivenByTest { get; init; }
 
-    /// <summary>Asks the host to end the run; null if no test may do that.</summary>
+    /// <summary>Asks the hosting program to stop the mock; null if no test may do that.</summary>
     internal Action? RequestStop { get; init; }
 
     /// <summary>Runs the framework's process and its probe; null for a bare server.</summary>
@@ -124,14 +128,15 @@ public sealed record MasterServerOptions
     /// <summary>Reads the flags of a stand-in for an agent; null if none may register.</summary>
     internal Func<IReadOnlyDictionary<string, string?>, StandInFlags>? ReadAgentFlags { get; init; }
 
-    /// <summary>Whether it takes over the port of a server that has just ended.</summary>
+    /// <summary>Whether the server takes over the port of a server that has just stopped.</summary>
     internal bool IsSuccessor { get; init; }
 
     /// <summary>A port of 127.0.0.1 that also serves the control API of the master's listener, and
     /// that no fault closes. 0 picks a free one; null for none.</summary>
     internal int? SpareControlPort { get; init; }
 
-    /// <summary>The token of that port alone; null for <see cref="ControlToken"/>.</summary>
+    /// <summary>The token for the spare control port alone; null for
+    /// <see cref="ControlToken"/>.</summary>
     internal string? SpareControlToken { get; init; }
 
     /// <summary>Whether the control API is at the master's own listener.</summary>
@@ -156,15 +161,15 @@ public sealed record MasterServerOptions
     /// <summary>
     /// File that the host logs to; <c>/files/read?path=/master/log</c> shows its newest part.
     /// </summary>
-    /// <value>A path. Default null: there is no such file.</value>
+    /// <value>A path. Default null: there is no log file.</value>
     public string? LogFile { get; init; }
 
-    /// <summary>What is served in place of <see cref="LogFile"/>; null for that file.</summary>
+    /// <summary>The log that is served instead of <see cref="LogFile"/>; null to serve that
+    /// file.</summary>
     internal ServedLog? ServedLog { get; init; }
 
-    /// <summary>
-    /// Frameworks and tasks of an earlier master, in parts: they run when this one begins.
-    /// </summary>
+    /// <summary>Frameworks and tasks of an earlier master, in parts: they are already running when
+    /// this master starts.</summary>
     /// <value>Default none.</value>
     public IReadOnlyList<Protocol.V1.Master.GetStateResponse> Inherited { get; init; } = [];
 

@@ -2,7 +2,7 @@ using System.Net.Security;
 
 namespace MesosMock.Server.Security;
 
-/// <summary>How masters and agents speak TLS.</summary>
+/// <summary>The TLS settings of masters and agents.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TlsOptions
 {
@@ -24,7 +24,7 @@ public sealed record TlsOptions
     /// The user's own certificate. Mesos variables <c>LIBPROCESS_SSL_CERT_FILE</c> and
     /// <c>LIBPROCESS_SSL_KEY_FILE</c>.
     /// </summary>
-    /// <value>Default null: the mock's authority issues one.</value>
+    /// <value>Default null: the mock's certificate authority issues a certificate.</value>
     public PemCertificate? Certificate { get; init; }
 
     /// <summary>
@@ -71,7 +71,7 @@ public sealed record TlsOptions
     public bool IsTls13Enabled { get; init; }
 
     /// <summary>The ciphers of TLS 1.2. Mesos variable <c>LIBPROCESS_SSL_CIPHERS</c>.</summary>
-    /// <value>Default none: those that .NET chooses.</value>
+    /// <value>Default none: .NET chooses the ciphers.</value>
     public IReadOnlyList<TlsCipherSuite> Ciphers { get; init; } = [];
 
     /// <summary>
@@ -81,7 +81,8 @@ public sealed record TlsOptions
         ? AuthorityFiles.ClientFileOf(path)
         : null;
 
-    /// <summary>Whether the mock's authority is the one for clients.</summary>
+    /// <summary>Whether the mock's own certificate authority issues the client
+    /// certificates.</summary>
     internal bool IssuesClientCertificate =>
         IsEnabled && RequiresClientCertificate && ClientAuthorities is null;
 }

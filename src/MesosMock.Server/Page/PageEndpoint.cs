@@ -10,7 +10,7 @@ namespace MesosMock.Server.Page;
 /// <c>/</c>: the web page. It shows the cluster through the control API; without that API it has
 /// only some figures. Differs from Mesos, which serves its web interface.
 /// </summary>
-/// <param name="services">What it needs.</param>
+/// <param name="services">The services that the endpoint needs.</param>
 /// <param name="isAtMaster">False at a listener for the control API alone.</param>
 internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
 {

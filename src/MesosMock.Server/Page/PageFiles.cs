@@ -3,16 +3,14 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.Server.Page;
 
-/// <summary>
-/// The embedded files of the web page. Style and script stand inside the page, so that it needs no
-/// other path, and the policy allows just these two by a nonce.
-/// </summary>
+/// <summary>The embedded files of the web page. Style and script are inline, so that the page needs
+/// no other path, and the content security policy allows only these two, by a nonce.</summary>
 internal static partial class PageFiles
 {
     private static readonly string Html = Read("page.html");
     private static readonly string Style = Read("page.css");
 
-    // One module: later files use the names of earlier ones.
+    // The scripts form one JavaScript module: later files use the names of earlier ones.
     private static readonly string Script =
         Read("dom.js") + Read("names.js") + Read("api.js")
         + Read("cluster.js") + Read("chaos.js") + Read("main.js");
@@ -25,7 +23,7 @@ internal static partial class PageFiles
         + "frame-ancestors 'none'; require-trusted-types-for 'script'";
 
     /// <summary>Writes the page, in one pass: values are never searched for placeholders.</summary>
-    /// <param name="values">The HTML for each <c>{{name}}</c> in it.</param>
+    /// <param name="values">The HTML for each <c>{{name}}</c> in the page.</param>
     public static string Fill(IReadOnlyDictionary<string, string> values)
     {
         return Placeholder().Replace(Html, match => ValueOf(match.Groups[1].Value));

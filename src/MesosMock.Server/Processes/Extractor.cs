@@ -43,7 +43,8 @@ internal sealed class Extractor(ProcessTrees trees, SandboxWriter sandbox, Outpu
         var decompressor = isTar ? null : DecompressorOf(head);
         if (decompressor is not null)
         {
-            // tar could decompress it, but only the plain archive shows whether it is cut.
+            // tar could decompress the file, but only the uncompressed archive shows whether it is
+            // truncated.
             var plain = $"{folder}.tar";
             var program = DecompressionOf(decompressor, path, plain);
             var status = await RunAsync(program, cancellationToken).ConfigureAwait(false);
@@ -68,11 +69,11 @@ internal sealed class Extractor(ProcessTrees trees, SandboxWriter sandbox, Outpu
         var length = new FileInfo(path).Length;
         if (length == 0)
         {
-            // libarchive takes an empty file for an empty archive.
+            // libarchive treats an empty file as an empty archive.
             return;
         }
 
-        // GNU tar takes a cut header for the end of the archive.
+        // GNU tar treats a truncated header as the end of the archive.
         if (length % TarBlockBytes != 0)
         {
             throw new IOException("it is truncated, or no archive");
@@ -83,7 +84,7 @@ internal sealed class Extractor(ProcessTrees trees, SandboxWriter sandbox, Outpu
         ThrowIfFailed("tar", await RunAsync(tar, cancellationToken).ConfigureAwait(false));
     }
 
-    /// <returns>The first block; that of a short file ends with zeros.</returns>
+    /// <returns>The first block, padded with zeros if the file is short.</returns>
     private static byte[] ReadHead(string path)
     {
         using var file = File.OpenRead(path);

@@ -10,7 +10,7 @@ internal sealed class Fetcher(ProcessTrees trees) : IDisposable
 
     private readonly HttpClient _http = LocalHttp.Create(isTrusting: false);
 
-    /// <returns>Why it failed; null if it worked.</returns>
+    /// <returns>Why the fetch failed; null if it succeeded.</returns>
     public async Task<string?> FetchAsync(
         FileFetch fetch,
         SandboxWriter sandbox,

@@ -1,9 +1,9 @@
 namespace MesosMock.Server.Processes;
 
 /// <summary>
-/// Deletes a folder in which other programs have worked, and spares what they have mounted or
-/// linked into it. Like an agent it unmounts first, and leaves the folder if that fails
-/// (Mesos 1.12 src/slave/gc.cpp, GarbageCollectorProcess::remove).
+/// Deletes a folder in which other programs have worked, but not the files that they mounted or
+/// linked into it. Like an agent, this unmounts first, and keeps the folder if that fails (Mesos
+/// 1.12 src/slave/gc.cpp, GarbageCollectorProcess::remove).
 /// </summary>
 internal static class FolderRemoval
 {
@@ -52,9 +52,9 @@ internal static class FolderRemoval
     ];
 
     /// <param name="folder">A full path without symbolic links above the folder.</param>
-    /// <param name="root">The folder, or one above it that the mock has made.</param>
+    /// <param name="root">The folder itself, or an ancestor that the mock has created.</param>
     /// <exception cref="IOException">The folder is still there, or was not there.</exception>
-    /// <exception cref="UnauthorizedAccessException">A part of it is protected.</exception>
+    /// <exception cref="UnauthorizedAccessException">Part of the folder is protected.</exception>
     public static void Delete(string folder, string root)
     {
         var escaped = $"{Escape(folder)}/";

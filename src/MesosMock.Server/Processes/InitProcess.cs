@@ -13,7 +13,7 @@ internal static class InitProcess
     /// <returns>The child's exit code, or 128 plus the signal that has ended it.</returns>
     public static int Run()
     {
-        // Unlike the arguments of Main, these begin with the assembly if dotnet runs it.
+        // Unlike the arguments of Main, these arguments begin with the assembly if dotnet runs it.
         var arguments = File.ReadAllText("/proc/self/cmdline").Split('\0')[1..^1];
         using var mock = Process.Start(Environment.ProcessPath!, arguments); // Linux has the path
         var id = mock.Id;

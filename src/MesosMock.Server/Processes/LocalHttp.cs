@@ -5,14 +5,15 @@ using System.Text;
 
 namespace MesosMock.Server.Processes;
 
-/// <summary>HTTP clients for checks and URIs. They connect to this computer only, also after a
-/// redirect.</summary>
+/// <summary>HTTP clients for task checks and for fetching URIs. They connect to this computer only,
+/// also after a redirect.</summary>
 internal static class LocalHttp
 {
     // The default of curl.
     private const int RedirectsMax = 50;
 
-    /// <param name="isTrusting">Whether it takes any certificate, as an agent's checks do.</param>
+    /// <param name="isTrusting">Whether the client accepts any certificate, as an agent's checks
+    /// do.</param>
     public static HttpClient Create(bool isTrusting)
     {
         var handler = new SocketsHttpHandler
@@ -77,7 +78,7 @@ internal static class LocalHttp
     }
 
     /// <summary>Connects to the first address that answers.</summary>
-    /// <exception cref="SocketException">None does.</exception>
+    /// <exception cref="SocketException">No address answers.</exception>
     public static async Task<Socket> ConnectAsync(
         IPAddress[] addresses, int port, CancellationToken cancellationToken)
     {
@@ -114,7 +115,7 @@ internal static class LocalHttp
         return request;
     }
 
-    /// <summary>curl sends %7E as it is, on which the signature of a URL may depend.</summary>
+    /// <summary>curl sends %7E unchanged, and a URL's signature may depend on that.</summary>
     private static Uri AsWritten(Uri url)
     {
         var text = url.OriginalString;

@@ -19,7 +19,7 @@ internal sealed class OutputFile : IAsyncDisposable
     private CancellationTokenSource _stop = new();
     private Task _copying;
 
-    // Negative once the limit is exceeded.
+    // The bytes that the output file may still take; negative once its limit is exceeded.
     private int _bytesLeft;
 
     /// <exception cref="IOException">The file cannot be made.</exception>
@@ -35,10 +35,11 @@ internal sealed class OutputFile : IAsyncDisposable
     /// <summary>The end of the pipe that programs get.</summary>
     public SafePipeHandle Handle => _pipe.ClientSafePipeHandle;
 
-    /// <summary>Adds a line of the agent.</summary>
+    /// <summary>Adds a line from the agent to the sandbox's output file.</summary>
     public void WriteLine(string line) => WriteOrDrop(Encoding.UTF8.GetBytes($"{line}\n"));
 
-    /// <summary>Writes what is in the pipe now, while programs may still have it open.</summary>
+    /// <summary>Writes the pipe's current content, while programs may still have the pipe
+    /// open.</summary>
     public async Task FlushAsync()
     {
         await _stop.CancelAsync().ConfigureAwait(false);
@@ -53,7 +54,7 @@ internal sealed class OutputFile : IAsyncDisposable
         _copying = CopyAsync();
     }
 
-    /// <summary>Writes what is left in the pipe, and closes the file.</summary>
+    /// <summary>Writes the pipe's remaining content, and closes the file.</summary>
     public async ValueTask DisposeAsync()
     {
         _pipe.DisposeLocalCopyOfClientHandle();
@@ -78,7 +79,7 @@ internal sealed class OutputFile : IAsyncDisposable
                 return;
             }
 
-            // The read may complete on the thread of the sockets, which a disk must not block.
+            // The read may complete on the socket thread, which disk I/O must not block.
             await SwitchToThreadPool();
             WriteWithinLimit(buffer.AsSpan(0, count));
         }
@@ -112,7 +113,8 @@ internal sealed class OutputFile : IAsyncDisposable
         }
         catch (IOException)
         {
-            // The disk is full. The program runs on, as it does beyond the limit.
+            // The disk is full. The program runs on, as it does when its output exceeds the size
+            // limit.
         }
     }
 }

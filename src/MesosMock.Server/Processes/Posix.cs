@@ -3,10 +3,8 @@ using Microsoft.Win32.SafeHandles;
 
 namespace MesosMock.Server.Processes;
 
-/// <summary>
-/// The calls of Linux that .NET lacks: its processes have no session of their own, and their exit
-/// code does not tell a signal from an exit.
-/// </summary>
+/// <summary>The Linux calls that .NET lacks: processes started by .NET have no session of their
+/// own, and their exit code does not distinguish a signal from an exit.</summary>
 internal static partial class Posix
 {
     public const int SignalNone = 0;
@@ -42,9 +40,10 @@ internal static partial class Posix
 
     /// <summary>Starts a program as the leader of a new session.</summary>
     /// <param name="program">The program, with a path as its file.</param>
-    /// <param name="streams">Its standard input, output and error; null for /dev/null.</param>
+    /// <param name="streams">The program's standard input, output and error; null for
+    /// /dev/null.</param>
     /// <returns>The process id.</returns>
-    /// <exception cref="Win32Exception">It cannot be executed.</exception>
+    /// <exception cref="Win32Exception">The program cannot be executed.</exception>
     public static int Spawn(ProgramLaunch program, params SafePipeHandle?[] streams)
     {
         string[] variables = [.. program.Environment.Select(pair => $"{pair.Key}={pair.Value}")];
@@ -97,7 +96,7 @@ internal static partial class Posix
     /// Waits on a thread of its own until a child has exited. The child stays a zombie until
     /// <see cref="Reap"/>, so that its id is not given to another process.
     /// </summary>
-    /// <returns>Its wait status; null if something else has reaped it.</returns>
+    /// <returns>The child's wait status; null if something else has reaped the child.</returns>
     public static Task<int?> WaitAsync(int id) => Task.Factory.StartNew(
         () => WaitForExit(id),
         CancellationToken.None,
@@ -105,7 +104,8 @@ internal static partial class Posix
         TaskScheduler.Default);
 
     /// <summary>Waits until a child has exited, and takes its wait status.</summary>
-    /// <returns>Null if the runtime has reaped it, as it does where SIGCHLD was ignored.</returns>
+    /// <returns>Null if the runtime has reaped the child, which happens if SIGCHLD was
+    /// ignored.</returns>
     public static int? Reap(int id)
     {
         var reapedId = Wait(id, out var status, options: 0);
@@ -134,7 +134,7 @@ internal static partial class Posix
         ControlDevice((int)pipe.DangerousGetHandle(), UnreadBytes, out var count) == 0 ? count : 0;
 
     /// <summary>Moves a file of any type. A link is moved or replaced, never followed.</summary>
-    /// <exception cref="IOException">It cannot be moved.</exception>
+    /// <exception cref="IOException">The file cannot be moved.</exception>
     public static void Move(string from, string to)
     {
         if (Rename(from, to) != 0)
@@ -143,8 +143,8 @@ internal static partial class Posix
         }
     }
 
-    /// <summary>A path without symbolic links; null if it leads nowhere. Other systems
-    /// than Linux have no sandboxes, and get the path back.</summary>
+    /// <summary>A path without symbolic links; null if it cannot be resolved. Systems other than
+    /// Linux have no sandboxes, so there the path is returned unchanged.</summary>
     public static string? RealPath(string path)
     {
         if (!OperatingSystem.IsLinux())
@@ -163,7 +163,7 @@ internal static partial class Posix
         return text;
     }
 
-    /// <returns>What to start, so that the program runs in its directory.</returns>
+    /// <returns>The command to start, so that the program runs in its working directory.</returns>
     private static ProgramLaunch InItsDirectory(ProgramLaunch program, nint actions)
     {
         try

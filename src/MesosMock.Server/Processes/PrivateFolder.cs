@@ -8,13 +8,13 @@ public sealed class PrivateFolder : IDisposable
 {
     private readonly Lazy<DirectoryInfo> _folder = new(Create);
 
-    /// <summary>The full path of a file in it.</summary>
+    /// <summary>The full path of a file in the folder.</summary>
     /// <exception cref="IOException">The folder cannot be made.</exception>
     public string PathOf(string name) => Path.Combine(_folder.Value.FullName, name);
 
     /// <summary>Writes a file.</summary>
-    /// <returns>Its full path.</returns>
-    /// <exception cref="IOException">It cannot be written.</exception>
+    /// <returns>The file's full path.</returns>
+    /// <exception cref="IOException">The file cannot be written.</exception>
     public string Write(string name, string text)
     {
         var path = PathOf(name);
@@ -22,14 +22,14 @@ public sealed class PrivateFolder : IDisposable
         return path;
     }
 
-    /// <summary>Removes it with its files.</summary>
+    /// <summary>Removes the folder and its files.</summary>
     public void Dispose()
     {
         try
         {
             if (_folder.IsValueCreated)
             {
-                // A framework has had the folder, and may have replaced it by a link.
+                // A framework had access to the folder, and may have replaced it with a link.
                 var folder = _folder.Value;
                 var parent = folder.Parent!.FullName; // it lies in the temporary folder
                 var path = Path.Combine(Posix.RealPath(parent) ?? parent, folder.Name);

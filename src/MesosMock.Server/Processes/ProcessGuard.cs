@@ -13,8 +13,9 @@ internal sealed class ProcessGuard : IAsyncDisposable
     // that none forks or loses its parent meanwhile. Its command line does not have the mock's
     // name, which "pkill -f" would match.
     //
-    // Its input is the mark, and then a line "+ ID" or "- ID" for each session that begins or ends.
-    // "set --" splits /proc/ID/stat after the program's name: $2 is the parent, $4 the session.
+    // The script's input is the mark, and then a line "+ ID" or "- ID" for each session that begins
+    // or ends. "set --" splits /proc/ID/stat after the program's name: $2 is the parent, $4 the
+    // session.
     private const string Script = """
         read -r mark
         sessions=' ' found=' ' known=
@@ -67,7 +68,7 @@ internal sealed class ProcessGuard : IAsyncDisposable
     /// <summary>Forgets a session before its id can be given to another process.</summary>
     public void Remove(int session) => TryWrite($"- {session}");
 
-    /// <summary>Lets the guard do its work, and waits for that.</summary>
+    /// <summary>Triggers the guard's cleanup, and waits for it to finish.</summary>
     public async ValueTask DisposeAsync()
     {
         await _input.DisposeAsync().ConfigureAwait(false);

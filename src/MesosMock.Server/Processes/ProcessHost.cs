@@ -3,10 +3,8 @@ using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Server.Processes;
 
-/// <summary>
-/// Carries out what the simulator asks of processes, and tells it what became of them. The
-/// simulator limits their number.
-/// </summary>
+/// <summary>Carries out the simulator's requests for processes, and reports the results back. The
+/// simulator limits the number of processes.</summary>
 internal sealed class ProcessHost : IAsyncDisposable
 {
     // A process that has changed its user, or that waits for a disk, does not die of SIGKILL. Like
@@ -43,8 +41,8 @@ internal sealed class ProcessHost : IAsyncDisposable
 
     public WorkDirectory Directory { get; }
 
-    /// <summary>Carries out an effect, without waiting for a process. Call it in the loop's turn.
-    /// </summary>
+    /// <summary>Carries out an effect, without waiting for a process. Call this in the loop's
+    /// turn.</summary>
     public void Take(Effect.OfProcesses effect, ClusterLoop loop)
     {
         switch (effect)
@@ -60,7 +58,8 @@ internal sealed class ProcessHost : IAsyncDisposable
                 Signal(job, signal);
                 break;
 
-            // These two block the turn: they are rare, and its later effects rely on them.
+            // These two effects block the turn: they are rare, and the turn's later effects rely on
+            // them.
             case Effect.LinkDirectory(var path, var target):
                 if (Directory.Link(path, target) is { } linkError)
                 {
@@ -130,14 +129,15 @@ internal sealed class ProcessHost : IAsyncDisposable
         }
         catch (Exception error)
         {
-            // Nobody waits for this task before the end, so the server has to report the error.
+            // Nobody awaits this .NET task before shutdown, so the server has to report the error.
             _fault.TrySetResult(error);
         }
 
         _jobs.TryRemove(number, out _);
     }
 
-    /// <summary>Posts nothing after the stop, whose kills are not a part of the run.</summary>
+    /// <summary>Posts nothing once the host is stopping, because kills at shutdown are not part of
+    /// the run.</summary>
     private Task PostAsync(ClusterLoop loop, Command command) =>
         Volatile.Read(ref _isStopped) ? Task.CompletedTask : loop.PostAsync(command).AsTask();
 
@@ -300,10 +300,11 @@ internal sealed class ProcessHost : IAsyncDisposable
         }
     }
 
-    /// <summary>A process or a check, from its effect to its last command.</summary>
+    /// <summary>A process or a task's check, from the effect that starts it to the last command
+    /// that reports on it.</summary>
     private sealed class Job
     {
-        /// <summary>It has no timer, and so needs no disposal.</summary>
+        /// <summary>This token source has no timer, and so needs no disposal.</summary>
         public CancellationTokenSource Kill { get; } = new();
 
         public Task Done { get; set; } = Task.CompletedTask;
@@ -311,8 +312,8 @@ internal sealed class ProcessHost : IAsyncDisposable
         /// <summary>The process; null until it is started, and for a check.</summary>
         public ProcessTrees.Tree? Tree { get; set; }
 
-        /// <summary>Whether its end was posted while processes that it has started ran on.
-        /// </summary>
+        /// <summary>Whether the process's end was posted while its descendants were still
+        /// running.</summary>
         public bool IsEndPosted { get; set; }
     }
 }

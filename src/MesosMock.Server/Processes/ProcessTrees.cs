@@ -6,9 +6,10 @@ using Microsoft.Win32.SafeHandles;
 namespace MesosMock.Server.Processes;
 
 /// <summary>
-/// Starts programs, and signals them with all that they have started. A process belongs to a
-/// program if it is in its session, has its mark in the environment, or has such a parent. So a
-/// daemon is found, too, and so is a process with an empty environment.
+/// Starts programs, and signals them together with their descendants. A process belongs to a
+/// program if it is in the program's session, has the program's mark in its environment, or has a
+/// parent that belongs to the program. So a daemon is found, too, and so is a process with an empty
+/// environment.
 /// </summary>
 internal sealed class ProcessTrees : IAsyncDisposable
 {
@@ -17,7 +18,8 @@ internal sealed class ProcessTrees : IAsyncDisposable
     private const int NoSuchFile = 2; // ENOENT
     private const int UnknownFormat = 8; // ENOEXEC
 
-    // A program that forks faster than it is killed is left to the guard.
+    // A program that forks faster than it is killed is left to the guard process, which cleans up
+    // when the mock ends.
     private const int KillRoundsMax = 100;
 
     private readonly string _markPrefix = $"{MarkName}={Guid.NewGuid():N}-";
@@ -27,8 +29,8 @@ internal sealed class ProcessTrees : IAsyncDisposable
     private readonly long _ownStart = ProcessEntry.Read(Environment.ProcessId)?.Start ?? 0;
     private readonly Lock _requestsLock = new();
 
-    // The signals that wait for the next look at /proc, in order. One look serves all of them, so
-    // the list holds only what the loop asks for during one look.
+    // The signals that wait for the next scan of /proc, in order. One scan serves all of them, so
+    // the list holds only the requests that the loop makes during one scan.
     private List<SignalRequest> _requests = [];
     private Task _lastBatch = Task.CompletedTask;
     private long _lastMarkNumber;
@@ -42,16 +44,16 @@ internal sealed class ProcessTrees : IAsyncDisposable
         _guard = new(_markPrefix, deleted);
     }
 
-    /// <summary>The only variable that programs inherit, so that they find what the user does.
-    /// </summary>
+    /// <summary>PATH, the only variable that programs inherit, so that they find the same commands
+    /// as the user.</summary>
     public static string SearchPath => Environment.GetEnvironmentVariable("PATH")
         ?? "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     /// <summary>Starts a program.</summary>
     /// <param name="program">The program.</param>
-    /// <param name="output">Its standard output; null for none.</param>
-    /// <param name="errors">Its standard error; null for none.</param>
-    /// <exception cref="Win32Exception">It cannot be executed.</exception>
+    /// <param name="output">The program's standard output; null for none.</param>
+    /// <param name="errors">The program's standard error; null for none.</param>
+    /// <exception cref="Win32Exception">The program cannot be executed.</exception>
     public Tree Start(ProgramLaunch program, SafePipeHandle? output, SafePipeHandle? errors)
     {
         var markNumber = Interlocked.Increment(ref _lastMarkNumber);
@@ -71,17 +73,17 @@ internal sealed class ProcessTrees : IAsyncDisposable
         _bySession[tree.Id] = tree;
         if (!_guard.TryAdd(tree.Id))
         {
-            // Without the guard it might outlive the mock.
+            // Without the guard the program might outlive the mock.
             Signal(tree, Posix.SignalKill);
         }
 
         return tree;
     }
 
-    /// <summary>Sends a signal soon, after those that were asked for before.</summary>
+    /// <summary>Sends a signal soon, after the signals that were requested earlier.</summary>
     /// <param name="tree">A program; nothing happens if it has ended.</param>
     /// <param name="signal">The signal's number.</param>
-    /// <param name="isForAll">Whether the processes that it has started get it, too.</param>
+    /// <param name="isForAll">Whether the program's descendants get the signal, too.</param>
     public void Signal(Tree tree, int signal, bool isForAll = true)
     {
         lock (_requestsLock)
@@ -95,12 +97,13 @@ internal sealed class ProcessTrees : IAsyncDisposable
         }
     }
 
-    /// <summary>Waits until a program has exited, and kills what it has left behind.</summary>
+    /// <summary>Waits until a program has exited, and kills the processes that it left
+    /// behind.</summary>
     /// <param name="tree">The program.</param>
     /// <param name="linger">Gets the wait status if processes are left, and delays their kill; null
     /// to kill them at once.</param>
-    /// <param name="kill">Kills it.</param>
-    /// <returns>Its wait status.</returns>
+    /// <param name="kill">Kills the program.</param>
+    /// <returns>The program's wait status.</returns>
     public async Task<int> WaitAsync(Tree tree, Func<int, Task>? linger, CancellationToken kill)
     {
         int? status = null;
@@ -132,7 +135,7 @@ internal sealed class ProcessTrees : IAsyncDisposable
         }
     }
 
-    /// <summary>Call it when all programs were waited for.</summary>
+    /// <summary>Call this after all programs have been waited for.</summary>
     public ValueTask DisposeAsync() => _guard.DisposeAsync();
 
     /// <summary>
@@ -164,7 +167,7 @@ internal sealed class ProcessTrees : IAsyncDisposable
         }
         catch (Win32Exception error) when (error.NativeErrorCode == UnknownFormat)
         {
-            // execvp takes such a file for a script without "#!".
+            // execvp treats a file of unknown executable format as a script without "#!".
             var shell = program with
             {
                 File = "/bin/sh",
@@ -199,7 +202,8 @@ internal sealed class ProcessTrees : IAsyncDisposable
             _requests = [];
         }
 
-        // A process may fork between the look and its SIGKILL, so look again until nothing is new.
+        // A process may fork between the scan and its SIGKILL, so rescan until no new process
+        // appears.
         var killed = new HashSet<int>();
         for (var round = 0; round < KillRoundsMax && requests.Count > 0; round++)
         {
@@ -288,15 +292,16 @@ internal sealed class ProcessTrees : IAsyncDisposable
     private readonly record struct SignalRequest(Tree Tree, int Signal, bool IsForAll);
 
     /// <summary>A program that was started.</summary>
-    /// <param name="id">The id of its first process, and of its session.</param>
-    /// <param name="mark">Its variable, with the name.</param>
+    /// <param name="id">The ID of the program's first process, and of its session.</param>
+    /// <param name="mark">The environment variable that marks the program, including the variable's
+    /// name.</param>
     internal sealed class Tree(int id, string mark)
     {
         public int Id => id;
 
         public string Mark => mark;
 
-        /// <summary>Whether its last signal has found a process that was alive.</summary>
+        /// <summary>Whether the last signal to the program found a living process.</summary>
         public bool HasLivingMembers { get; set; }
 
         /// <summary>Held to signal and to reap, since a reaped id may be used again.</summary>
@@ -304,7 +309,7 @@ internal sealed class ProcessTrees : IAsyncDisposable
     }
 }
 
-/// <summary>What <c>/proc</c> says of a process; see proc(5).</summary>
+/// <summary>A process's entry in <c>/proc</c>; see proc(5).</summary>
 internal sealed record ProcessEntry(int Id, int Parent, int Session, long Start, bool IsZombie)
 {
     // The fields of /proc/ID/stat, counted from the end of the program's name.
@@ -328,8 +333,8 @@ internal sealed record ProcessEntry(int Id, int Parent, int Session, long Start,
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // No file can be opened now. First processes still get their signals, and the guard
-            // finds the others in the end.
+            // No file can be opened now. Each program's first process still gets its signals, and
+            // the guard finds the other processes in the end.
             return [];
         }
     }
@@ -356,8 +361,8 @@ internal sealed record ProcessEntry(int Id, int Parent, int Session, long Start,
             isZombie);
     }
 
-    /// <summary>The variable that begins with a text, with its name; null if there is none.
-    /// </summary>
+    /// <summary>The environment variable that starts with the given text, including its name; null
+    /// if there is none.</summary>
     public string? FindVariable(string start) => ReadFile(Id, "environ").Split('\0')
         .FirstOrDefault(variable => variable.StartsWith(start, StringComparison.Ordinal));
 
@@ -369,7 +374,7 @@ internal sealed record ProcessEntry(int Id, int Parent, int Session, long Start,
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // The process has ended, or it is of another user and so no task.
+            // The process has ended, or it belongs to another user and so is not a task.
             return "";
         }
     }

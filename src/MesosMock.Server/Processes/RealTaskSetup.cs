@@ -2,12 +2,12 @@ using System.Net;
 
 namespace MesosMock.Server.Processes;
 
-/// <summary>What a server needs before it may run tasks as processes.</summary>
+/// <summary>The setup that a server needs before it may run tasks as processes.</summary>
 internal static class RealTaskSetup
 {
     private const string Flag = "--run-tasks";
 
-    /// <summary>Tells the user what frameworks may do.</summary>
+    /// <summary>Warns the user about what frameworks may do.</summary>
     public static string WarningOf(bool ignoresImages)
     {
         var images = ignoresImages ? ", also those that name an image" : "";
@@ -36,7 +36,7 @@ internal static class RealTaskSetup
                 + "--ip 127.0.0.1, or set [master] authenticate_http_frameworks";
         }
 
-        // The control API can change a held ACCEPT, and so its command.
+        // The control API can change a held ACCEPT, and so the command that a real task runs.
         if (IsControlOpen(options))
         {
             return $"{Flag} would let everybody who reaches the control API at "
@@ -76,7 +76,7 @@ internal static class RealTaskSetup
 
         var isExposed = !isLocal || cluster.Agents.Any(HasExternalIp);
 
-        // Frameworks such as Toil assume the port of Mesos. Port 0 picks free ones.
+        // Frameworks such as Toil assume Mesos's default port. Port 0 picks free ports.
         var hasDefaultPort = options.Port == new MasterServerOptions().Port;
         var agentPort = hasDefaultPort && isLocal ? AgentGroupOptions.PortDefault : 0;
         return options with

@@ -1,11 +1,10 @@
 namespace MesosMock.Server.Processes;
 
-/// <summary>
-/// Places fetched files. Volumes and archives put links into a sandbox, and nothing is written
-/// through one that leads to the user's files.
-/// </summary>
-/// <param name="sandbox">Its path without symbolic links.</param>
-/// <param name="volumes">The real paths of its volumes that the agent has made.</param>
+/// <summary>Writes fetched files into a sandbox. Volumes and archives put links into a sandbox, and
+/// nothing is written through a link that leads to the user's files.</summary>
+/// <param name="sandbox">The sandbox's path without symbolic links.</param>
+/// <param name="volumes">The real paths of the sandbox's volumes that the agent has
+/// created.</param>
 internal sealed class SandboxWriter(string sandbox, IReadOnlyList<string> volumes)
 {
     private const UnixFileMode OwnerAll =
@@ -13,7 +12,7 @@ internal sealed class SandboxWriter(string sandbox, IReadOnlyList<string> volume
 
     /// <summary>Makes the folder of a new file, and removes a file or link of its name.</summary>
     /// <returns>The full path.</returns>
-    /// <exception cref="IOException">It would be outside the sandbox.</exception>
+    /// <exception cref="IOException">The file would be outside the sandbox.</exception>
     public string PrepareFile(string name)
     {
         var path = Path.GetFullPath(name, sandbox);
@@ -30,7 +29,7 @@ internal sealed class SandboxWriter(string sandbox, IReadOnlyList<string> volume
     }
 
     /// <summary>Makes a folder that its owner can fill, whatever the mode says.</summary>
-    /// <exception cref="IOException">It would be outside the sandbox.</exception>
+    /// <exception cref="IOException">The folder would be outside the sandbox.</exception>
     public void CreateFolder(string name, UnixFileMode? mode)
     {
         var folder = Path.GetFullPath(name, sandbox);
@@ -47,7 +46,7 @@ internal sealed class SandboxWriter(string sandbox, IReadOnlyList<string> volume
         Directory.CreateDirectory($"{sandbox}/.fetch-{Guid.NewGuid():N}").FullName;
 
     /// <summary>Moves the content of a staging folder to the top of the sandbox.</summary>
-    /// <exception cref="IOException">A part of it would be outside the sandbox.</exception>
+    /// <exception cref="IOException">Part of the content would be outside the sandbox.</exception>
     public void MoveIn(string staging) => MoveFolder(new DirectoryInfo(staging), sandbox);
 
     private void MoveFolder(DirectoryInfo source, string target)

@@ -2,7 +2,7 @@ using System.Text;
 
 namespace MesosMock.Server.Processes;
 
-/// <summary>Reads the end of what real tasks have written.</summary>
+/// <summary>Reads the tail of the output of real tasks.</summary>
 internal static class TaskOutputs
 {
     /// <summary>Bytes that are read of each file.</summary>
@@ -10,8 +10,8 @@ internal static class TaskOutputs
 
     /// <summary>Finds the newest real task with an id.</summary>
     /// <param name="loop">The cluster.</param>
-    /// <param name="framework">The id or the name of its framework; null for any.</param>
-    /// <param name="task">Its id.</param>
+    /// <param name="framework">The ID or name of the task's framework; null for any.</param>
+    /// <param name="task">The task's ID.</param>
     /// <returns>Null if there is no such task with a sandbox.</returns>
     public static async Task<TaskOutput?> ReadAsync(
         ClusterLoop loop, string? framework, string task)

@@ -1,8 +1,8 @@
 namespace MesosMock.Server.Processes;
 
 /// <summary>The directory with the sandboxes and the volumes of real tasks.</summary>
-/// <param name="root">Its path without symbolic links.</param>
-/// <param name="endedMax">The sandboxes of ended processes that are kept.</param>
+/// <param name="root">The directory's path without symbolic links.</param>
+/// <param name="endedMax">How many sandboxes of ended processes are kept.</param>
 internal sealed class WorkDirectory(string root, int endedMax = 1000)
 {
     private const UnixFileMode OwnerOnly =
@@ -14,9 +14,9 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
     private readonly Lock _changing = new();
 
     /// <summary>Makes a new directory that only this user can enter.</summary>
-    /// <param name="parent">Where to make it; null for the temporary folder.</param>
-    /// <returns>Its path without symbolic links.</returns>
-    /// <exception cref="IOException">It cannot be made.</exception>
+    /// <param name="parent">Where to create the directory; null for the temporary folder.</param>
+    /// <returns>The directory's path without symbolic links.</returns>
+    /// <exception cref="IOException">The directory cannot be created.</exception>
     public static string Create(string? parent)
     {
         parent ??= Path.GetTempPath();
@@ -70,7 +70,8 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
         return isInside ? real : null;
     }
 
-    /// <exception cref="IOException">It cannot be made, or would be elsewhere.</exception>
+    /// <exception cref="IOException">The sandbox cannot be created, or would be outside the work
+    /// directory.</exception>
     public void CreateSandbox(string path)
     {
         lock (_changing)
@@ -80,7 +81,7 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
     }
 
     /// <summary>Deletes the oldest sandbox if too many have ended.</summary>
-    /// <returns>Why that sandbox is kept; null if none is.</returns>
+    /// <returns>Why the oldest sandbox could not be deleted; null if no deletion failed.</returns>
     public string? OnEnded(string sandbox)
     {
         lock (_changing)
@@ -104,7 +105,7 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
         }
     }
 
-    /// <returns>Why it failed; null if it worked.</returns>
+    /// <returns>Why creating the link failed; null if it succeeded.</returns>
     public string? Link(string path, string target) => CatchFileError(() =>
     {
         var link = new FileInfo(Confine(path));
@@ -127,7 +128,7 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
         link.CreateAsSymbolicLink(target);
     });
 
-    /// <returns>Why it failed; null if it worked.</returns>
+    /// <returns>Why the deletion failed; null if it succeeded.</returns>
     public string? Delete(string path) => CatchFileError(() =>
     {
         var folder = Confine(path);
@@ -178,12 +179,14 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
         catch (Exception error) when (
             error is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            // A task may have changed or protected its files. The caller decides who is told.
+            // A task may have changed or protected its files. The caller decides where to report
+            // the error.
             return error.Message;
         }
     }
 
-    /// <summary>Whether no link, such as a host volume, leads a folder out of the root.</summary>
+    /// <summary>Whether a folder stays inside the root when links, such as host volumes, are
+    /// followed.</summary>
     /// <param name="folder">A full path, which need not exist yet.</param>
     private bool StaysInside(string folder)
     {

@@ -46,7 +46,7 @@ internal static class ZipFiles
 
     private static string NameOf(ZipArchiveEntry entry)
     {
-        // Some programs of Windows write its separator, which libarchive accepts.
+        // Some Windows programs write backslashes as separators, which libarchive accepts.
         var written = entry.FullName;
         var name = written.Contains('/') ? written : written.Replace('\\', '/');
         if (name.Split('/').Contains(".."))

@@ -25,7 +25,7 @@ internal sealed class CommandLog : IDisposable
     private Instant _now;
     private bool _isClosed;
 
-    /// <summary>Opens a log over a file, which it owns.</summary>
+    /// <summary>Opens a log over a file, and takes ownership of the file.</summary>
     public CommandLog(LineFile file)
     {
         _file = file;
@@ -59,7 +59,7 @@ internal sealed class CommandLog : IDisposable
     /// <summary>Whether the file could not be written completely.</summary>
     public bool IsBroken => _file.IsBroken;
 
-    /// <summary>Replaces the content of the file, since the run has begun.</summary>
+    /// <summary>Replaces the old content of the record file, since the mock has started.</summary>
     public void Begin()
     {
         lock (_gate)
@@ -105,9 +105,10 @@ internal sealed class CommandLog : IDisposable
     }
 
     /// <summary>Logs a command before its effects and its reply are seen.</summary>
-    /// <param name="now">Its moment.</param>
+    /// <param name="now">The time of the command.</param>
     /// <param name="command">The command.</param>
-    /// <param name="fileFailure">Why it could not write a file; null if nothing failed.</param>
+    /// <param name="fileFailure">Why the command could not write a file; null if nothing
+    /// failed.</param>
     public void Write(Instant now, Command command, string? fileFailure = null)
     {
         lock (_gate)
@@ -257,8 +258,8 @@ internal static class RecordJson
     public const int FormatVersion = 2;
 
     /// <summary>
-    /// The version of what a cluster does with the same commands. It grows with each release that
-    /// corrects something, because older records cannot have the same digests then.
+    /// The version of the cluster's behaviour for the same commands. It increases with each release
+    /// that corrects something, because older records cannot have the same digests then.
     /// </summary>
     public const int BehaviourVersion = 5;
 
@@ -280,7 +281,7 @@ internal static class RecordJson
     public const string End = "end";
 }
 
-/// <summary>One line of a record after its header.</summary>
+/// <summary>One line of a record file after its header.</summary>
 /// <param name="Number">The line's number, from 1.</param>
 /// <param name="At">The moment of the command, or of the end.</param>
 /// <param name="Effects">The number of the simulator's effects until then.</param>

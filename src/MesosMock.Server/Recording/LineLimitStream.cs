@@ -1,7 +1,7 @@
 namespace MesosMock.Server.Recording;
 
 /// <summary>Reads a stream until a line is too long; a reader of lines has no such limit.</summary>
-/// <param name="inner">The stream, which it owns.</param>
+/// <param name="inner">The inner stream, which this stream owns.</param>
 /// <param name="lineBytesMax">Above this a read throws <see cref="InvalidDataException"/>.</param>
 internal sealed class LineLimitStream(Stream inner, int lineBytesMax)
     : SequentialStream(FileAccess.Read)

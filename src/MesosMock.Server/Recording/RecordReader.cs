@@ -8,7 +8,7 @@ using JsonNode = System.Text.Json.Nodes.JsonNode;
 
 namespace MesosMock.Server.Recording;
 
-/// <summary>Reads what <see cref="CommandLog"/> wrote, line by line.</summary>
+/// <summary>Reads a record written by <see cref="CommandLog"/>, line by line.</summary>
 internal sealed class RecordReader(Stream file) : IDisposable
 {
     /// <summary>The longest line, in bytes. JSON makes a large call a few times larger.</summary>
@@ -25,12 +25,11 @@ internal sealed class RecordReader(Stream file) : IDisposable
     private int _lineNumber;
     private Instant _lastLineTime;
 
-    /// <summary>
-    /// Whether the record comes from a version of this program that behaves differently.
-    /// </summary>
+    /// <summary>Whether the record file comes from a version of this program that behaves
+    /// differently.</summary>
     public bool IsOfOtherVersion { get; private set; }
 
-    /// <summary>Reads the run's options and its start.</summary>
+    /// <summary>Reads the options and the start time from the header of a record file.</summary>
     /// <exception cref="RecordException">The file is not a record.</exception>
     public (ClusterOptions Options, Instant Start) ReadHeader()
     {
@@ -51,7 +50,7 @@ internal sealed class RecordReader(Stream file) : IDisposable
                     + $"{RecordJson.FormatVersion}");
             }
 
-            // The first released version wrote no such number.
+            // The first released version wrote no behaviour version.
             var isOfThisVersion = header.TryGetProperty(RecordJson.Behaviour, out var behaviour)
                 && behaviour.GetInt32() == RecordJson.BehaviourVersion;
             IsOfOtherVersion = !isOfThisVersion;
@@ -227,7 +226,7 @@ internal sealed class RecordReader(Stream file) : IDisposable
     }
 }
 
-/// <summary>Reads options and the parts of commands, which have no own format.</summary>
+/// <summary>Reads options and the parts of commands, which have no format of their own.</summary>
 internal static class RecordedParts
 {
     /// <summary>
@@ -244,9 +243,10 @@ internal static class RecordedParts
     private static readonly Dictionary<Type, object> DefaultsByType =
         Defaults.ToDictionary(options => options.GetType());
 
-    /// <summary>Reads an object. Options that it lacks are newer than the record.</summary>
-    /// <exception cref="FormatException">It has unknown or missing parts, or parts of a wrong
-    /// type.</exception>
+    /// <summary>Reads an object of a record file. Options that it lacks are newer than the
+    /// file.</summary>
+    /// <exception cref="FormatException">The object has unknown or missing parts, or parts of a
+    /// wrong type.</exception>
     public static T Read<T>(JsonElement json, Type type)
         where T : class
     {
@@ -316,9 +316,9 @@ internal static class RecordedParts
     }
 }
 
-/// <summary>The file is not a record, or not one of this version.</summary>
+/// <summary>The file is not a record file, or not one of this format version.</summary>
 /// <param name="line">The number of the bad line, from 1.</param>
-/// <param name="message">What is wrong with it.</param>
+/// <param name="message">What is wrong with the line.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RecordException(int line, string message) : Exception(message)
 {

@@ -12,12 +12,10 @@ public static class Replay
 {
     private const int HeaderLine = 1;
 
-    /// <summary>
-    /// Replays a record until its end or the first difference. One of another version is always
-    /// replayed until its end, because differences are expected there.
-    /// </summary>
+    /// <summary>Replays a record until its end or the first difference. A record from another
+    /// version is always replayed to its end, because differences are expected there.</summary>
     /// <param name="record">The record, as <c>--record</c> wrote it.</param>
-    /// <exception cref="RecordException">It cannot be read.</exception>
+    /// <exception cref="RecordException">The record cannot be parsed.</exception>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static ReplayResult Run(Stream record)
     {
@@ -70,7 +68,8 @@ public static class Replay
     private static bool Differs(RunDigest digest, RecordedLine line) =>
         digest.Effects != line.Effects || digest.Current != line.Digest;
 
-    /// <summary>A line has the totals before its command, so the cause is the line above.</summary>
+    /// <summary>A line of a record file has the totals before its command, so the line above has
+    /// caused a difference.</summary>
     private static ReplayDifference DescribeDifference(
         RecordedLine? lineAbove, RecordedLine line, RunDigest digest, RecentEntries journal)
     {
@@ -94,7 +93,7 @@ public static class Replay
         }
         catch (ArgumentException error)
         {
-            // The ACLs or the roles of the header were changed by hand.
+            // The ACLs or the roles in the record file's header were changed by hand.
             throw new RecordException(HeaderLine, error.Message.ReplaceLineEndings(" "));
         }
     }
@@ -139,9 +138,9 @@ public static class Replay
 
 /// <summary>The first difference between a replay and its record.</summary>
 /// <param name="Line">The line whose command had another result, from 1; 1 is the start.</param>
-/// <param name="Command">That command in a few words.</param>
-/// <param name="EffectsRecorded">The number of its effects in the record.</param>
-/// <param name="EffectsReplayed">The number of its effects in the replay.</param>
+/// <param name="Command">A short description of the command whose result differed.</param>
+/// <param name="EffectsRecorded">The number of the command's effects in the record.</param>
+/// <param name="EffectsReplayed">The number of the command's effects in the replay.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ReplayDifference(
     int Line, string Command, long EffectsRecorded, long EffectsReplayed)
@@ -150,17 +149,15 @@ public sealed record ReplayDifference(
     public IReadOnlyList<string> Now { get; init; } = [];
 }
 
-/// <summary>The result of a replay.</summary>
+/// <summary>The result of replaying a record file.</summary>
 /// <param name="Commands">The number of replayed commands.</param>
 /// <param name="Effects">The number of the simulator's effects.</param>
 /// <param name="Digest">The digest of what the simulator did.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ReplayResult(long Commands, long Effects, string Digest)
 {
-    /// <summary>
-    /// Whether the record has no last line, as after <c>kill -9</c>. Then there is no proof of what
-    /// its last command did.
-    /// </summary>
+    /// <summary>Whether the record file lacks its closing line, as after <c>kill -9</c>. Then there
+    /// is no proof of what its last command did.</summary>
     public bool IsCutShort { get; init; }
 
     /// <summary>

@@ -39,7 +39,7 @@ internal sealed class Authenticator(AuthenticationOptions options, TimeProvider 
 
     /// <summary>Sets the <see cref="Principal"/> of a request, or refuses it.</summary>
     /// <param name="context">The request.</param>
-    /// <param name="realm">The realm of its endpoint.</param>
+    /// <param name="realm">The realm of the request's endpoint.</param>
     /// <param name="expired">The credentials that a fault has let expire.</param>
     /// <returns>The refusal; null if the request may pass.</returns>
     public AuthenticationFailure? Authenticate(
@@ -163,8 +163,8 @@ internal sealed class Authenticator(AuthenticationOptions options, TimeProvider 
             : attempt with { Description = error, Why = "the bearer token is not valid" };
     }
 
-    /// <summary>What one scheme makes of a request.</summary>
-    /// <param name="Scheme">Its name in a challenge.</param>
+    /// <summary>The result of authenticating a request with one scheme.</summary>
+    /// <param name="Scheme">The scheme's name in a challenge.</param>
     private sealed record Attempt(string Scheme)
     {
         public const string NoHeader = "the header Authorization is missing";
@@ -174,12 +174,13 @@ internal sealed class Authenticator(AuthenticationOptions options, TimeProvider 
         /// </summary>
         public string? Principal { get; init; }
 
-        /// <summary>The cause for the log; null after a success.</summary>
+        /// <summary>Why authentication failed, for the log; null after a success.</summary>
         public string? Why { get; init; }
 
         public bool HasFailed => Why is not null;
 
-        /// <summary>The cause as the client gets it; null if the client gets none.</summary>
+        /// <summary>Why authentication failed, as the client gets it; null if the client gets no
+        /// reason.</summary>
         public string? Description { get; init; }
     }
 }
@@ -187,5 +188,5 @@ internal sealed class Authenticator(AuthenticationOptions options, TimeProvider 
 /// <summary>A request was refused for its credentials.</summary>
 /// <param name="Reply">The answer.</param>
 /// <param name="Challenge">The header <c>WWW-Authenticate</c>; null for none.</param>
-/// <param name="Why">The cause for the log, which a master keeps from the client.</param>
+/// <param name="Why">The cause for the log, which a master does not reveal to the client.</param>
 internal sealed record AuthenticationFailure(CallReply Reply, string? Challenge, string Why);

@@ -3,7 +3,7 @@ using System.Text;
 
 namespace MesosMock.Server.Security;
 
-/// <summary>What a header <c>Authorization: Basic</c> says.</summary>
+/// <summary>The principal and secret in an <c>Authorization: Basic</c> header.</summary>
 internal sealed record BasicCredential(string Principal, string Secret)
 {
     /// <summary>

@@ -4,9 +4,8 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Security;
 
-/// <summary>
-/// What the control API asks for: its token, or any credential that the master takes.
-/// </summary>
+/// <summary>Authentication for the control API: its token, or any credential that the master
+/// accepts.</summary>
 /// <param name="token">The token; null if there is none.</param>
 /// <param name="authenticator">Knows the master's credentials.</param>
 internal sealed class ControlAccess(string? token, Authenticator authenticator)
@@ -20,7 +19,7 @@ internal sealed class ControlAccess(string? token, Authenticator authenticator)
 
     public bool IsRequired => _token is not null || authenticator.HasSecrets;
 
-    /// <summary>What a refused client should send.</summary>
+    /// <summary>Advice on which credentials a refused client should send.</summary>
     public string Advice
     {
         get

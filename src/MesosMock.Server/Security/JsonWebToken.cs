@@ -6,8 +6,9 @@ using System.Text.Json;
 namespace MesosMock.Server.Security;
 
 /// <summary>
-/// Checks bearer tokens in the order and the words of 3rdparty/libprocess/src/jwt.cpp, JWT::parse,
-/// and jwt_authenticator.cpp. Clients see these words, so no library can do it.
+/// Checks bearer tokens in the order and with the error messages of
+/// 3rdparty/libprocess/src/jwt.cpp, JWT::parse, and jwt_authenticator.cpp. Clients see these
+/// messages, so a library cannot be used.
 /// </summary>
 internal static class JsonWebToken
 {
@@ -15,13 +16,12 @@ internal static class JsonWebToken
     private const string Algorithm = "HS256";
 
     /// <summary>Checks the header <c>Authorization</c>.</summary>
-    /// <param name="header">Its value.</param>
+    /// <param name="header">The header's value.</param>
     /// <param name="key">The key that signs tokens.</param>
     /// <param name="now">Real time.</param>
-    /// <param name="principal">
-    /// The claim <c>sub</c> or <c>uid</c>; null without them. Differs from Mesos, whose own
-    /// authenticator names nobody: masters with bearer tokens run a module that does.
-    /// </param>
+    /// <param name="principal">The claim <c>sub</c> or <c>uid</c>; null without them. Differs from
+    /// Mesos, whose own authenticator sets no principal name: masters with bearer tokens run a
+    /// module that does.</param>
     /// <returns>The description of the error; null if the token is valid.</returns>
     public static string? Check(
         string header, ReadOnlySpan<byte> key, DateTimeOffset now, out string? principal)
@@ -80,7 +80,8 @@ internal static class JsonWebToken
         }
         catch (JsonException)
         {
-            // A master's parser takes more, such as 01. No library writes that into a token.
+            // A master's parser also accepts invalid JSON such as 01. No library writes that into a
+            // token.
             return $"{failed} parse into JSON: syntax error";
         }
 

@@ -1,10 +1,8 @@
 namespace MesosMock.Server.Security;
 
-/// <summary>
-/// Endpoints that ask for credentials together (src/master/constants.hpp, and master.cpp,
-/// Master::initialize).
-/// </summary>
-/// <param name="Name">Its name in a challenge.</param>
+/// <summary>A group of endpoints that share authentication settings (src/master/constants.hpp, and
+/// master.cpp, Master::initialize).</summary>
+/// <param name="Name">The realm's name in a challenge.</param>
 internal sealed record Realm(string Name)
 {
     public static readonly Realm Scheduler = new("mesos-master-scheduler");
@@ -13,7 +11,8 @@ internal sealed record Realm(string Name)
     public static readonly Realm AgentReadWrite = new("mesos-agent-readwrite");
     public static readonly Realm AgentReadOnly = new("mesos-agent-readonly");
 
-    /// <summary>The schemes that it takes, in order; none if it is open to everybody.</summary>
+    /// <summary>The schemes that the realm accepts, in order; none if it is open to
+    /// everybody.</summary>
     public IReadOnlyList<AuthenticationScheme> SchemesIn(AuthenticationOptions options)
     {
         if (this == Scheduler)

@@ -27,10 +27,11 @@ internal abstract class EventStream(
     /// </summary>
     public const int EventsWaitingMax = 1 << 20;
 
-    /// <summary>Events that are sent together at the latest; see <see cref="TryHold"/>.</summary>
+    /// <summary>The most events that are held to be sent together; see
+    /// <see cref="TryHold"/>.</summary>
     public const int EventsHeldMax = 32;
 
-    // So many unsent bytes are flushed at once, however many records wait.
+    // When this many bytes are unsent they are flushed at once, however many records wait.
     private const int UnsentBytesMax = 64 * 1024;
 
     // The writing thread has other work, such as answering a call: after so many entries another
@@ -42,12 +43,13 @@ internal abstract class EventStream(
     // The entry that ends the stream.
     private static readonly object EndMarker = new();
 
-    // Records, new shapes for the records after them, and EndMarker.
+    // The queue holds RecordIO records, changes in how faults write the records after them, and
+    // EndMarker.
     private readonly ConcurrentQueue<object> _waiting = new();
     private readonly TaskCompletionSource<StreamEnd> _ended =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    // Ends the wait for a slow client in a long record when the stream ends.
+    // When the stream ends, this stops a long record from waiting for a slow client.
     private readonly TaskCompletionSource _finishing =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -79,10 +81,10 @@ internal abstract class EventStream(
     /// <summary>Whether the current turn of the loop has queued something.</summary>
     public bool IsTouched { get; set; }
 
-    /// <summary>How a fault cuts it, with <see cref="StreamEnd.ByFault"/>.</summary>
+    /// <summary>How a fault cuts the stream, with <see cref="StreamEnd.ByFault"/>.</summary>
     public StreamCut? Cut { get; private set; }
 
-    /// <summary>Whether a fault has ever changed how its records are written.</summary>
+    /// <summary>Whether a fault has ever changed how the stream's records are written.</summary>
     public bool IsShaped { get; private set; }
 
     /// <summary>How faults change the record that is being encoded; null for not at all.</summary>
@@ -95,9 +97,8 @@ internal abstract class EventStream(
 
     private bool IsClientLost => (StreamEnd)_end is StreamEnd.ByClient or StreamEnd.BehindBound;
 
-    /// <summary>
-    /// Queues what becomes one record, for <see cref="Pump"/>; dropped if the stream is over.
-    /// </summary>
+    /// <summary>Queues the content of one record for <see cref="Pump"/>; dropped if the stream has
+    /// ended.</summary>
     protected void Enqueue(object record)
     {
         if (_waiting.Count >= EventsWaitingMax)
@@ -145,11 +146,12 @@ internal abstract class EventStream(
     }
 
     /// <summary>
-    /// Lets the queued events wait for more if the last ones have just left: to send one costs
-    /// nearly as much as to send thirty. It saves a sixth of the processor time with ten
-    /// operators' streams. Only the loop's current runner may call it.
+    /// Holds the queued events for batching if others have just been sent: sending one costs nearly
+    /// as much as sending thirty. This saves a sixth of the processor time with ten operators'
+    /// streams. Only the loop's current runner may call this method.
     /// </summary>
-    /// <returns>Whether they wait; if not, the caller has to <see cref="Pump"/>.</returns>
+    /// <returns>Whether the events are held; if not, the caller has to
+    /// <see cref="Pump"/>.</returns>
     public bool TryHold()
     {
         if (_waiting.Count >= EventsHeldMax || TimeSinceFlush > HoldTime)
@@ -200,7 +202,8 @@ internal abstract class EventStream(
 
             Flush();
 
-            // Gives up the claim. An entry may have come just before, so the loop looks again.
+            // Gives up the claim to write the stream. An entry may have been queued just before, so
+            // the loop checks again.
             Interlocked.Exchange(ref _isWritingClaimed, 0);
         }
         while (!_waiting.IsEmpty && TryClaimWriting());
@@ -212,7 +215,8 @@ internal abstract class EventStream(
         _releaseTimer?.Dispose();
     }
 
-    /// <summary>Where the event that is sent now is kept; null if it is not kept.</summary>
+    /// <summary>The traffic log for the event being sent; null if the event is not
+    /// logged.</summary>
     protected TrafficLog? ReserveTrafficLog() =>
         context.Traffic.TryReserveEvent() ? context.Traffic : null;
 
@@ -268,7 +272,8 @@ internal abstract class EventStream(
         ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: true);
     }
 
-    /// <returns>What must complete before the next entry is taken; null for nothing.</returns>
+    /// <returns>The task that must complete before the next entry is taken; null for
+    /// none.</returns>
     private Task? Process(object entry, RecordBuffer buffer)
     {
         if (entry is Effect.Shape change)
@@ -460,7 +465,8 @@ internal abstract class EventStream(
             return;
         }
 
-        // Only an end by the simulator waits for what a silent stream holds back.
+        // A stream that a fault has silenced waits for its held records only if the simulator ends
+        // it.
         if (end == StreamEnd.ByMaster)
         {
             shaped.End();
@@ -480,7 +486,7 @@ internal abstract class EventStream(
     }
 }
 
-/// <summary>What all streams share.</summary>
+/// <summary>The settings and services that all streams share.</summary>
 /// <param name="HeartbeatInterval">Real time between two HEARTBEAT events.</param>
 /// <param name="BacklogBytesMax">Bytes that may be held back for a stream.</param>
 /// <param name="Time">Real time.</param>
@@ -509,7 +515,7 @@ internal enum StreamEnd
     /// <summary>The stream is open.</summary>
     None,
 
-    /// <summary>The simulator ended it, after all events that it had sent.</summary>
+    /// <summary>The simulator ended the stream, after all events that it had sent.</summary>
     ByMaster,
 
     /// <summary>The client closed its connection, or only its sending side.</summary>

@@ -8,8 +8,8 @@ namespace MesosMock.Server.Streams;
 /// all. After its first shape a stream always writes through this, so that the order is kept.
 /// </summary>
 /// <remarks>
-/// What is held back is bounded by <see cref="MasterServerOptions.StreamBacklogBytesMax"/>; above
-/// it the stream is cut, as for a client that reads too slowly.
+/// The bytes held back are limited by <see cref="MasterServerOptions.StreamBacklogBytesMax"/>;
+/// above that limit the stream is cut, as for a client that reads too slowly.
 /// </remarks>
 internal sealed class ShapedOutput
 {
@@ -59,10 +59,11 @@ internal sealed class ShapedOutput
         _items.Writer.TryWrite(new Item(record, isHeartbeat));
     }
 
-    /// <summary>Changes the shape at once, also for records that are held back.</summary>
+    /// <summary>Changes at once how a fault delays, splits or drops records, also those that are
+    /// held back.</summary>
     public void Change(StreamShape shape) => _items.Writer.TryWrite(new Item { Shape = shape });
 
-    /// <summary>Writes what waits, then stops; a silent stream keeps waiting.</summary>
+    /// <summary>Writes the queued records, then stops; a silent stream keeps waiting.</summary>
     public void End() => _items.Writer.TryWrite(new Item { IsEnd = true });
 
     /// <summary>Writes nothing more.</summary>
@@ -367,7 +368,7 @@ internal static class RecordSplitter
 /// <summary>Corrupts the bytes of a record, as the simulator decided.</summary>
 internal static class RecordCorrupter
 {
-    // More than the record has, so that the client reads a part of the next one with it.
+    // Added to the record's length, so that the client also reads a part of the next record.
     private const int Excess = 7;
 
     // A byte that is never valid in UTF-8. As a tag of protobuf it has an invalid wire type.
@@ -379,7 +380,7 @@ internal static class RecordCorrupter
     private static readonly byte[] UnknownJsonField =
         Encoding.UTF8.GetBytes("\"mesosmock_unknown\":{\"list\":[1,null,\"x\"]},");
 
-    // Only MESSAGE has this field; there the real one follows, and the last one counts.
+    // Only MESSAGE has this field; there the real field follows, and the last occurrence wins.
     private static readonly byte[] NullJsonField =
         Encoding.UTF8.GetBytes("\"message\":null,");
 

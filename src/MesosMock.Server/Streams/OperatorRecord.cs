@@ -30,7 +30,7 @@ internal sealed class RecordPieces : IChunkWriter
     public ValueTask FlushAsync() =>
         _buffer.WrittenCount < PieceMax ? ValueTask.CompletedTask : new ValueTask(SendAsync());
 
-    /// <summary>Passes on the rest.</summary>
+    /// <summary>Sends the remaining buffered bytes.</summary>
     /// <returns>The bytes of the record, including the length line.</returns>
     /// <exception cref="InvalidOperationException">The body has another length.</exception>
     public async Task<long> CompleteAsync()
@@ -59,7 +59,7 @@ internal sealed class RecordPieces : IChunkWriter
 /// </summary>
 internal sealed class OperatorRecord(Event @event)
 {
-    // Threads that come at the same time may each encode it, with the same result.
+    // Concurrent threads may each encode the event, with the same result.
     private byte[]? _json;
     private byte[]? _protobuf;
 

@@ -12,7 +12,7 @@ internal sealed class OperatorStream(
     private static readonly OperatorRecord HeartbeatRecord =
         new(new Event { Type = EventType.Heartbeat });
 
-    // Stands in the queue for the snapshot.
+    // Represents the snapshot in the queue.
     private static readonly OperatorRecord SnapshotPlaceholder =
         new(new Event { Type = EventType.Subscribed });
 

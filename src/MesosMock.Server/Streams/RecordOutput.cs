@@ -46,7 +46,8 @@ internal sealed class RecordOutput(PipeWriter body, bool isChunked)
     }
 
     /// <summary>Writes a chunk, which is sent with the next flush.</summary>
-    /// <param name="bytes">Its content; not empty, since that would end the response.</param>
+    /// <param name="bytes">The chunk's content; not empty, since that would end the
+    /// response.</param>
     public void Write(ReadOnlySpan<byte> bytes)
     {
         Debug.Assert(!bytes.IsEmpty);

@@ -16,7 +16,7 @@ internal sealed class SchedulerStream(
     /// <summary>Where the scheduler reaches the mock; null if that is as configured.</summary>
     public ClientAddress? Address { get; init; }
 
-    /// <summary>The socket of its connection; null if it has none of its own.</summary>
+    /// <summary>The socket of the stream's connection; null if it has none of its own.</summary>
     public Socket? Socket { get; init; }
 
     /// <summary>Whether the system's buffers are full, since the client does not read.</summary>

@@ -60,7 +60,8 @@ internal sealed class StreamHub(ILogger logger)
     /// <summary>Whether the socket of a scheduler's stream takes no more bytes.</summary>
     public bool IsStalled(string streamId) => FindScheduler(streamId)?.IsStalled == true;
 
-    /// <summary>Whether a scheduler has left a stream that the simulator takes for open.</summary>
+    /// <summary>Whether a scheduler has closed a stream that the simulator still considers
+    /// open.</summary>
     public bool IsClosedByClient(string streamId)
     {
         var stream = FindScheduler(streamId);
@@ -150,9 +151,8 @@ internal sealed class StreamHub(ILogger logger)
     public void ShowIntercepted(string? streamId, Event message, Interference interference) =>
         FindScheduler(streamId ?? "")?.ShowIntercepted(message, interference);
 
-    /// <summary>Starts to send what this turn has queued.</summary>
-    /// <returns>The last piece of that work, which is left to the caller; null if there is
-    /// none.</returns>
+    /// <summary>Starts to send the events that this turn has queued.</summary>
+    /// <returns>The last write, which the caller has to run; null if there is none.</returns>
     public IThreadPoolWorkItem? EndTurn()
     {
         IThreadPoolWorkItem? leftToCaller = null;

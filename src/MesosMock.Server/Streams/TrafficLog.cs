@@ -10,20 +10,22 @@ namespace MesosMock.Server.Streams;
 /// </summary>
 internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
 {
-    /// <summary>Messages that are kept, in all and of one second; older ones are dropped.</summary>
+    /// <summary>The most messages that are kept, in total and per second; older ones are
+    /// dropped.</summary>
     public const int RecordsMax = 4_096;
 
-    /// <summary>Messages that are kept of a second if the second before had too many.</summary>
+    /// <summary>The most messages kept per second if the previous second had too many.</summary>
     public const int RecordsOfFloodMax = 128;
 
-    /// <summary>Bytes of kept messages, as on the wire; older ones are dropped.</summary>
+    /// <summary>Limits the bytes of kept calls and events, as on the wire; older ones are
+    /// dropped.</summary>
     public const long BytesMax = 32L << 20;
 
     /// <summary>Bytes of a call's body that are kept as they came.</summary>
     public const int BodyBytesMax = 16 * 1024;
 
-    // A ring by message number, and the cost of each message. Writing needs no lock: a thread that
-    // the system suspends while it holds one would stop all answers.
+    // A ring buffer indexed by message number, and the cost of each message. Writing is lock-free:
+    // a thread that is suspended while it holds a lock would block all responses.
     private readonly TrafficRecord?[] _records = new TrafficRecord?[RecordsMax];
     private readonly int[] _costs = new int[RecordsMax];
     private readonly Lock _forgetting = new();
@@ -47,7 +49,8 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     {
         get
         {
-            // A call is counted as a message first. In this order, calls never exceed messages.
+            // A call is counted as a message first. Read in this order, the call count never
+            // exceeds the message count.
             var acknowledgements = _acknowledgements.Value;
             var calls = _calls.Value;
             var messages = Interlocked.Read(ref _addedCount) + _missed.Value;
@@ -78,7 +81,8 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
             var record = Volatile.Read(ref _records[IndexOf(number)]);
             if (record is null || record.Sequence < number)
             {
-                // This record is being written. The next read returns it and those after it.
+                // This entry of the traffic log is being written. The next read returns it and
+                // those after it.
                 break;
             }
 
@@ -92,9 +96,8 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         return records;
     }
 
-    /// <summary>
-    /// Reserves room for an event that is about to be sent; without room it is only counted.
-    /// </summary>
+    /// <summary>Reserves a slot for an event that is about to be sent; without a slot it is only
+    /// counted.</summary>
     public bool TryReserveEvent()
     {
         if (!_isOn)
@@ -150,9 +153,8 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         }
     }
 
-    /// <summary>
-    /// Whether a call is to be kept with its reply; without room it is only counted.
-    /// </summary>
+    /// <summary>Whether a call is to be kept with its reply; without a free slot it is only
+    /// counted.</summary>
     public bool TryReserveCall(HttpContext context, bool isAcknowledgement)
     {
         if (!_isOn)
@@ -179,11 +181,11 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     }
 
     /// <summary>Keeps a call with its reply.</summary>
-    /// <param name="context">Its request.</param>
+    /// <param name="context">The call's request.</param>
     /// <param name="message">The call; null if it could not be read.</param>
-    /// <param name="streamId">The id of its stream; null or empty without one.</param>
+    /// <param name="streamId">The id of the call's stream; null or empty without one.</param>
     /// <param name="reply">The reply.</param>
-    /// <param name="framework">The framework that made it; null if it is not known.</param>
+    /// <param name="framework">The framework that made the call; null if it is not known.</param>
     /// <param name="interference">What a fault did to the call; null for nothing.</param>
     public void End(
         HttpContext context,
@@ -220,7 +222,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         });
     }
 
-    /// <summary>Of credentials only the scheme is shown.</summary>
+    /// <summary>Redacts credentials, leaving only the scheme.</summary>
     private static KeyValuePair<string, string> Redact(string header, string value)
     {
         if (!header.EndsWith("Authorization", StringComparison.OrdinalIgnoreCase))
@@ -281,7 +283,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     }
 
     /// <summary>Stores a message in the ring.</summary>
-    /// <returns>False if a newer one is there, since this thread was suspended.</returns>
+    /// <returns>False if the slot has a newer message, because this thread was suspended.</returns>
     private bool TryPut(int index, TrafficRecord record)
     {
         var occupant = Volatile.Read(ref _records[index]);
@@ -319,7 +321,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
                 var cost = Interlocked.Exchange(ref _costs[index], 0);
                 Interlocked.Add(ref _bytes, -cost);
 
-                // A newer one may be there by now.
+                // The slot may hold a newer message by now.
                 var occupant = _records[index];
                 if (occupant?.Sequence == number)
                 {
@@ -333,19 +335,17 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
 }
 
 /// <summary>A call whose reply is not known yet.</summary>
-/// <param name="Start">When its body had been read; a timestamp.</param>
-/// <param name="Format">Its encoding.</param>
-/// <param name="Size">Bytes of its body.</param>
-/// <param name="Head">The first bytes of its body.</param>
+/// <param name="Start">The timestamp at which the call's body had been read.</param>
+/// <param name="Format">The call's encoding.</param>
+/// <param name="Size">The size of the call's body in bytes.</param>
+/// <param name="Head">The first bytes of the call's body.</param>
 internal sealed record PendingCall(long Start, WireFormat Format, int Size, byte[] Head);
 
-/// <summary>
-/// Counts what many threads do at once. Each processor has its own counter, far from the others in
-/// memory, so that none waits for another.
-/// </summary>
+/// <summary>A counter for many concurrent threads. Each processor has its own count, far from the
+/// others in memory, to avoid contention.</summary>
 internal sealed class StripedCounter
 {
-    // Processors fetch two lines of 64 bytes together.
+    // Processors fetch two cache lines of 64 bytes together.
     private const int Spacing = 16;
     private const int ProcessorsMax = 64;
 
@@ -354,7 +354,7 @@ internal sealed class StripedCounter
     // Stripes count from 1, which keeps the first one away from the array's header.
     private readonly long[] _counts = new long[Spacing * (1 + Stripes)];
 
-    /// <summary>The sum; what is counted meanwhile may be missing.</summary>
+    /// <summary>The sum; concurrent increments may be missing.</summary>
     public long Value
     {
         get

@@ -10,7 +10,8 @@ internal static class LeaderDetector
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
-    /// <returns>Its host and port; null if no server answers, or no master is registered.</returns>
+    /// <returns>The leader's host and port; null if no server answers, or no master is
+    /// registered.</returns>
     public static async Task<string?> FindAsync(ZooKeeperUrl url, CancellationToken cancellation)
     {
         foreach (var host in url.Hosts)
@@ -32,7 +33,8 @@ internal static class LeaderDetector
         return null;
     }
 
-    /// <summary>Everybody may read the nodes of masters, so this does not authenticate.</summary>
+    /// <summary>Everybody may read the masters' ZooKeeper nodes, so this does not
+    /// authenticate.</summary>
     private static async Task<string?> AskAsync(
         IPEndPoint server, string path, CancellationToken cancellation)
     {

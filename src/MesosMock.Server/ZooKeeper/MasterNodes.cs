@@ -8,8 +8,8 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Server.ZooKeeper;
 
 /// <summary>
-/// The nodes of the masters, as one connection finds and changes them. It begins without any
-/// knowledge, so a create whose answer was lost with the last connection is found like any other.
+/// Reads and changes the masters' nodes over one connection. It starts with no cached state, so it
+/// also finds a node whose create response was lost with the last connection.
 /// </summary>
 /// <param name="connection">An open connection.</param>
 /// <param name="path">The parent of the nodes.</param>
@@ -26,7 +26,7 @@ internal sealed partial class MasterNodes(
     // Each node's data, sorted by name and so by sequence number. It is null for foreign nodes.
     private readonly SortedDictionary<string, string?> _nodes = new(StringComparer.Ordinal);
 
-    /// <summary>The names of the nodes of other sessions.</summary>
+    /// <summary>The names of the nodes that other ZooKeeper sessions own.</summary>
     public IEnumerable<string> Foreign =>
         _nodes.Where(node => node.Value is null).Select(node => node.Key);
 
@@ -74,11 +74,11 @@ internal sealed partial class MasterNodes(
     }
 
     /// <summary>
-    /// Gives each master one node, and the first the lowest. Until the last step of the change the
-    /// former leader's node is the lowest, so nobody else ever seems to lead.
+    /// Gives each master one node, and the first master the lowest number. Until the last step of
+    /// the change the former leader's node is the lowest, so no other master ever seems to lead.
     /// </summary>
     /// <param name="masters">The data of the nodes, the leader's first.</param>
-    /// <param name="cancellation">Gives up.</param>
+    /// <param name="cancellation">Cancels the write.</param>
     public async Task WriteAsync(IReadOnlyList<string> masters, CancellationToken cancellation)
     {
         var leaderOnly = masters.Take(1);

@@ -4,10 +4,8 @@ using System.Text;
 
 namespace MesosMock.Server.ZooKeeper;
 
-/// <summary>
-/// Writes a packet of ZooKeeper's protocol: its length, then numbers in network byte order and
-/// bytes that follow their count.
-/// </summary>
+/// <summary>Writes a packet of ZooKeeper's protocol: its length, then numbers in network byte order
+/// and length-prefixed bytes.</summary>
 internal sealed class PacketWriter
 {
     private readonly ArrayBufferWriter<byte> _bytes = new();

@@ -54,13 +54,13 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
         Ok = 0,
     }
 
-    /// <summary>Connects, and begins a session or goes on with one.</summary>
+    /// <summary>Connects, and begins or resumes a session.</summary>
     /// <returns>The session as the server grants it; null if it has expired.</returns>
     public async Task<ZooKeeperSession?> OpenAsync(
         IPEndPoint host, ZooKeeperSession wanted, CancellationToken cancellation)
     {
-        // The last transaction seen is given as 0: a server that has lost its data would else
-        // refuse us for ever. SyncAsync makes up for it.
+        // The last transaction seen is given as 0: otherwise a server that has lost its data would
+        // refuse us forever. SyncAsync compensates for this.
         var request = new PacketWriter()
             .Int(0) // The version of the protocol.
             .Long(0) // The last transaction seen.
@@ -90,7 +90,8 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
         return new ZooKeeperSession(id, password, timeout);
     }
 
-    /// <summary>From now on others can only read the nodes that are created here.</summary>
+    /// <summary>Authenticates, so that nodes created from now on are read-only for other
+    /// clients.</summary>
     public async Task AuthenticateAsync(string credentials, CancellationToken cancellation)
     {
         var request = new PacketWriter()
@@ -105,7 +106,7 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
         _isAuthenticated = true;
     }
 
-    /// <summary>Makes this server catch up with the others.</summary>
+    /// <summary>Makes the connected ZooKeeper server catch up with the others.</summary>
     public async Task SyncAsync(string path, CancellationToken cancellation)
     {
         var request = Begin(Request.Sync).Text(path);
@@ -158,7 +159,7 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
         return (data, answer.Long());
     }
 
-    /// <summary>Creates an empty node that stays, and its parents, unless they exist.</summary>
+    /// <summary>Creates an empty persistent node and its parents, unless they exist.</summary>
     public async Task CreatePathAsync(string path, CancellationToken cancellation)
     {
         var (outcome, _) =
@@ -177,8 +178,8 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
         }
     }
 
-    /// <summary>Creates a node that ends with the session; the server appends a number.</summary>
-    /// <returns>Its name.</returns>
+    /// <summary>Creates an ephemeral node; the server appends a sequence number.</summary>
+    /// <returns>The node's name.</returns>
     public async Task<string> CreateMemberAsync(
         string prefix, string data, CancellationToken cancellation)
     {
@@ -322,14 +323,14 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
 }
 
 /// <summary>A session of ZooKeeper, which outlives connections.</summary>
-/// <param name="Id">Its number; 0 asks for a new one.</param>
-/// <param name="Password">What proves that it is ours.</param>
-/// <param name="Timeout">The silence after which it expires.</param>
+/// <param name="Id">The session id; 0 asks for a new session.</param>
+/// <param name="Password">The password that proves ownership of the session.</param>
+/// <param name="Timeout">The idle time after which the session expires.</param>
 internal sealed record ZooKeeperSession(long Id, byte[] Password, TimeSpan Timeout)
 {
     public static ZooKeeperSession New(TimeSpan timeout) =>
         new(Id: 0, Password: new byte[16], timeout);
 }
 
-/// <summary>ZooKeeper is there, but answers a call with an error.</summary>
+/// <summary>ZooKeeper is reachable, but answers a call with an error.</summary>
 internal sealed class ZooKeeperRefusalException(string message) : IOException(message);

@@ -28,17 +28,18 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
     // The address of a mock that listens on all addresses; else null.
     private readonly IPAddress? _ip;
 
-    // Says that there may be something to do; a second such sign is dropped.
+    // Signals that there may be work to do; a second pending signal is dropped.
     private readonly Channel<bool> _wakeUps = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
 
-    // The first ends waits and attempts to connect, the second also calls that are under way.
+    // The first token source cancels waits and connection attempts; the second cancels calls in
+    // progress, too.
     private readonly CancellationTokenSource _stopping = new();
     private readonly CancellationTokenSource _givingUp = new();
     private readonly Task _running;
     private volatile IReadOnlyList<MasterInfo> _masters = [];
 
-    // These belong to the running task.
+    // Only the background task that talks to ZooKeeper uses these fields.
     private ZooKeeperSession _session;
     private HashSet<string> _lastForeignNodes = [];
     private LoggedState _logged;
@@ -68,7 +69,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         _running = Task.Run(RunAsync);
     }
 
-    /// <summary>What the log said last.</summary>
+    /// <summary>The state that was logged last.</summary>
     private enum LoggedState
     {
         Starting,
@@ -209,7 +210,8 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         await connection.CloseAsync(cancellation).ConfigureAwait(false);
     }
 
-    /// <summary>Waits for a new list or the end, but no longer than the given time.</summary>
+    /// <summary>Waits for a new list of masters or for shutdown, but no longer than the given
+    /// time.</summary>
     private async Task WaitAsync(TimeSpan timeMax)
     {
         using var timer = _time.CreateTimer(

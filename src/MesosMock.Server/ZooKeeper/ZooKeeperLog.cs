@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Server.ZooKeeper;
 
-/// <summary>What the log says about ZooKeeper. A URL prints without its password.</summary>
+/// <summary>Log messages about ZooKeeper. A URL prints without its password.</summary>
 internal static partial class ZooKeeperLog
 {
     [LoggerMessage(60, LogLevel.Information, "the masters register at {Url}")]

@@ -10,7 +10,7 @@ namespace MesosMock.Server.ZooKeeper;
 /// </summary>
 internal sealed class ZooKeeperRelay : IAsyncDisposable
 {
-    /// <summary>Open connections; further ones are closed at once.</summary>
+    /// <summary>The maximum number of open connections; further ones are closed at once.</summary>
     public const int ConnectionsMax = 1000;
 
     private readonly ZooKeeperUrl _url;
@@ -18,7 +18,7 @@ internal sealed class ZooKeeperRelay : IAsyncDisposable
     private readonly CancellationTokenSource _stopping = new();
     private readonly Task _accepting;
 
-    // Cancelled while ZooKeeper is away. It has no timer, and so needs no disposal.
+    // Cancelled during a ZooKeeper outage. The source has no timer, and so needs no disposal.
     private volatile CancellationTokenSource _outage = new();
 
     /// <exception cref="IOException">The port is not available.</exception>
@@ -42,7 +42,7 @@ internal sealed class ZooKeeperRelay : IAsyncDisposable
         _accepting = AcceptAsync(new SocketErrors(_listener.LocalEndpoint, logger));
     }
 
-    /// <summary>What a framework is given instead of ZooKeeper's own URL.</summary>
+    /// <summary>The URL that a framework is given instead of ZooKeeper's own.</summary>
     public ZooKeeperUrl Url { get; }
 
     /// <summary>Closes all connections, and new ones until ZooKeeper is back.</summary>
@@ -77,7 +77,7 @@ internal sealed class ZooKeeperRelay : IAsyncDisposable
                 connections.RemoveAll(connection => connection.IsCompleted);
                 if (errors.TryKeep(client) && connections.Count < ConnectionsMax)
                 {
-                    // A client whose server is down comes again, and then gets the next one.
+                    // A client whose server is down reconnects, and then gets the next server.
                     connections.Add(PassOnAsync(client, _url.Hosts[number % _url.Hosts.Count]));
                 }
                 else
@@ -123,7 +123,8 @@ internal sealed class ZooKeeperRelay : IAsyncDisposable
         catch (Exception error) when (error is SocketException or IOException
             or OperationCanceledException or ArgumentException)
         {
-            // Either side has gone, or a fault cuts them. The client sees its connection close.
+            // Either side has disconnected, or a fault cuts the connection. The client sees it
+            // close.
         }
     }
 }

@@ -35,7 +35,8 @@ public sealed class ZooKeeperUrl
     /// <summary>Reads a URL.</summary>
     /// <param name="text">Any text.</param>
     /// <param name="url">The URL, if the text is one.</param>
-    /// <param name="problem">What is wrong. It quotes nothing, as that may be a password.</param>
+    /// <param name="problem">The error message. It quotes no input, which may contain a
+    /// password.</param>
     /// <returns>Whether the text is such a URL.</returns>
     public static bool TryParse(
         string text,

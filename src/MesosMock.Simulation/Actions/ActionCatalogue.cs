@@ -41,18 +41,19 @@ public static class ActionCatalogue
         .Append(HealAllAction.Released)
         .ToDictionary(action => action.Info.Name, StringComparer.Ordinal);
 
-    /// <summary>All entries, in the order in which they are shown.</summary>
+    /// <summary>All actions of the catalogue, in the order in which they are shown.</summary>
     public static IReadOnlyList<ActionInfo> Infos { get; } =
         [.. Actions.Select(action => action.Info)];
 
-    /// <summary>Also the older names, which programs look for and people are not shown.</summary>
+    /// <summary>All entries including the older names, which programs look for but users are not
+    /// shown.</summary>
     internal static IReadOnlyList<ActionInfo> InfosWithAliases { get; } =
         [.. Infos, HealAllAction.Released.Info];
 
     /// <summary>Finds the action of a line.</summary>
     /// <param name="line">A line of the action language; it is not run.</param>
-    /// <param name="hitsMany">Whether it may affect more than one target.</param>
-    /// <returns>The entry of its action; null if the line is invalid.</returns>
+    /// <param name="hitsMany">Whether the line may affect more than one target.</param>
+    /// <returns>The entry of the line's action; null if the line is invalid.</returns>
     public static ActionInfo? Read(string line, out bool hitsMany)
     {
         ActionLineParser.Parse(line, out var parsed);
@@ -76,17 +77,16 @@ public static class ActionCatalogue
 
 /// <summary>Describes an action: one entry of the catalogue.</summary>
 /// <param name="Name">Noun and verb, such as <c>agents partition</c>.</param>
-/// <param name="Title">A few words for a menu, which name its object.</param>
+/// <param name="Title">A few words for a menu, which name the action's object.</param>
 /// <param name="Help">One sentence.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ActionInfo(string Name, string Title, string Help)
 {
-    /// <summary>The kind of its targets; null if it needs no selector.</summary>
+    /// <summary>The kind of the action's targets; null if it needs no selector.</summary>
     public TargetKind? Targets { get; init; }
 
-    /// <summary>
-    /// Another kind that selects its targets, as an offer does its agent; or null.
-    /// </summary>
+    /// <summary>Another kind that can select the action's targets, as an offer selects its agent;
+    /// or null.</summary>
     public TargetKind? TargetsToo { get; init; }
 
     /// <summary>The action's parameters; positional ones first, in their order.</summary>
@@ -97,7 +97,7 @@ public sealed record ActionInfo(string Name, string Title, string Help)
     /// </summary>
     public bool TakesPairs { get; init; }
 
-    /// <summary>How dangerous it is.</summary>
+    /// <summary>How dangerous the action is.</summary>
     public Danger Danger { get; init; } = Danger.Reversible;
 
     /// <summary>Whether the action can be undone.</summary>
@@ -109,9 +109,8 @@ public sealed record ActionInfo(string Name, string Title, string Help)
     /// <summary>Whether the action changes nothing, so that there is nothing to undo.</summary>
     public bool IsQuestion { get; init; }
 
-    /// <summary>
-    /// Whether a console asks for its parameters first, because it does little without them.
-    /// </summary>
+    /// <summary>Whether a console asks for parameters first, because the action does little without
+    /// them.</summary>
     public bool AsksFirst { get; init; }
 
     /// <summary>The action's key in the console's chaos menu; null for none.</summary>
@@ -145,19 +144,20 @@ public sealed record ActionInfo(string Name, string Title, string Help)
     /// <summary>Says what undo cannot repair, given its key; null for the usual warning.</summary>
     internal Func<string, string>? UndoWarning { get; init; }
 
-    /// <summary>False if only the control API still lists its key.</summary>
+    /// <summary>False if only the control API still lists the action's key.</summary>
     internal bool IsInMenu { get; init; } = true;
 
-    /// <summary>What a run must have for menus to list the action.</summary>
+    /// <summary>The feature that the running mock must have for menus to list the action.</summary>
     internal RunFeature Needs { get; init; }
 
-    /// <summary>What people in the field call it, with commas between the terms.</summary>
+    /// <summary>Common industry terms for the action, separated by commas.</summary>
     internal string Keywords { get; init; } = "";
 
-    /// <summary>The arguments that a search proposes; empty if the defaults will do.</summary>
+    /// <summary>The arguments that a search in the console proposes for the action; empty if the
+    /// defaults will do.</summary>
     internal string Example { get; init; } = "";
 
-    /// <summary>Failures with names of their own, which it causes with certain arguments.</summary>
+    /// <summary>Named failures that the action causes with certain arguments.</summary>
     internal IReadOnlyList<ActionCase> Cases { get; init; } = [];
 
     /// <summary>The first word of the name, such as <c>agents</c> or <c>undo</c>.</summary>
@@ -168,7 +168,8 @@ public sealed record ActionInfo(string Name, string Title, string Help)
         kind is not null && (Targets == kind || TargetsToo == kind);
 }
 
-/// <summary>Arguments of an action, and what people in the field call their failure.</summary>
+/// <summary>Arguments of an action, and common industry terms for the failure that they
+/// cause.</summary>
 internal sealed record ActionCase(string Arguments, string Keywords);
 
 /// <summary>An action of the catalogue: its description and its code.</summary>
@@ -245,13 +246,13 @@ internal abstract class TargetedAction<T>(
     /// </summary>
     public Func<IReadOnlyList<T>, ActionContext, string>? ActOnAll { get; init; }
 
-    /// <summary>The action that undoes it for the same targets; null for none.</summary>
+    /// <summary>The action that undoes this action for the same targets; null for none.</summary>
     public Func<ActionContext, string?> UndoneBy { get; init; } = _ => null;
 
     private TargetKind Kind => Info.Targets!.Value; // it has targets
 
-    /// <summary>The ids of offers and frameworks depend on the order of calls, so a draw uses
-    /// lasting names.</summary>
+    /// <summary>The ids of offers and frameworks depend on the order of calls, so a random draw
+    /// uses stable names.</summary>
     private string DrawKeyOf(T target) => target switch
     {
         Offer offer => $"{offer.Agent.Index} {offer.Framework.Info.Name}",
@@ -361,12 +362,12 @@ public enum Danger
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum UndoKind
 {
-    /// <summary>Not at all: a final message was sent.</summary>
+    /// <summary>The action cannot be undone: a final message was sent.</summary>
     None,
 
     /// <summary>The cluster is healed; messages sent in between stay sent.</summary>
     Healing,
 
-    /// <summary>Completely, as if it had never run.</summary>
+    /// <summary>The action is undone completely, as if it had never run.</summary>
     Exact,
 }

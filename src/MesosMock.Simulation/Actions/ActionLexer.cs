@@ -15,7 +15,7 @@ internal static class ActionLexer
     public static IReadOnlyList<string>? Split(string line) =>
         Read(line)?.Select(word => word.Text).ToList();
 
-    /// <summary>The same, with the place of each word.</summary>
+    /// <summary>Splits a line into words, each with its position.</summary>
     public static IReadOnlyList<LineWord>? Read(string line)
     {
         var words = new List<LineWord>();
@@ -162,7 +162,7 @@ internal static class ActionLexer
     }
 }
 
-/// <summary>A word of a line.</summary>
+/// <summary>A word of an action line.</summary>
 /// <param name="Text">The word, with double quotes in place of single ones.</param>
-/// <param name="Place">Where the line has it as it was typed.</param>
+/// <param name="Place">The position of the word in the line as it was typed.</param>
 internal sealed record LineWord(string Text, Range Place);

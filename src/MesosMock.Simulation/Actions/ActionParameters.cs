@@ -4,9 +4,9 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Actions;
 
 /// <summary>A parameter of an action.</summary>
-/// <param name="Name">Its name in lines, such as <c>return-after</c>.</param>
-/// <param name="Type">The type of its value.</param>
-/// <param name="Help">What it means, in a few words.</param>
+/// <param name="Name">The parameter's name in lines, such as <c>return-after</c>.</param>
+/// <param name="Type">The type of the parameter's value.</param>
+/// <param name="Help">What the parameter means, in a few words.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ActionParameter(string Name, ParameterType Type, string Help)
 {
@@ -19,12 +19,11 @@ public sealed record ActionParameter(string Name, ParameterType Type, string Hel
     /// <summary>Whether <c>never</c> is allowed, too; it means the same as no value.</summary>
     public bool TakesNever { get; init; }
 
-    /// <summary>
-    /// Whether the parameter's place in the line identifies it, without its name.
-    /// </summary>
+    /// <summary>Whether the parameter's position in the line identifies it, without its
+    /// name.</summary>
     public bool IsPositional { get; init; }
 
-    /// <summary>Whether the action needs it.</summary>
+    /// <summary>Whether the action requires the parameter.</summary>
     public bool IsRequired { get; init; }
 
     /// <summary>Whether the parameter takes all remaining words.</summary>
@@ -33,7 +32,7 @@ public sealed record ActionParameter(string Name, ParameterType Type, string Hel
     /// <summary>Whether the value is an expression, with its own rules for quotes.</summary>
     internal bool HasOwnQuotes { get; init; }
 
-    /// <summary>What a run must have for it to mean anything.</summary>
+    /// <summary>The feature that a run must have for the parameter to be meaningful.</summary>
     internal RunFeature Needs { get; init; }
 
     /// <summary>The value that a form proposes if there is no default.</summary>
@@ -42,7 +41,7 @@ public sealed record ActionParameter(string Name, ParameterType Type, string Hel
     /// <summary>Only a duration with an unusual name has to set its role.</summary>
     internal DurationRole DurationRole { get; init; } = DurationRoles.Of(Name);
 
-    /// <summary>What a text must be; null if any will do.</summary>
+    /// <summary>The format that a text value must have; null if any text is valid.</summary>
     internal TextType<string>? Meaning { get; init; }
 }
 
@@ -71,7 +70,8 @@ public enum ParameterType
     /// <summary>Any text.</summary>
     Text,
 
-    /// <summary>True if only its name is given; else true or false.</summary>
+    /// <summary>True if only the parameter's name is given; otherwise an explicit true or
+    /// false.</summary>
     Flag,
 
     /// <summary>One of the words of the range.</summary>
@@ -115,7 +115,7 @@ internal static class ParameterValues
 
     /// <summary>Checks a value.</summary>
     /// <param name="parameter">The parameter.</param>
-    /// <param name="text">Its value.</param>
+    /// <param name="text">The parameter's value.</param>
     /// <returns>The error and what is allowed; null if the value is valid.</returns>
     public static ActionRefusal? Check(ActionParameter parameter, string text)
     {
@@ -185,7 +185,7 @@ internal sealed class ActionArguments
 {
     private readonly SortedDictionary<string, string> _values = new(StringComparer.Ordinal);
 
-    /// <summary>The names that the line itself contains.</summary>
+    /// <summary>The parameter names that the action line itself contains.</summary>
     public HashSet<string> Given { get; } = [];
 
     public void Set(string name, string value) => _values[name] = value;

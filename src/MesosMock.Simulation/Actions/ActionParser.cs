@@ -91,7 +91,8 @@ internal sealed class ActionLineParser(
         return ReadPositional(word, equals);
     }
 
-    /// <summary>After a selector, "all is lost" is a text.</summary>
+    /// <summary>After a selector, words such as "all is lost" are a text argument, and not the
+    /// selector "all".</summary>
     private bool BeginsText(string word) => word == "all"
         && _selectors.Count > 0
         && Info.Parameters.Any(parameter => parameter.IsRest);
@@ -385,12 +386,14 @@ internal static class ActionNames
     }
 }
 
-/// <summary>A valid line.</summary>
-/// <param name="Action">Its action.</param>
-/// <param name="Selectors">Its selectors, in its order.</param>
+/// <summary>A valid action line, parsed.</summary>
+/// <param name="Action">The line's action.</param>
+/// <param name="Selectors">The line's selectors, in order.</param>
 /// <param name="Mode">How many of the selected targets are taken.</param>
-/// <param name="Arguments">Its parameters by name, checked; defaults filled in.</param>
-/// <param name="Pairs">Its pairs with keys that the action checks itself, in its order.</param>
+/// <param name="Arguments">The line's parameters by name, validated and with defaults filled
+/// in.</param>
+/// <param name="Pairs">The line's key-value pairs that the action validates itself, in
+/// order.</param>
 internal sealed record ParsedAction(
     ClusterAction Action,
     IReadOnlyList<Selector> Selectors,

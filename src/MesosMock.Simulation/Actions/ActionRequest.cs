@@ -6,7 +6,7 @@ namespace MesosMock.Simulation.Actions;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class ActionRequest
 {
-    /// <summary>Writes a line.</summary>
+    /// <summary>Writes an action line from its parts.</summary>
     /// <param name="action">A whole line, or noun and verb.</param>
     /// <param name="targets">Selectors with spaces between; null for none.</param>
     /// <param name="parameters">Parameters by name.</param>

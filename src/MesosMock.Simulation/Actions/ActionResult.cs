@@ -1,12 +1,12 @@
 namespace MesosMock.Simulation.Actions;
 
 /// <summary>What an action did.</summary>
-/// <param name="Sequence">Its number in the journal.</param>
+/// <param name="Sequence">The action's number in the journal.</param>
 /// <param name="Line">The action as a line that needs no quotes in a shell where possible.</param>
-/// <param name="Effect">What it did, in words.</param>
-/// <param name="Touched">Its targets, in a defined order.</param>
-/// <param name="Undo">Whether it can be undone.</param>
-/// <param name="UndoAction">The line that undoes it; null if there is none.</param>
+/// <param name="Effect">What the action did, in words.</param>
+/// <param name="Touched">The action's targets, in a defined order.</param>
+/// <param name="Undo">Whether the action can be undone.</param>
+/// <param name="UndoAction">The line that undoes the action; null if there is none.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ActionResult(
     long Sequence,
@@ -16,7 +16,7 @@ public sealed record ActionResult(
     UndoKind Undo,
     string? UndoAction)
 {
-    /// <summary>What the action did, for code.</summary>
+    /// <summary>What the action did, in machine-readable form.</summary>
     internal ActionFacts Facts { get; init; } = ActionFacts.None;
 }
 
@@ -31,7 +31,7 @@ internal sealed record ActionOutcome
 
     public IReadOnlyList<TouchedTarget> Touched { get; init; } = [];
 
-    /// <summary>The line that undoes it; null if the catalogue has none.</summary>
+    /// <summary>The line that undoes the action; null if the catalogue has none.</summary>
     public string? UndoAction { get; init; }
 
     /// <summary>
@@ -49,8 +49,8 @@ internal sealed record ActionOutcome
 }
 
 /// <summary>A target of an action.</summary>
-/// <param name="Kind">Its kind.</param>
-/// <param name="Id">Its full id.</param>
+/// <param name="Kind">The target's kind.</param>
+/// <param name="Id">The target's full id.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct TouchedTarget(TargetKind Kind, string Id);
 

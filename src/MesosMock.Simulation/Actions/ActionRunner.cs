@@ -11,7 +11,7 @@ internal sealed class ActionRunner(Simulator simulator)
 
     public ActionHistory History { get; } = new();
 
-    /// <summary>Runs a line, or returns why it is refused.</summary>
+    /// <summary>Runs an action line, or returns why it is refused.</summary>
     public CallReply Act(string line)
     {
         if (ActionLineParser.Parse(line, out var parsed) is { } invalid)
@@ -93,7 +93,8 @@ internal sealed class ActionRunner(Simulator simulator)
 
     private ActionOutcome Execute(ParsedAction parsed, long sequence)
     {
-        // Refusals do not count, since they depend on how far a framework has got.
+        // Refused actions do not count for the key of random draws, since refusals depend on how
+        // far a framework has got.
         var name = parsed.Action.Info.Name;
         var count = _successes.GetValueOrDefault(name);
         var drawKey = (long)DeterministicRandom.Subject(name) ^ count;
@@ -113,10 +114,10 @@ internal sealed class ActionRunner(Simulator simulator)
         new(refusal.Status, refusal.Message, new ReplyContent.Refusal(refusal));
 }
 
-/// <summary>What an action works with: the simulator, its line, and its number.</summary>
+/// <summary>The context of an action: the simulator, the action's line, and its number.</summary>
 /// <param name="simulator">The simulator.</param>
 /// <param name="line">The parsed line.</param>
-/// <param name="sequence">Its number in the journal; 0 if it is only checked.</param>
+/// <param name="sequence">The action's number in the journal; 0 if it is only checked.</param>
 /// <param name="cache">Where found targets are kept; null if something may change.</param>
 internal sealed class ActionContext(
     Simulator simulator, ParsedAction line, long sequence, TargetCache? cache = null)
@@ -129,8 +130,10 @@ internal sealed class ActionContext(
 
     public long Sequence => sequence;
 
-    /// <summary>The key of its random draws: its name, and how often that has run before. Its
-    /// number would not do, since every call of a framework changes that.</summary>
+    /// <summary>
+    /// The key of the action's random draws: its name, and how often it has run before. Its journal
+    /// number would not do, since every call of a framework changes that number.
+    /// </summary>
     public long Occurrence { get; init; }
 
     /// <summary>Finds the targets of the line's selectors, or why there are none.</summary>
@@ -209,7 +212,7 @@ internal sealed class ActionHistory
     public IEnumerable<PastAction> Undoable =>
         _actions.Reverse().Where(past => past is { IsDone: false, IsSkipped: false });
 
-    /// <summary>Null before the first action.</summary>
+    /// <summary>The newest action; null before the first one.</summary>
     public PastAction? Newest { get; private set; }
 
     /// <summary>The number of all actions, including those that are no longer kept.</summary>
@@ -237,8 +240,8 @@ internal sealed class ActionHistory
 }
 
 /// <summary>A past action, and whether it was undone.</summary>
-/// <param name="info">Its entry in the catalogue.</param>
-/// <param name="result">Its result.</param>
+/// <param name="info">The action's entry in the catalogue.</param>
+/// <param name="result">The action's result.</param>
 internal sealed class PastAction(ActionInfo info, ActionResult result)
 {
     public ActionInfo Info => info;
@@ -251,6 +254,6 @@ internal sealed class PastAction(ActionInfo info, ActionResult result)
     /// <summary>Whether the action was undone, or is an undo itself.</summary>
     public bool IsDone { get; set; }
 
-    /// <summary>Whether undo skips it, since it cannot be undone.</summary>
+    /// <summary>Whether undo skips the action, since it cannot be undone.</summary>
     public bool IsSkipped { get; set; }
 }

@@ -1,6 +1,6 @@
 namespace MesosMock.Simulation.Actions;
 
-/// <summary>What a run has from its start, or never.</summary>
+/// <summary>Features that a mock either has from its start or never has.</summary>
 internal enum RunFeature
 {
     None,

@@ -102,8 +102,8 @@ internal sealed class ShellWords(ActionInfo info, IEnumerable<string> words)
     private static bool IsPair(string word) =>
         word.Split('=', 2) is [var name, _] && ActionLexer.Quote(name) == name;
 
-    /// <summary>Quotes in a selector are its own syntax, so only names with spaces get some.
-    /// </summary>
+    /// <summary>Quotes are part of the selector syntax, so only names with spaces are
+    /// quoted.</summary>
     private static string QuoteSelector(string word)
     {
         var isOneWord = ActionLexer.Split(word) is [var whole] && whole == word;

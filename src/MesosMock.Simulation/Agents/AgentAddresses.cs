@@ -1,9 +1,7 @@
 namespace MesosMock.Simulation.Agents;
 
-/// <summary>
-/// Gives agents the addresses that they listen on and tell others (src/slave/main.cpp;
-/// 3rdparty/libprocess/src/process.cpp, initialize).
-/// </summary>
+/// <summary>Assigns the addresses that agents listen on and advertise (src/slave/main.cpp;
+/// 3rdparty/libprocess/src/process.cpp, initialize).</summary>
 internal sealed class AgentAddresses(ClusterOptions options)
 {
     private const int PortMax = 65535;
@@ -22,9 +20,9 @@ internal sealed class AgentAddresses(ClusterOptions options)
             : null;
 
     /// <summary>The address of the next agent of a group.</summary>
-    /// <param name="group">Its group.</param>
-    /// <param name="index">Its index among all agents.</param>
-    /// <param name="hostname">Its host name.</param>
+    /// <param name="group">The agent's group.</param>
+    /// <param name="index">The agent's index among all agents.</param>
+    /// <param name="hostname">The agent's host name.</param>
     public AgentAddress Assign(AgentGroupOptions group, int index, string hostname)
     {
         _assignedCount++;
@@ -112,5 +110,6 @@ internal sealed class AgentAddresses(ClusterOptions options)
 /// <summary>The addresses of one agent.</summary>
 /// <param name="Ip">The address that offers and tasks show.</param>
 /// <param name="Port">The port that offers show.</param>
-/// <param name="Listener">Where its process listens; null if nobody listens for it.</param>
+/// <param name="Listener">Where the agent's process listens; null if the agent has no
+/// listener.</param>
 internal readonly record struct AgentAddress(string Ip, int Port, AgentEndPoint? Listener);

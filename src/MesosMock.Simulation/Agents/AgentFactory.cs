@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Agents;
 
-/// <summary>Creates the agents of one group; they share what they have in common.</summary>
+/// <summary>Creates the agents of one group, which share their common data.</summary>
 internal sealed class AgentFactory
 {
     private readonly Simulator _simulator;
@@ -82,7 +82,8 @@ internal sealed class AgentFactory
         && simulator.Options.Region is { } masterRegion
         && region != masterRegion;
 
-    /// <summary>The same host with a new id, and with what it kept on its disk.</summary>
+    /// <summary>Creates an agent on the same host with a new id, and with the state kept on its
+    /// disk.</summary>
     public static Agent Renew(Simulator simulator, Agent former, AgentRecovery recovery)
     {
         var id = simulator.Ids.NewAgentId();
@@ -101,10 +102,8 @@ internal sealed class AgentFactory
         };
     }
 
-    /// <summary>
-    /// The reader of a configuration rejects invalid texts. Records of old runs may contain some
-    /// and are replayed as they ran then.
-    /// </summary>
+    /// <summary>The reader of a configuration rejects invalid resource texts. Old record files may
+    /// contain some and are replayed as they ran then.</summary>
     private (Repeated<Resource> Wire, ResourceSet Total) ResourcesOf(string text)
     {
         var resources = ResourceSetText.Parse(text, _group.DefaultRole).Resources;

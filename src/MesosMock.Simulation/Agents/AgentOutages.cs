@@ -15,9 +15,10 @@ internal sealed class AgentOutages(Simulator simulator)
 
     /// <summary>The agent's process dies and is not restarted. The socket breaks at once.</summary>
     /// <param name="agent">The agent.</param>
-    /// <param name="detection">Time until the master misses its pings.</param>
-    /// <param name="isExact">Whether the user has given that time, so no timeout shortens it.
-    /// </param>
+    /// <param name="detection">Time until the master notices that the agent does not answer
+    /// pings.</param>
+    /// <param name="isExact">Whether the user has given the detection time, so no timeout shortens
+    /// it.</param>
     public void Kill(Agent agent, TimeSpan detection, bool isExact = false)
     {
         var timer = isExact
@@ -35,7 +36,7 @@ internal sealed class AgentOutages(Simulator simulator)
     /// The network drops the agent's messages. The master only notices missing pings.
     /// </summary>
     /// <param name="agent">A registered agent.</param>
-    /// <param name="detection">Time until the master marks it unreachable.</param>
+    /// <param name="detection">Time until the master marks the agent unreachable.</param>
     /// <param name="returnAfter">Time until the partition ends; null for never.</param>
     public void Partition(Agent agent, TimeSpan detection, TimeSpan? returnAfter)
     {
@@ -96,7 +97,7 @@ internal sealed class AgentOutages(Simulator simulator)
         }
     }
 
-    /// <summary>Cancels what was to follow from the agent's outage.</summary>
+    /// <summary>Cancels the pending consequences of the agent's outage.</summary>
     public void Forget(Agent agent)
     {
         simulator.Timers.Cancel(agent.Outage?.Detection);

@@ -2,16 +2,17 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Agents;
 
-/// <summary>Tells which agents' processes listen.</summary>
+/// <summary>Reports which agents' processes are listening.</summary>
 internal sealed class AgentProcesses(Simulator simulator)
 {
     private readonly List<bool> _listening = [];
     private bool _isStale;
 
-    /// <summary>Notes that a process may have started or stopped.</summary>
+    /// <summary>Notes that an agent's process may have started or stopped.</summary>
     public void Touch() => _isStale = true;
 
-    /// <summary>Reports what changed; called after each command and each timer.</summary>
+    /// <summary>Reports the processes that started or stopped; called after each command and each
+    /// timer.</summary>
     public void Report()
     {
         if (!_isStale)
@@ -61,9 +62,7 @@ internal sealed class AgentProcesses(Simulator simulator)
     }
 }
 
-/// <summary>
-/// What an agent's process counts since it started (src/slave/metrics.hpp).
-/// </summary>
+/// <summary>The counters of an agent's process since it started (src/slave/metrics.hpp).</summary>
 internal sealed class AgentCounters(Instant startedAt)
 {
     private readonly Dictionary<TaskState, long> _ends = [];
@@ -90,8 +89,9 @@ internal sealed class AgentCounters(Instant startedAt)
     public IReadOnlyDictionary<TaskState, long> Ends => _ends;
 
     /// <summary>
-    /// Counts the containers that a task needs to start: its executor's unless that has one, and in
-    /// a group its own (src/slave/containerizer/fetcher.cpp, FetcherProcess::__fetch).
+    /// Counts the containers that a task needs to start: one for its executor if it has none yet,
+    /// and one for the task if it is in a group (src/slave/containerizer/fetcher.cpp,
+    /// FetcherProcess::__fetch).
     /// </summary>
     public void CountContainers(ClusterTask task)
     {
@@ -108,7 +108,7 @@ internal sealed class AgentCounters(Instant startedAt)
 
     /// <summary>Counts a task's update.</summary>
     /// <param name="status">The update.</param>
-    /// <param name="task">Its task.</param>
+    /// <param name="task">The update's task.</param>
     public void Count(TaskStatusInfo status, ClusterTask task)
     {
         var state = status.State;

@@ -3,24 +3,23 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Agents;
 
-/// <summary>
-/// How an agent's process is started again (src/slave/flags.cpp). What is null stays as it was.
-/// </summary>
+/// <summary>The settings with which an agent's process is restarted (src/slave/flags.cpp). A null
+/// setting stays unchanged.</summary>
 internal sealed record AgentStart
 {
-    /// <summary>With the same settings, but without the id.</summary>
+    /// <summary>A restart with the same settings, but without the agent id.</summary>
     public static readonly AgentStart WithoutId = new() { ForgetsId = true };
 
-    /// <summary>Other amounts; resources that are not named stay as they were.</summary>
+    /// <summary>New resource amounts; resources that are not named stay unchanged.</summary>
     public Repeated<Resource>? Resources { get; init; }
 
-    /// <summary>All its attributes.</summary>
+    /// <summary>All of the agent's attributes.</summary>
     public Repeated<AgentAttribute>? Attributes { get; init; }
 
     public string? Hostname { get; init; }
 
-    /// <summary>Whether these are all its flags, so that a resource or a domain which is not named
-    /// is gone.</summary>
+    /// <summary>Whether these are all of the agent's flags, so that a resource or a domain that is
+    /// not named is removed.</summary>
     public bool IsComplete { get; init; }
 
     public DomainInfo? Domain { get; init; }
@@ -30,13 +29,13 @@ internal sealed record AgentStart
     /// </summary>
     public bool IsAdditive { get; init; }
 
-    /// <summary>Whether its host was started again, too, which ends all tasks.</summary>
+    /// <summary>Whether the agent's host was rebooted, too, which ends all tasks.</summary>
     public bool IsRebooted { get; init; }
 
-    /// <summary>Whether an operator removed the link to its last id.</summary>
+    /// <summary>Whether an operator removed the link to the agent's last id.</summary>
     public bool ForgetsId { get; init; }
 
-    /// <summary>The agent as it describes itself from now on.</summary>
+    /// <summary>The agent's AgentInfo after the restart.</summary>
     public AgentInfo Apply(AgentInfo info)
     {
         var resources = info.Resources;
@@ -67,8 +66,9 @@ internal sealed record AgentStart
 /// What becomes of an agent that is started again: it keeps its id, registers as a new agent, or
 /// refuses to start (src/slave/slave.cpp, Slave::recover).
 /// </summary>
-/// <param name="Info">How it describes itself.</param>
-/// <param name="Total">All its resources, with the reservations and volumes that it kept.</param>
+/// <param name="Info">The agent's AgentInfo.</param>
+/// <param name="Total">All of the agent's resources, with the reservations and volumes that it
+/// kept.</param>
 internal sealed record AgentRecovery(AgentInfo Info, ResourceSet Total)
 {
     public bool KeepsId { get; private init; }
@@ -113,18 +113,15 @@ internal sealed record AgentRecovery(AgentInfo Info, ResourceSet Total)
     }
 }
 
-/// <summary>
-/// What may change of an agent that keeps its id (src/slave/compatibility.cpp). The methods return
-/// the change that is not allowed; null if there is none.
-/// </summary>
+/// <summary>Which settings may change when an agent keeps its id (src/slave/compatibility.cpp). The
+/// methods return the change that is not allowed; null if there is none.</summary>
 internal static class AgentCompatibility
 {
     private const string NotPermitted =
         "Configuration change not permitted under 'additive' policy: ";
 
-    /// <summary>
-    /// Policy <c>equal</c>. Differs from Mesos: names what has changed and does not print both.
-    /// </summary>
+    /// <summary>Policy <c>equal</c>. Differs from Mesos: names the change instead of printing the
+    /// old and the new AgentInfo.</summary>
     public static string? CheckEqual(AgentInfo previous, AgentInfo current)
     {
         var changed = new List<string>();
@@ -153,7 +150,8 @@ internal static class AgentCompatibility
             : $"Incompatible agent info detected: other {string.Join(" and ", changed)}";
     }
 
-    /// <summary>Policy <c>additive</c>: all that was there must still be there.</summary>
+    /// <summary>Policy <c>additive</c>: the agent must still have everything that it had
+    /// before.</summary>
     public static string? CheckAdditive(AgentInfo previous, AgentInfo current)
     {
         if (previous.Hostname != current.Hostname)
@@ -181,7 +179,7 @@ internal static class AgentCompatibility
             .FirstOrDefault(error => error is not null);
     }
 
-    /// <summary>Whether both have the same attributes, in any order.</summary>
+    /// <summary>Whether two AgentInfos have the same attributes, in any order.</summary>
     public static bool HaveSameAttributes(AgentInfo previous, AgentInfo current) =>
         previous.Attributes.ToHashSet().SetEquals(current.Attributes);
 

@@ -14,9 +14,8 @@ internal static class CommandExecutor
     /// </summary>
     public const long Cpus = FixedPoint.One / 10;
 
-    /// <summary>
-    /// The same of memory, in thousandths of a megabyte: DEFAULT_EXECUTOR_MEM.
-    /// </summary>
+    /// <summary>The executor's memory on top of the task's, in thousandths of a megabyte:
+    /// DEFAULT_EXECUTOR_MEM.</summary>
     public const long Mem = 32 * FixedPoint.One;
 
     // The executor's time beyond the task's grace period: 1 s to reap, and 1 s to report.

@@ -4,7 +4,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Agents;
 
-/// <summary>What an agent says of a container that took more than it has.</summary>
+/// <summary>What an agent reports about a container that exceeded its resources.</summary>
 internal static class ContainerLimits
 {
     private const long Megabyte = 1 << 20;
@@ -21,7 +21,8 @@ internal static class ContainerLimits
         task.Executor is { IsDefault: true }
         && task.Info.Container?.LinuxInfo?.ShareCgroups is false;
 
-    /// <summary>The message, and the resources of `limitation`.</summary>
+    /// <summary>The status message for an exceeded container limit, and the resources of
+    /// `limitation`.</summary>
     /// <param name="task">A task in the container.</param>
     /// <param name="reason">One of the three reasons for a limit.</param>
     public static (string Message, Repeated<Resource> Resources) Of(
@@ -99,7 +100,7 @@ internal static class ContainerLimits
         Ranges = new() { Range = [new() { Begin = port, End = port }] },
     };
 
-    /// <summary>What the container has: that of its executor, and of all tasks in it.</summary>
+    /// <summary>The container's resources: those of its executor and of all tasks in it.</summary>
     private static IEnumerable<ResourceSet> ResourcesOf(ClusterTask task)
     {
         var executor = task.Executor;
@@ -171,7 +172,8 @@ internal static class ContainerLimits
         return text.ToString();
     }
 
-    /// <summary>The largest unit that loses nothing (stout/bytes.hpp).</summary>
+    /// <summary>Prints a size in the largest unit that loses no precision
+    /// (stout/bytes.hpp).</summary>
     private static string Print(long bytes)
     {
         var unit = 0;

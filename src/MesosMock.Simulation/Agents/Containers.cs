@@ -15,7 +15,8 @@ internal sealed class Containers(Simulator simulator)
     /// <summary>Addresses of 172.17.0.0/16, without the first two and the last.</summary>
     private const int BridgedAddressesMax = (256 * 256) - 3;
 
-    /// <summary>The two addresses before it are those of the network and its gateway.</summary>
+    /// <summary>The first host number; the two lower addresses are those of the network and its
+    /// gateway.</summary>
     private const int FirstHost = 2;
 
     // The names of the random draws for container ids.
@@ -46,17 +47,15 @@ internal sealed class Containers(Simulator simulator)
                 : container;
         }
 
-        // The executor tells the container's address only while the task runs
+        // The executor reports the container's address only while the task runs
         // (src/docker/executor.cpp, launchTask and taskHealthUpdated).
         return IsDockerTask(task) && state != TaskState.Running
             ? container with { NetworkInfos = task.Agent.HostNetwork }
             : container;
     }
 
-    /// <summary>
-    /// Whether the Docker executor runs a task. In a custom executor's container the executor does,
-    /// and a task group has no such containers.
-    /// </summary>
+    /// <summary>Whether the Docker executor runs a task. A custom executor runs the tasks in its
+    /// container itself, and a task group has no Docker containers.</summary>
     public static bool IsDockerTask(ClusterTask task) =>
         task.Info.Container is { Type: ContainerInfoType.Docker } && task.Executor is null;
 
@@ -176,8 +175,8 @@ internal sealed class Containers(Simulator simulator)
     private static bool HasName(NetworkInfo network) => network.Name is not null;
 
     /// <summary>
-    /// The network of a Docker task: the first one of its description with the address that Docker
-    /// gave (src/docker/executor.cpp, launchTask), or the host's.
+    /// The network of a Docker task: the first network in its ContainerInfo, with the address that
+    /// Docker assigned (src/docker/executor.cpp, launchTask), or the host's network.
     /// </summary>
     private Repeated<NetworkInfo> DockerNetwork(ClusterTask task)
     {
@@ -203,7 +202,8 @@ internal sealed class Containers(Simulator simulator)
         return $"172.{18 + (host >> 16)}.{(host >> 8) & 255}.{host & 255}";
     }
 
-    /// <summary>Docker's bridge is the agent's own: all agents have the same addresses.</summary>
+    /// <summary>Each agent has its own Docker bridge, so all agents use the same
+    /// addresses.</summary>
     private static string NextBridgedAddress(Agent agent)
     {
         var host = FirstHost + (agent.BridgedContainers % BridgedAddressesMax);
@@ -221,7 +221,8 @@ internal static class DockerNetworks
 
     private const string None = "none";
 
-    /// <summary>Whether containers get an address; those in another's network do not.</summary>
+    /// <summary>Whether containers get an address; containers in another container's network do
+    /// not.</summary>
     public static bool HasAddress(string mode) => mode is not (Host or None)
         && !mode.StartsWith("container:", StringComparison.Ordinal);
 

@@ -3,10 +3,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Agents;
 
-/// <summary>
-/// What the Docker executor cannot run although the master let it pass
-/// (src/docker/executor.cpp, launchTask).
-/// </summary>
+/// <summary>Tasks that pass the master's validation but that the Docker executor cannot run
+/// (src/docker/executor.cpp, launchTask).</summary>
 internal static class DockerExecutor
 {
     /// <summary>
@@ -31,7 +29,8 @@ internal static class DockerExecutor
             return false;
         }
 
-        // The executor starts the container, then aborts: it has no checks (launchCheck).
+        // The Docker executor starts the container, then aborts: it does not support a task's check
+        // (launchCheck).
         simulator.StatusUpdateManager.Report(
             task, simulator.Statuses.FromExecutor(task, TaskState.Running));
         simulator.TaskLifecycle.End(task, simulator.Statuses.ExecutorTerminated(task));

@@ -13,7 +13,7 @@ namespace MesosMock.Simulation.Agents;
 /// </summary>
 internal static class DockerInspect
 {
-    // Docker prints `<` as it is.
+    // Docker prints `<` unescaped.
     private static readonly JsonWriterOptions Form = new()
     {
         Indented = true,
@@ -48,7 +48,7 @@ internal static class DockerInspect
         return new(output.WrittenSpan);
     }
 
-    /// <summary>One container, in the order in which Docker prints its facts.</summary>
+    /// <summary>One container, with its fields in the order in which Docker prints them.</summary>
     private sealed class Inspected(ClusterTask task, ContainerInfo container, Simulator simulator)
     {
         private readonly ContainerStatus _status =
@@ -119,7 +119,8 @@ internal static class DockerInspect
             json.WriteEndObject();
         }
 
-        /// <summary>What the task and its executor have of a resource, in Docker's unit.</summary>
+        /// <summary>The amount of a resource that the task and its executor have, in Docker's
+        /// unit.</summary>
         private long Share(string resource, long ofExecutor, long unit)
         {
             var thousandths = (task.Resources.Scalar(resource) ?? 0) + ofExecutor;
@@ -228,7 +229,7 @@ internal static class DockerInspect
             json.WriteEndArray();
         }
 
-        /// <summary>A moment with nanoseconds, as Docker writes it.</summary>
+        /// <summary>A timestamp with nanoseconds, as Docker writes it.</summary>
         private static string TextOf(Instant moment)
         {
 #pragma warning disable RS0030 // Only the calendar is asked; no clock is read here.

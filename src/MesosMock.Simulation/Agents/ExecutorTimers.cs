@@ -54,11 +54,10 @@ internal sealed class IdleExit(Executor executor) : Timer
     }
 }
 
-/// <summary>An executor ends by its plan, whatever it runs.</summary>
+/// <summary>An executor exits as planned, whatever tasks it runs.</summary>
 /// <param name="executor">The executor.</param>
-/// <param name="status">
-/// The wait status; null if its agent kills it because it did not register.
-/// </param>
+/// <param name="status">The wait status; null if the agent kills the executor because it did not
+/// register.</param>
 internal sealed class PlannedExit(Executor executor, int? status) : Timer
 {
     public static PlannedExit ForRegistrationTimeout(Executor executor) =>

@@ -6,7 +6,8 @@ namespace MesosMock.Simulation.Agents;
 /// <summary>Custom and default executors, from their first task to their exit.</summary>
 internal sealed class Executors(Simulator simulator)
 {
-    /// <summary>Mesos src/slave/constants.hpp: how long an executor may shut down.</summary>
+    /// <summary>Mesos src/slave/constants.hpp: how long an executor may take to shut
+    /// down.</summary>
     private static readonly TimeSpan ShutdownGrace = TimeSpan.FromSeconds(5);
 
     /// <summary>The wait status of a process that exited with code 1.</summary>
@@ -26,7 +27,8 @@ internal sealed class Executors(Simulator simulator)
         executor.Agent.Executors.Add((executor.Framework.Id, executor.Id), executor);
     }
 
-    /// <summary>An agent receives a task and launches its executor if it is the first.</summary>
+    /// <summary>An agent receives a task, and launches the executor if this is its first
+    /// task.</summary>
     public void Launch(Executor executor, ClusterTask task)
     {
         var isKnownToAgent = task.Agent.Tasks.Find((task.Framework.Id, task.Id)) == task;
@@ -45,7 +47,7 @@ internal sealed class Executors(Simulator simulator)
     /// Drops the tasks of a new executor if its agent still has an earlier one with the same id
     /// (src/slave/slave.cpp, Slave::__run).
     /// </summary>
-    /// <returns>Whether they were dropped.</returns>
+    /// <returns>Whether the tasks were dropped.</returns>
     public bool DropIfIdInUse(Executor executor)
     {
         if (IsLaunched(executor)
@@ -68,14 +70,15 @@ internal sealed class Executors(Simulator simulator)
             simulator.TaskLifecycle.Finish(task, status);
         }
 
-        // The master learns this only after the call, which may have more tasks for it.
+        // The master learns of the exit only after the call, which may have more tasks for this
+        // executor.
         executor.End ??= new PlannedExit(executor, NoStatus);
         simulator.Timers.Set(executor.End, simulator.Now);
         return true;
     }
 
-    /// <summary>An agent forgets a task, and with the last one an executor that has exited.
-    /// </summary>
+    /// <summary>An agent forgets a task. With an exited executor's last task it also forgets the
+    /// executor.</summary>
     public static void OnTaskForgotten(ClusterTask task)
     {
         if (task.Executor is not { } executor)
@@ -203,8 +206,9 @@ internal sealed class Executors(Simulator simulator)
     }
 
     /// <summary>
-    /// The process exited. The agent reports that at once, and its tasks that were running through
-    /// its update manager, so later (src/slave/slave.cpp, Slave::executorTerminated).
+    /// The executor's process exited. The agent reports the exit at once, and the tasks that were
+    /// running later, through its status update manager (src/slave/slave.cpp,
+    /// Slave::executorTerminated).
     /// </summary>
     /// <param name="executor">The executor.</param>
     /// <param name="status">The wait status.</param>
@@ -422,8 +426,8 @@ internal sealed class Executors(Simulator simulator)
         }
         else if (!executor.HadTask)
         {
-            // All its first tasks ended before it was given them, so the agent shuts it down
-            // (src/slave/slave.cpp, Slave::subscribe and Slave::kill).
+            // All of the executor's initial tasks ended before it received them, so the agent shuts
+            // it down (src/slave/slave.cpp, Slave::subscribe and Slave::kill).
             Shutdown(executor);
         }
         else if (executor.Plan.IdleTimeout is { } timeout)

@@ -7,8 +7,8 @@ namespace MesosMock.Simulation.Agents;
 /// (src/checks/health_checker.cpp). No time passes in a simulated check, and those of a task that
 /// stays healthy are skipped, since they report nothing.
 /// </summary>
-/// <param name="task">The task; whether it is sick is what a check finds out.</param>
-/// <param name="check">Its health check.</param>
+/// <param name="task">The task; a check detects whether it is unhealthy.</param>
+/// <param name="check">The task's health check.</param>
 /// <param name="startedAt">When the task started to run.</param>
 internal sealed class HealthChecker(ClusterTask task, HealthCheck check, Instant startedAt) : Timer
 {

@@ -1,20 +1,22 @@
 namespace MesosMock.Simulation.Agents;
 
 /// <summary>
-/// The timers for which a dead or partitioned agent, or a machine under maintenance, only waits.
-/// A test moves these, and not the clock: filters, timeouts and the times in updates stay real.
+/// The timers that a dead or partitioned agent, or a machine under maintenance, is merely waiting
+/// for. A test moves these timers instead of the clock, so filters, timeouts and the times in
+/// updates stay real.
 /// </summary>
 internal static class OutageTimers
 {
-    /// <summary>When the first of them fires; null if none is set.</summary>
+    /// <summary>When the first outage timer fires; null if none is set.</summary>
     public static Instant? FindNext(Simulator simulator) =>
         simulator.AgentTable.All.SelectMany(TimersOf).Min(timer => (Instant?)timer.Due);
 
-    /// <summary>Makes the first of them fire now, and the others earlier by the same time.
-    /// </summary>
+    /// <summary>Makes the first outage timer fire now, and the others earlier by the same
+    /// time.</summary>
     public static void Shorten(TimeSpan spanMax, Simulator simulator)
     {
-        // If more time is left, the timer that the test saw has fired, and the framework reacts.
+        // If more time is left than the test asked to skip, the outage timer that it saw has fired,
+        // and the framework reacts.
         if (FindNext(simulator) - simulator.Now is not { } skipped || skipped > spanMax)
         {
             return;
@@ -31,7 +33,7 @@ internal static class OutageTimers
 
     private static IEnumerable<Timer> TimersOf(Agent agent)
     {
-        // What survives a restart depends on its length, so a restart keeps its time.
+        // What survives a restart depends on its duration, so a restart is not shortened.
         var outage = agent.Outage is { Kind: AgentOutageKind.Partitioned or AgentOutageKind.Killed }
             ? agent.Outage
             : null;

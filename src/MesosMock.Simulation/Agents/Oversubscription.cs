@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Agents;
 
 /// <summary>
-/// Revocable resources of agents: what a resource estimator tells and a QoS controller takes back
+/// Revocable resources of agents, which a resource estimator reports and a QoS controller revokes
 /// (src/slave/slave.cpp, <c>_forwardOversubscribed</c> and <c>_qosCorrections</c>).
 /// </summary>
 internal sealed class Oversubscription(Simulator simulator)
@@ -56,7 +56,7 @@ internal sealed class Oversubscription(Simulator simulator)
         }
     }
 
-    /// <summary>Containers die at once, with all tasks in them.</summary>
+    /// <summary>Preempted containers die at once, with all tasks in them.</summary>
     private void Preempt(Agent agent, ResourceSet revocable)
     {
         foreach (var container in FindSurplus(agent, revocable).ToArray())

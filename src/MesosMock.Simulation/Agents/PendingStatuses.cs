@@ -38,10 +38,8 @@ internal sealed class PendingStatuses
         }
     }
 
-    /// <summary>
-    /// Removes a status that was acknowledged, or whose acknowledgement would be lost. Has no
-    /// effect if it is not here.
-    /// </summary>
+    /// <summary>Removes a status that was acknowledged, or whose acknowledgement would be lost. Has
+    /// no effect if the status is not pending.</summary>
     public void Remove(PendingStatus? status)
     {
         if (status is { IsPending: true })
@@ -66,11 +64,10 @@ internal sealed class PendingStatuses
     }
 }
 
-/// <summary>
-/// Sends the status of a task or an operation, and again until its framework acknowledges it.
-/// </summary>
-/// <param name="agent">The agent that reports it.</param>
-/// <param name="framework">Its framework.</param>
+/// <summary>Sends the status of a task or an operation, and resends it until its framework
+/// acknowledges it.</summary>
+/// <param name="agent">The agent that reports the status.</param>
+/// <param name="framework">The framework that receives the status.</param>
 internal abstract class PendingStatus(Agent agent, Framework framework) : Timer
 {
     private FrameworkWait? _view;
@@ -85,7 +82,7 @@ internal abstract class PendingStatus(Agent agent, Framework framework) : Timer
     /// <summary>Whether the framework could acknowledge the status now.</summary>
     public bool IsPending => PageSlot.IsTaken;
 
-    /// <summary>Since when the framework could have acknowledged it.</summary>
+    /// <summary>Since when the framework could have acknowledged the status.</summary>
     public Instant Since { get; set; }
 
     public int TimesSentAgain { get; set; }
@@ -114,7 +111,7 @@ internal abstract class PendingStatus(Agent agent, Framework framework) : Timer
         Send(simulator);
     }
 
-    /// <summary>Stops sending it until <see cref="SendFirst"/>.</summary>
+    /// <summary>Stops sending the status until <see cref="SendFirst"/>.</summary>
     public void Hold(Simulator simulator)
     {
         simulator.Timers.Cancel(this);

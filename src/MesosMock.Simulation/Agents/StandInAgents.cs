@@ -6,7 +6,8 @@ namespace MesosMock.Simulation.Agents;
 /// </summary>
 internal sealed class StandInAgents(Simulator simulator)
 {
-    /// <summary>The status of a start while no master leads. The agent tries again.</summary>
+    /// <summary>The HTTP status for an agent that starts while no master leads. The agent tries
+    /// again.</summary>
     public const int NoLeaderStatus = 503;
 
     private const string RecoveryFailed = "Failed to perform recovery: ";
@@ -35,7 +36,7 @@ internal sealed class StandInAgents(Simulator simulator)
         var saved = command.Saved;
         if (HasMovedPort(command))
         {
-            // Both policies compare the port (src/slave/compatibility.cpp).
+            // Both reconfiguration policies compare the agent's port (src/slave/compatibility.cpp).
             return CallReply.Conflict(
                 $"{RecoveryFailed}Incompatible agent info detected: other port; {NewIdAdvice}");
         }
@@ -150,7 +151,8 @@ internal sealed class StandInAgents(Simulator simulator)
         }
         else
         {
-            // An export describes the cluster by its groups, and "agents add" copies the first.
+            // A scenario export describes the cluster by its agent groups, and "agents add" copies
+            // the first group.
             var options = simulator.Options;
             simulator.Options = options with { Agents = [.. options.Agents, group] };
         }
@@ -166,14 +168,16 @@ internal sealed class StandInAgents(Simulator simulator)
     }
 }
 
-/// <summary>What the flags of a stand-in for <c>mesos-agent</c> say.</summary>
+/// <summary>The settings from the flags of a stand-in for <c>mesos-agent</c>.</summary>
 /// <param name="Group">The agent, without its address.</param>
 /// <param name="IsAdditive">Whether <c>--reconfiguration_policy</c> is <c>additive</c>.</param>
 internal sealed record StandInSettings(AgentGroupOptions Group, bool IsAdditive);
 
-/// <summary>What an agent finds in its work directory.</summary>
-/// <param name="Exists">Whether an agent has used it, and left its reservations there.</param>
-/// <param name="Id">The id of that agent; null if the link to it is gone.</param>
+/// <summary>The saved state in an agent's work directory.</summary>
+/// <param name="Exists">Whether an agent has used the directory, and left its reservations
+/// there.</param>
+/// <param name="Id">The id of the agent that used the directory; null if the link to the id is
+/// gone.</param>
 internal sealed record SavedAgentState(bool Exists, string? Id);
 
 internal enum StandInState
@@ -186,15 +190,16 @@ internal enum StandInState
 /// <summary>What can happen to the process of an agent.</summary>
 internal enum AgentSignal
 {
-    /// <summary>It has ended, and its tasks run on: SIGTERM, SIGINT or SIGKILL.</summary>
+    /// <summary>The agent's process has ended, and its tasks keep running: SIGTERM, SIGINT or
+    /// SIGKILL.</summary>
     Exit,
 
-    /// <summary>It ends its tasks, and unregisters: SIGUSR1.</summary>
+    /// <summary>The agent ends its tasks and unregisters: SIGUSR1.</summary>
     Shutdown,
 
-    /// <summary>It has stopped answering: SIGSTOP.</summary>
+    /// <summary>The agent has stopped answering: SIGSTOP.</summary>
     Pause,
 
-    /// <summary>It answers again: SIGCONT.</summary>
+    /// <summary>The agent answers again: SIGCONT.</summary>
     Resumption,
 }

@@ -16,7 +16,7 @@ internal sealed class StatusUpdateManager(Simulator simulator)
         if (task.AgentState.IsTerminal())
         {
             // A draining agent may have turned TASK_KILLING into a terminal state already; it drops
-            // what follows (src/slave/slave.cpp, Executor::updateTaskState).
+            // later updates (src/slave/slave.cpp, Executor::updateTaskState).
             return;
         }
 
@@ -27,7 +27,8 @@ internal sealed class StatusUpdateManager(Simulator simulator)
         ReportAgain(task, status);
     }
 
-    /// <summary>Reports an update that changes nothing, as of a task that has ended.</summary>
+    /// <summary>Reports an update that changes nothing, for example for a task that has
+    /// ended.</summary>
     public void ReportAgain(ClusterTask task, TaskStatusInfo status)
     {
         if (task.Updates is { } updates)
@@ -205,7 +206,7 @@ internal sealed class StatusUpdateManager(Simulator simulator)
         }
     }
 
-    /// <summary>A newer task with the same id may have replaced it on the agent.</summary>
+    /// <summary>A newer task with the same id may have replaced this task on the agent.</summary>
     private static void Forget(ClusterTask task)
     {
         Executors.OnTaskForgotten(task);
@@ -249,7 +250,7 @@ internal sealed class StatusUpdateStream(TaskStatusInfo first)
         _waiting.Enqueue((status, cause));
     }
 
-    /// <summary>Puts another update in the place of one that was not sent yet.</summary>
+    /// <summary>Replaces an update that was not sent yet.</summary>
     public void Replace(TaskStatusInfo unsent, TaskStatusInfo status)
     {
         if (InFlight.Uuid == unsent.Uuid)

@@ -9,7 +9,8 @@ namespace MesosMock.Simulation.Agents;
 /// </summary>
 internal sealed class TaskChecks(Simulator simulator)
 {
-    /// <summary>With no time between its checks, simulated time would stand still.</summary>
+    /// <summary>Without a minimum interval between checks, simulated time would stand
+    /// still.</summary>
     private static readonly TimeSpan IntervalMin = TimeSpan.FromMilliseconds(100);
 
     public void Begin(ClusterTask task)
@@ -131,10 +132,8 @@ internal sealed class TaskChecks(Simulator simulator)
         return interval > IntervalMin ? interval : IntervalMin;
     }
 
-    /// <summary>
-    /// Whether a task is unhealthy: what its next health check finds, or what was reported last if
-    /// it has none.
-    /// </summary>
+    /// <summary>Whether a task is unhealthy: the result of its next health check, or the health
+    /// last reported if it has no health check.</summary>
     public static bool FailsHealthChecks(ClusterTask task) =>
         HasHealthChecker(task) ? task.FailsHealthChecks : task.Healthy is false;
 
@@ -157,7 +156,7 @@ internal sealed class TaskChecks(Simulator simulator)
 
     /// <summary>Runs a simulated task's check now.</summary>
     /// <param name="task">A running task with a check.</param>
-    /// <param name="readyAt">From when it passes; null for never.</param>
+    /// <param name="readyAt">The time from which the check passes; null for never.</param>
     public void CheckNow(ClusterTask task, Instant? readyAt)
     {
         simulator.Timers.Cancel(task.CheckTimers.OfType<EmulatedCheck>().FirstOrDefault());
@@ -205,7 +204,8 @@ internal sealed class TaskChecks(Simulator simulator)
         simulator.TaskLifecycle.SetTimer(task, timer, Span(seconds));
     }
 
-    /// <summary>Every result repeats the latest health and check status.</summary>
+    /// <summary>Every update with a check result repeats the latest health and check
+    /// status.</summary>
     private TaskStatusInfo Result(ClusterTask task, TaskStatusReason reason) =>
         simulator.Statuses.FromExecutor(task, TaskState.Running) with
         {

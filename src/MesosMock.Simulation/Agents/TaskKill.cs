@@ -17,7 +17,8 @@ internal sealed class TaskKill(ClusterTask task, Instant startedAt, KillTrigger 
 
 internal enum KillTrigger
 {
-    /// <summary>A KILL, a drain, a shutdown, or the end of another task of its group.</summary>
+    /// <summary>The task is killed because of a KILL, a drain, a shutdown, or the end of another
+    /// task of its group.</summary>
     Request,
 
     /// <summary>The task ran for its `max_completion_time`.</summary>
@@ -40,8 +41,8 @@ internal static class KillGrace
     private static readonly TimeSpan DefaultOfDocker = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// When its executor shuts down: a command executor knows the task's own policy, the default
-    /// executor does not use it (src/slave/slave.cpp, Slave::getExecutorInfo;
+    /// A task's grace period when its executor shuts down: a command executor knows the task's own
+    /// policy, the default executor does not use it (src/slave/slave.cpp, Slave::getExecutorInfo;
     /// src/launcher/default_executor.cpp).
     /// </summary>
     public static TimeSpan OfShutdown(ClusterTask task) =>

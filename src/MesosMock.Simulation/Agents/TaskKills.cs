@@ -18,8 +18,8 @@ internal sealed class TaskKills(Simulator simulator)
     public void Kill(ClusterTask task, KillPolicy? policy) =>
         DeliverKill(task, KillGrace.Of(task, policy), policy);
 
-    /// <summary>Kills a task with this grace period, whatever its executor would make of it.
-    /// </summary>
+    /// <summary>Kills a task with this grace period, whichever period its executor would
+    /// use.</summary>
     public void KillWithin(ClusterTask task, TimeSpan grace) =>
         DeliverKill(task, grace, PolicyOf(grace));
 
@@ -97,10 +97,8 @@ internal sealed class TaskKills(Simulator simulator)
         }
     }
 
-    /// <summary>
-    /// Its health checks failed too often in a row (src/launcher/executor.cpp and
-    /// src/launcher/default_executor.cpp, taskHealthUpdated).
-    /// </summary>
+    /// <summary>The task's health checks failed too often in a row (src/launcher/executor.cpp and
+    /// src/launcher/default_executor.cpp, taskHealthUpdated).</summary>
     public void EndForHealth(ClusterTask task)
     {
         if (task.Executor is { IsDefault: true } executor)
@@ -188,8 +186,8 @@ internal sealed class TaskKills(Simulator simulator)
     }
 
     /// <summary>
-    /// SIGTERM now, SIGKILL after the grace period. Another KILL can only shorten it
-    /// (src/launcher/executor.cpp, CommandExecutor::kill); the default executor ignores it
+    /// SIGTERM now, SIGKILL after the grace period. Another KILL can only shorten the period
+    /// (src/launcher/executor.cpp, CommandExecutor::kill); the default executor ignores that KILL
     /// (src/launcher/default_executor.cpp, killTask).
     /// </summary>
     private void BeginKill(

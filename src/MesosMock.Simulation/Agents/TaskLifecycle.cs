@@ -73,7 +73,8 @@ internal sealed class TaskLifecycle(Simulator simulator)
     /// its time.
     /// </summary>
     /// <param name="task">The task; in no list yet.</param>
-    /// <param name="lastStatus">What is known of its last status; null for nothing.</param>
+    /// <param name="lastStatus">The known fields of the task's last status; null if none are
+    /// known.</param>
     public void Inherit(ClusterTask task, TaskStatusInfo? lastStatus)
     {
         task.IdUse = simulator.TaskIdUses.Next(task.Subject);
@@ -286,7 +287,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
     public void SetTimer(ClusterTask task, Timer timer, TimeSpan span) =>
         simulator.Timers.Set(timer, simulator.Now + SpanFor(task, span));
 
-    /// <summary>A time that a task is given, in simulated time.</summary>
+    /// <summary>Converts a task's time span to simulated time.</summary>
     public TimeSpan SpanFor(ClusterTask task, TimeSpan span) =>
         task.Process is null ? span : HostProcesses.AsSimulated(span, simulator);
 
@@ -300,7 +301,8 @@ internal sealed class TaskLifecycle(Simulator simulator)
 
         if (!task.Agent.IsRegistered)
         {
-            // No record of the master changes, but the agent's snapshot lists what runs on.
+            // Nothing in the master's state changes, but the agent's snapshot lists the tasks that
+            // still run.
             task.Agent.Changed();
         }
 
@@ -330,14 +332,15 @@ internal sealed class TaskLifecycle(Simulator simulator)
             return;
         }
 
-        // The timeout includes the pull (src/slave/slave.cpp, Slave::registerExecutorTimeout).
+        // The executor's registration timeout includes the image pull (src/slave/slave.cpp,
+        // Slave::registerExecutorTimeout).
         var timeout = task.Agent.ExecutorRegistrationTimeout;
         task.RegistersTooLate = pull > timeout;
         SetTimer(task, task.StageTimer, task.RegistersTooLate ? timeout : pull);
     }
 
-    /// <summary>The time that a label or a rule gives a simulated command's executor to register.
-    /// </summary>
+    /// <summary>The time that a task label or a rule gives a simulated command's executor to
+    /// register.</summary>
     private TimeSpan? PullTimeOf(ClusterTask task)
     {
         if (task is not { Executor: null, Process: null })
@@ -391,7 +394,8 @@ internal sealed class TaskLifecycle(Simulator simulator)
         task.Executor?.HadTask = true;
         if (task.Process is { Connection: not null })
         {
-            // The connection sends the task, and the executor tells the rest.
+            // The task is sent over the real executor's connection, and the executor reports the
+            // later states.
             task.Stage = TaskStage.Starting;
         }
         else if (task.Process is { Id: null } unstarted)
@@ -412,7 +416,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
         var status = simulator.Reasons.StatusOfEnd(task, TaskState.Dropped, state);
         if (task.Plan?.ReasonOf(state) is null)
         {
-            // The rest of its group comes to the same draw.
+            // The other tasks of the group get the same random draw.
             Finish(task, status);
         }
         else
@@ -467,7 +471,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
         var end = task.Plan?.Choose(draw) ?? TaskOutcomes.Choose(draw, Ratios);
         if (end == TaskState.Finished && task.Process is not null)
         {
-            // A draw can break a real task, but only its process can finish it.
+            // A random draw can fail a real task, but only its process can finish it.
             return;
         }
 
@@ -501,7 +505,8 @@ internal sealed class TaskLifecycle(Simulator simulator)
         return DrawsDrop(task, out draw);
     }
 
-    /// <summary>A plan with its own outcomes uses one random draw for all of them.</summary>
+    /// <summary>A task's plan with its own outcome ratios uses one random draw for all
+    /// outcomes.</summary>
     private bool DrawsDrop(ClusterTask task, out double draw)
     {
         if (task.Plan is { Ends: not null } plan)

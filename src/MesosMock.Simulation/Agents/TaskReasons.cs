@@ -2,10 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Agents;
 
-/// <summary>
-/// Statuses with a reason: who gives it, in which words, and whether the framework has to
-/// acknowledge it (docs/task-state-reasons.md).
-/// </summary>
+/// <summary>Statuses with a reason: their source, their message, and whether the framework has to
+/// acknowledge them (docs/task-state-reasons.md).</summary>
 internal sealed class TaskReasons(Simulator simulator)
 {
     private TaskStatusFactory Statuses => simulator.Statuses;
@@ -30,9 +28,8 @@ internal sealed class TaskReasons(Simulator simulator)
     /// <summary>How a task ends in a state that was drawn.</summary>
     /// <param name="task">The task.</param>
     /// <param name="drawn">The state.</param>
-    /// <param name="reported">
-    /// What its framework is told instead; TASK_LOST if it does not know the state.
-    /// </param>
+    /// <param name="reported">The state sent to the framework instead; TASK_LOST if the framework
+    /// does not know the drawn state.</param>
     public TaskStatusInfo StatusOfEnd(ClusterTask task, TaskState drawn, TaskState reported)
     {
         if (task.Plan?.ReasonOf(reported) is { } reason)
@@ -53,7 +50,8 @@ internal sealed class TaskReasons(Simulator simulator)
         return Statuses.Usual(task, drawn) with { State = reported };
     }
 
-    /// <summary>A state for a reason, as whoever gives this reason reports it.</summary>
+    /// <summary>The status for a state and a reason, as the source of that reason reports
+    /// it.</summary>
     public TaskStatusInfo StatusOf(ClusterTask task, TaskState state, TaskStatusReason reason)
     {
         if (ComesFromMaster(state, reason))
@@ -137,7 +135,7 @@ internal sealed class TaskReasons(Simulator simulator)
             TaskStatusReason.MasterDisconnected => "Master disconnected",
             TaskStatusReason.TaskUnauthorized => $"Not authorized to {launch}",
 
-            // Mesos forgets the space (Master::_accept).
+            // Mesos's message for this reason lacks a space (Master::_accept).
             TaskStatusReason.TaskGroupUnauthorized =>
                 $"Task '{task.Id.Value}' is not authorized to{launch}",
             TaskStatusReason.TaskInvalid or TaskStatusReason.TaskGroupInvalid =>
@@ -148,8 +146,8 @@ internal sealed class TaskReasons(Simulator simulator)
     }
 
     /// <summary>
-    /// Docker has no such limits: the kernel kills a process that takes too much memory, and the
-    /// executor knows no more than that (src/docker/executor.cpp, _reaped).
+    /// Docker reports no container limitation: the kernel kills a process that takes too much
+    /// memory, and the executor knows no more than that (src/docker/executor.cpp, _reaped).
     /// </summary>
     private TaskStatusInfo OfLimit(ClusterTask task, TaskState state, TaskStatusReason reason)
     {
@@ -179,8 +177,9 @@ internal sealed class TaskReasons(Simulator simulator)
     }
 
     /// <summary>
-    /// The words of src/slave/slave.cpp; null for a reason that executors give. When an agent kills
-    /// a Docker container, that is told, too (src/slave/containerizer/docker.cpp, ____destroy).
+    /// The message of src/slave/slave.cpp; null for a reason that executors give. When an agent
+    /// kills a Docker container, the message says so, too (src/slave/containerizer/docker.cpp,
+    /// ____destroy).
     /// </summary>
     private string? MessageOfAgent(
         ClusterTask task, TaskState state, TaskStatusReason reason) => reason switch

@@ -4,13 +4,13 @@ namespace MesosMock.Simulation.Agents;
 
 internal enum TaskStage
 {
-    /// <summary>The agent has it; nothing was reported yet.</summary>
+    /// <summary>The agent has the task; nothing was reported yet.</summary>
     Launched,
 
     /// <summary>TASK_STAGING was reached.</summary>
     Staging,
 
-    /// <summary>The executor has it, and may have reported TASK_STARTING.</summary>
+    /// <summary>The executor has the task, and may have reported TASK_STARTING.</summary>
     Starting,
 
     /// <summary>TASK_RUNNING was reported.</summary>
@@ -19,7 +19,7 @@ internal enum TaskStage
     /// <summary>The task was lost by a random draw and will be recovered.</summary>
     TemporarilyLost,
 
-    /// <summary>Nothing more happens to it.</summary>
+    /// <summary>Nothing more happens to the task.</summary>
     Ended,
 }
 

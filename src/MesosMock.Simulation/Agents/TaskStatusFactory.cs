@@ -134,10 +134,8 @@ internal sealed class TaskStatusFactory(Simulator simulator)
         return FromExecutor(task, state, $"{subject} exited with status {code}");
     }
 
-    /// <summary>
-    /// Docker hides the signal behind an exit status of 128 and its number
-    /// (src/docker/executor.cpp, _reaped).
-    /// </summary>
+    /// <summary>Docker reports a signal as an exit status of 128 plus the signal's number
+    /// (src/docker/executor.cpp, _reaped).</summary>
     public TaskStatusInfo Terminated(ClusterTask task, TaskState state, string signal)
     {
         const int StatusOfSigkill = 128 + 9;

@@ -10,7 +10,7 @@ namespace MesosMock.Simulation.Actions;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ActionRefusal(int Status, string Message, IReadOnlyList<string> Nearest)
 {
-    /// <summary>The line is invalid.</summary>
+    /// <summary>The action line is invalid.</summary>
     public static ActionRefusal Bad(string message, IReadOnlyList<string>? nearest = null) =>
         new(400, message, nearest ?? []);
 

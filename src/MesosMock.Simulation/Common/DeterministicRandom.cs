@@ -48,9 +48,8 @@ internal sealed class DeterministicRandom(ulong seed)
 
     public static ulong Subject(string name) => HashOf(name);
 
-    /// <summary>
-    /// The key of a subject that belongs to another one, as a task belongs to a framework.
-    /// </summary>
+    /// <summary>The random-draw key of a subject that belongs to another one, as a task belongs to
+    /// a framework.</summary>
     public static ulong Subject(string whole, string part) => Mix(HashOf(whole)) ^ HashOf(part);
 
     // FNV-1a over UTF-16 units, then Murmur3's 64-bit finaliser: uniform enough for random draws

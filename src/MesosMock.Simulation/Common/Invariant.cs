@@ -3,9 +3,8 @@ using System.Runtime.CompilerServices;
 
 namespace MesosMock.Simulation;
 
-/// <summary>
-/// Checks what must be true unless our own code is wrong, in release builds, too.
-/// </summary>
+/// <summary>Checks conditions that only a bug in our own code can violate, in release builds,
+/// too.</summary>
 internal static class Invariant
 {
     /// <exception cref="InvariantBrokenException">The condition is false.</exception>

@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Words;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class NearestName
 {
-    // A comparison takes the product of both lengths in time and memory.
+    // A comparison needs time and memory proportional to the product of both lengths.
     private const int LengthMax = 256;
 
     /// <summary>Finds the nearest name.</summary>
@@ -50,7 +50,7 @@ public static class NearestName
         ];
     }
 
-    /// <summary>The end of a message that suggests a name.</summary>
+    /// <summary>The end of an error message, which suggests a similar name.</summary>
     /// <param name="given">The name as written.</param>
     /// <param name="known">The valid names.</param>
     /// <returns><c>; did you mean "X"?</c>, or empty if no name is similar.</returns>

@@ -15,7 +15,8 @@ namespace MesosMock.Simulation.Common;
 internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
     where T : class
 {
-    // Pages are small, because one item keeps a whole page, and each change copies a page.
+    // The list's pages are small, because one item keeps a whole page in memory, and each change
+    // copies a page.
     private const int PageSize = 64;
     private const int FirstPageSize = 4;
 
@@ -59,7 +60,7 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
     /// Makes missing snapshots ahead of <see cref="Views"/>, a page at each step. The list may
     /// change between the steps.
     /// </summary>
-    /// <returns>The number of items on each such page.</returns>
+    /// <returns>The number of items on each prepared page.</returns>
     public IEnumerable<int> Prepare()
     {
         for (var page = _firstPage; page is not null; page = page.Next)
@@ -192,7 +193,7 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
 
         public Page? Next { get; set; }
 
-        /// <summary>The number of places that are or were taken; no place is reused.</summary>
+        /// <summary>The number of slots that are or were taken; no slot is reused.</summary>
         public int End { get; private set; }
 
         public int Count { get; private set; }
@@ -259,9 +260,8 @@ internal abstract class PagedListPage
     public abstract void Touch();
 }
 
-/// <summary>
-/// An item's place in a <see cref="PagedList{T, TView}"/>; the default means none.
-/// </summary>
+/// <summary>An item's position in a <see cref="PagedList{T, TView}"/>; the default means
+/// none.</summary>
 internal readonly struct PageSlot(PagedListPage page, int place)
 {
     public PagedListPage? Page { get; } = page;
@@ -273,7 +273,7 @@ internal readonly struct PageSlot(PagedListPage page, int place)
     public void Touch() => Page?.Touch();
 }
 
-/// <summary>Something whose snapshot is cached until it changes.</summary>
+/// <summary>An object whose snapshot is cached until the object changes.</summary>
 internal interface IHasView
 {
     /// <summary>Marks the cached snapshot as out of date.</summary>

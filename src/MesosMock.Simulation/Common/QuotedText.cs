@@ -8,12 +8,13 @@ public static class QuotedText
 {
     /// <summary>Whether a text is one word without quotes.</summary>
     /// <param name="text">Any text.</param>
-    /// <param name="special">Characters that have a meaning where it is to stand.</param>
+    /// <param name="special">Characters that have a special meaning where the text will be
+    /// used.</param>
     internal static bool IsWord(string text, SearchValues<char> special) => text.Length > 0
         && text.AsSpan().IndexOfAny(special) < 0
         && !text.Any(char.IsWhiteSpace);
 
-    /// <summary>Puts quotes around a text and doubles those in it.</summary>
+    /// <summary>Puts quotes around a text and doubles the quotes inside it.</summary>
     /// <param name="text">Any text.</param>
     public static string Of(string text)
     {

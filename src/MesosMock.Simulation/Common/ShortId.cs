@@ -24,14 +24,12 @@ public static partial class ShortId
         return hasMasterPrefix ? id.AsSpan(UuidLength + 1) : id;
     }
 
-    /// <summary>
-    /// Shortens the ids of agents, offers and frameworks in a line. It still means the same.
-    /// </summary>
+    /// <summary>Shortens the ids of agents, offers and frameworks in a line without changing its
+    /// meaning.</summary>
     public static string Shorten(string line) => MasterPrefix().Replace(line, "");
 
-    /// <summary>
-    /// Gives ids their short names, and cuts other long words, so that a sentence has room.
-    /// </summary>
+    /// <summary>Replaces ids with their short names and truncates other long words, so that a
+    /// sentence fits.</summary>
     public static string Words(string text) => LongWord().Replace(ShortNames.Of(text), CutMiddle);
 
     private static string CutMiddle(Match word) => $"{word.Value[..Kept]}…{word.Value[^Kept..]}";

@@ -9,7 +9,7 @@ namespace MesosMock.Simulation.Common;
 /// </summary>
 internal static partial class ShortNames
 {
-    // No rule applies to a shorter text.
+    // No rule for shortening ids applies to a shorter text.
     private const int LengthMin = 20;
 
     // The digits that stand for a UUID, and for the master in the id of an offer.
@@ -44,15 +44,17 @@ internal static partial class ShortNames
         return LongId().Replace(text, id => CutMiddle(id.Value));
     }
 
-    /// <summary>Shortens only the ids of agents, whose numbers count on after a failover.</summary>
+    /// <summary>Shortens only the ids of agents, whose numbering continues after a
+    /// failover.</summary>
     public static string OfAgents(string text) => AgentPrefix().Replace(text, "");
 
-    /// <summary>Whether a typed word may be a short name, or its beginning. It spares most searches
-    /// the work of shortening every id.</summary>
+    /// <summary>Whether a typed word may be a short name, or its beginning. This test spares most
+    /// searches the work of shortening every id.</summary>
     public static bool MayBeShort(string word) =>
         ShortenedPart().IsMatch(word) && !AnyUuid().IsMatch(word);
 
-    /// <summary>The same for a whole short name, which a usual id such as web-0.1 is not.</summary>
+    /// <summary>Whether a typed word may be a whole short name, which a usual id such as web-0.1 is
+    /// not.</summary>
     public static bool MayBeWholeName(string word) =>
         WholeShortenedPart().IsMatch(word) && !AnyUuid().IsMatch(word);
 
@@ -70,8 +72,7 @@ internal static partial class ShortNames
     private static string DigitsOf(string uuid) =>
         UuidWithOwnStart().IsMatch(uuid) ? uuid[..UuidDigits] : HashOf(uuid);
 
-    /// <summary>A word without a digit is no id, but a reason or a key of the configuration.
-    /// </summary>
+    /// <summary>A word without a digit is not an id, but a reason or a configuration key.</summary>
     private static string CutMiddle(string word) => word.Any(char.IsAsciiDigit)
         ? $"{word[..HeadLength]}…{word[^TailLength..]}.{HashOf(word)}"
         : word;
@@ -108,7 +109,7 @@ internal static partial class ShortNames
         $@"{IdStart}([a-z0-9.-]+_)*(?<app>[a-z0-9.-]+)\.(instance|marathon)-{Uuid}(\._app)?")]
     private static partial Regex MarathonId();
 
-    /// <summary>What stands before the job in <c>role-environment-job-instance-UUID</c>.</summary>
+    /// <summary>The prefix before the job in <c>role-environment-job-instance-UUID</c>.</summary>
     [GeneratedRegex(IdStart + "[A-Za-z0-9_.-]{1,64}?-(prod|devel|test|staging[0-9]*)-"
         + "(?=[A-Za-z0-9_.-]{1,255}-[0-9]+-" + Uuid + ")")]
     private static partial Regex AuroraPrefix();

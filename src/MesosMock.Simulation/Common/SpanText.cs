@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Common;
 
 internal static class SpanText
 {
-    /// <summary>No more exact than useful, as <c>12 s</c> or <c>5 min</c>; rounded down.</summary>
+    /// <summary>A rough duration, such as <c>12 s</c> or <c>5 min</c>; rounded down.</summary>
     public static string Rough(TimeSpan span)
     {
         if (span < TimeSpan.FromSeconds(1))
@@ -31,7 +31,7 @@ internal static class SpanText
         return Number(Math.Floor(span.TotalDays), "days");
     }
 
-    /// <summary>Exactly, as <c>90 s</c>, <c>2 min</c> or <c>7 days</c>.</summary>
+    /// <summary>An exact duration, such as <c>90 s</c>, <c>2 min</c> or <c>7 days</c>.</summary>
     public static string Exact(TimeSpan span)
     {
         if (span.Ticks % TimeSpan.TicksPerDay == 0 && span.TotalDays >= 2)

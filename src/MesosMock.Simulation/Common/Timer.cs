@@ -2,7 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace MesosMock.Simulation.Common;
 
-/// <summary>Something that happens once at a set time, unless it is cancelled before.</summary>
+/// <summary>A timer that fires once at a set time, unless it is cancelled before.</summary>
 internal abstract class Timer
 {
     internal const int NotInQueue = -1;
@@ -18,7 +18,8 @@ internal abstract class Timer
     /// <summary>Whether the timer is set and has not fired yet.</summary>
     public bool IsWaiting => Position >= 0;
 
-    /// <summary>The number of the journal entry that caused it; 0 for none.</summary>
+    /// <summary>The number of the journal entry that caused the timer to be set; 0 for
+    /// none.</summary>
     internal long Cause { get; set; }
 
     /// <summary>Whether the timer is periodic; such a timer has no cause in the journal.</summary>

@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Common;
 
 /// <summary>A condition of a wait that does not hold.</summary>
-/// <param name="Text">All that is known about it, as one sentence.</param>
+/// <param name="Text">All that is known about the condition, as one sentence.</param>
 internal sealed record Unmet(string Text)
 {
     /// <summary>

@@ -25,13 +25,14 @@ public readonly struct ViewList<T> : IReadOnlyList<T>
     }
 
     /// <summary>Creates one list from several pages.</summary>
-    /// <param name="pages">They are not copied, and must never change.</param>
+    /// <param name="pages">The pages; they are not copied, and must never change.</param>
     public ViewList(IReadOnlyList<T[]> pages) :
         this([.. pages.Where(page => page.Length > 0)])
     {
     }
 
-    // Private, or a collection expression would choose it over the one that drops empty pages.
+    // Private, or a collection expression would choose this constructor over the one that drops
+    // empty pages.
     private ViewList(T[][] pages)
     {
         _pages = pages;
@@ -130,7 +131,7 @@ public readonly struct ViewList<T> : IReadOnlyList<T>
         public readonly T Current => _page[_index];
 
         /// <summary>Moves to the next item.</summary>
-        /// <returns>Whether there is one.</returns>
+        /// <returns>Whether there is a next item.</returns>
         public bool MoveNext()
         {
             _index++;

@@ -1,9 +1,7 @@
 namespace MesosMock.Simulation.Configuration;
 
-/// <summary>
-/// What a group of agents has in one text, such as host names: one for all, or one for each agent,
-/// with blanks between them.
-/// </summary>
+/// <summary>Per-agent values that a group lists in one text, such as host names: one value for all
+/// agents, or one for each, separated by spaces.</summary>
 internal static class AgentTexts
 {
     /// <summary>Stands for the agent's number in a host name.</summary>
@@ -17,16 +15,17 @@ internal static class AgentTexts
     public static string[] Split(string text) =>
         text.Split(separator: (char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 
-    /// <summary>Returns what one agent has; empty if there is nothing.</summary>
-    /// <param name="texts">Those of its group; they repeat if there are fewer.</param>
-    /// <param name="index">Its place in the group, from 0.</param>
+    /// <summary>Returns one agent's value; empty if there is none.</summary>
+    /// <param name="texts">The values of the agent's group; they repeat if there are fewer values
+    /// than agents.</param>
+    /// <param name="index">The agent's index in the group, from 0.</param>
     public static string Of(string[] texts, int index) =>
         texts.Length == 0 ? "" : texts[index % texts.Length];
 
     /// <summary>Returns the host name of one agent.</summary>
-    /// <param name="patterns">Those of its group.</param>
-    /// <param name="index">Its place in the group, from 0.</param>
-    /// <param name="number">Its number among all agents.</param>
+    /// <param name="patterns">The host name patterns of the agent's group.</param>
+    /// <param name="index">The agent's index in the group, from 0.</param>
+    /// <param name="number">The agent's number among all agents.</param>
     public static string HostnameOf(string[] patterns, int index, int number)
     {
         var pattern = Of(patterns, index);

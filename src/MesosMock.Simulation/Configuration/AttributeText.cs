@@ -9,7 +9,7 @@ namespace MesosMock.Simulation.Configuration;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class AttributeText
 {
-    /// <summary>The allowed text, for messages.</summary>
+    /// <summary>Describes the allowed attribute text, for error messages.</summary>
     public const string Allowed =
         "NAME:VALUE pairs with ; between them, as in \"rack:r1;os:linux\"";
 

@@ -5,7 +5,8 @@ namespace MesosMock.Simulation.Configuration;
 /// <summary>The options of the simulated cluster.</summary>
 public sealed record ClusterOptions
 {
-    /// <summary>The most agents that can listen; see <see cref="AgentPort"/>.</summary>
+    /// <summary>The most agents that can have their own HTTP endpoints; see
+    /// <see cref="AgentPort"/>.</summary>
     public const int ListeningAgentsMax = 1000;
 
     /// <summary>The most masters of a cluster.</summary>
@@ -40,7 +41,7 @@ public sealed record ClusterOptions
     internal bool HasJobRule => TaskRules.Any(rule => rule.RunFor?.Sample(0).TotalHours < 1);
 
     /// <summary>Whether the design says that all tasks are jobs. Without a rule that makes some of
-    /// them jobs, <c>retries_jobs</c> can only be about all.</summary>
+    /// them jobs, <c>retries_jobs</c> can only apply to all tasks.</summary>
     internal bool StatesQueue => Design.Kind == FrameworkKind.Queue
         || (Design is { RetriesJobs: not null, Kind: null, Replicas: null } && !HasJobRule);
 
@@ -62,39 +63,33 @@ public sealed record ClusterOptions
     /// <value>0 to 65535. Default 5050.</value>
     public int Port { get; init; } = 5050;
 
-    /// <summary>
-    /// Ports of the second master and all further ones, which follow in the beginning. The host
-    /// replaces each 0 by a port that is free.
-    /// </summary>
+    /// <summary>Ports of the second master and all further masters, which start as followers. The
+    /// host replaces each 0 by a free port.</summary>
     /// <value>Fewer than <see cref="MastersMax"/>, each 0 to 65535. Default none.</value>
     public IReadOnlyList<int> FollowerPorts { get; init; } = [];
 
-    /// <summary>
-    /// Flags of the master that the host carries out, such as <c>credentials</c>; it fills them in.
-    /// The simulator only reports them.
-    /// </summary>
+    /// <summary>Flags of the master that the host implements and fills in, such as
+    /// <c>credentials</c>. The simulator only reports them.</summary>
     /// <value>Default none.</value>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public IReadOnlyList<KeyValuePair<string, string>> HostFlags { get; init; } = [];
 
-    /// <summary>Whether the host speaks TLS; it fills that in.</summary>
+    /// <summary>Whether the mock's server uses TLS; set by the server.</summary>
     /// <value>Default false.</value>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public bool HasTls { get; init; }
 
-    /// <summary>
-    /// Port of 127.0.0.1 at which the host passes connections on to its ZooKeeper, so that the
-    /// fault <c>zookeeper.away</c> can cut them.
-    /// </summary>
+    /// <summary>Port of 127.0.0.1 at which the mock's server passes connections on to its
+    /// ZooKeeper, so that the fault <c>zookeeper.away</c> can cut them.</summary>
     /// <value>0 to 65535; 0 picks a free one. Default null: there is no relay.</value>
     public int? ZooKeeperRelayPort { get; init; }
 
-    /// <summary>Who may do what, as JSON text. Mesos flag <c>--acls</c>.</summary>
+    /// <summary>The access control lists, as JSON text. Mesos flag <c>--acls</c>.</summary>
     /// <value>Default null: everybody may do everything.</value>
     public string? Acls { get; init; }
 
-    /// <summary>The only roles there are, besides <c>*</c>. Mesos flag <c>--roles</c>.</summary>
-    /// <value>Default none: every role is welcome.</value>
+    /// <summary>The only allowed roles, besides <c>*</c>. Mesos flag <c>--roles</c>.</summary>
+    /// <value>Default none: every role is allowed.</value>
     public IReadOnlyList<string> Roles { get; init; } = [];
 
     /// <summary>
@@ -112,13 +107,12 @@ public sealed record ClusterOptions
     /// </value>
     public int? AgentPort { get; init; }
 
-    /// <summary>Address that agents listen on; the host replaces it by its own.</summary>
+    /// <summary>Address that agents listen on; the mock's server replaces it by its own.</summary>
     /// <value>An IPv4 or IPv6 literal. Default <c>127.0.0.1</c>.</value>
     public string AgentIp { get; init; } = "127.0.0.1";
 
-    /// <summary>
-    /// Address that agents tell others if they listen on all; the host finds it out.
-    /// </summary>
+    /// <summary>Address that agents advertise if they listen on all addresses; the host detects
+    /// it.</summary>
     /// <value>An IPv4 or IPv6 literal. Default null: <see cref="AgentIp"/>.</value>
     public string? AgentAdvertiseIp { get; init; }
 
@@ -164,7 +158,7 @@ public sealed record ClusterOptions
     /// <value>Default <see cref="CapacityMode.Infinite"/>.</value>
     public CapacityMode Capacity { get; init; } = CapacityMode.Infinite;
 
-    /// <summary>The agents, in groups of equal ones, in the order of the file.</summary>
+    /// <summary>The agents, in groups of identical agents, in the order of the file.</summary>
     /// <value>At least one group. Default one group of two agents.</value>
     public IReadOnlyList<AgentGroupOptions> Agents { get; init; } = [new() { Count = 2 }];
 
@@ -228,10 +222,8 @@ public sealed record ClusterOptions
     /// <value>Default false.</value>
     public bool AllowTaskDirectives { get; init; }
 
-    /// <summary>
-    /// Open event streams of operators; for one more the oldest is ended. Mesos flag
-    /// <c>--max_operator_event_stream_subscribers</c>.
-    /// </summary>
+    /// <summary>The most open event streams of operators; one more ends the oldest. Mesos flag
+    /// <c>--max_operator_event_stream_subscribers</c>.</summary>
     /// <value>1 and above. Default 1000.</value>
     public int OperatorStreamsMax { get; init; } = 1000;
 
@@ -273,8 +265,8 @@ public sealed record ClusterOptions
     public string? Whitelist { get; init; }
 
     /// <summary>
-    /// The least that an offer holds, unless a framework says otherwise: sets such as
-    /// <c>cpus:1;mem:32</c> with <c>|</c> between, of which one is enough. Mesos flag
+    /// The minimum resources in an offer, unless a framework says otherwise: sets such as
+    /// <c>cpus:1;mem:32</c> separated by <c>|</c>, of which one is enough. Mesos flag
     /// <c>--min_allocatable_resources</c>.
     /// </summary>
     /// <value>Empty for no limit. Default <c>cpus:0.01|mem:32</c>.</value>
@@ -301,9 +293,8 @@ public sealed record ClusterOptions
     /// <value>0 to 1. Default 0.8.</value>
     public double AllocatorAgentRecoveryFactor { get; init; } = 0.8;
 
-    /// <summary>
-    /// How long it waits for them at most. Mesos flag <c>--allocator_recovery_timeout</c>.
-    /// </summary>
+    /// <summary>The longest time that a new leader waits for agents if there is a quota. Mesos flag
+    /// <c>--allocator_recovery_timeout</c>.</summary>
     /// <value>0 and above. Default 10 min.</value>
     public TimeSpan AllocatorRecoveryTimeout { get; init; } = TimeSpan.FromMinutes(10);
 
@@ -335,8 +326,8 @@ public sealed record ClusterOptions
         ],
     };
 
-    /// <summary>The same with the behaviour of Mesos wherever the defaults differ from it.
-    /// </summary>
+    /// <summary>The same cluster, with the behaviour of Mesos wherever the defaults differ from
+    /// it.</summary>
     internal ClusterOptions AsRealistic() => this with
     {
         Capacity = CapacityMode.Finite,
@@ -380,11 +371,12 @@ public sealed record LiveOptions
     public IReadOnlyList<ExecutorRuleOptions>? ExecutorRules { get; init; }
 
     /// <summary>Which tasks run as processes: <c>[run_tasks]</c>.</summary>
-    /// <value>Null if no task may, as in records of versions that ran none.</value>
+    /// <value>Null if no task may run as a process, as in records of versions that ran
+    /// none.</value>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RealTaskOptions? RealTasks { get; init; }
 
-    /// <summary>Selects them from the options of a cluster.</summary>
+    /// <summary>Selects the live options from the options of a cluster.</summary>
     public static LiveOptions Of(ClusterOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
@@ -404,9 +396,8 @@ public sealed record LiveOptions
 /// <summary>Whether resources in use are missing from later offers.</summary>
 public enum CapacityMode
 {
-    /// <summary>
-    /// Every framework is offered every agent's full unreserved amount as if it were alone.
-    /// </summary>
+    /// <summary>With infinite capacity, every framework is offered every agent's full unreserved
+    /// amount as if it were alone.</summary>
     Infinite,
 
     /// <summary>Resources in offers or in use are gone until released, as in a cluster.</summary>
@@ -430,34 +421,26 @@ public sealed record AgentGroupOptions
     /// <value>Not empty. Default <c>mesos-agent-{n}</c>.</value>
     public string Hostname { get; init; } = "mesos-agent-{n}";
 
-    /// <summary>
-    /// Address that the agents listen on. Mesos flag <c>--ip</c>. Agents with one address have
-    /// ports one after the other.
-    /// </summary>
-    /// <value>An IPv4 or IPv6 literal. Default null: each has an address of its own.</value>
+    /// <summary>Address that the agents listen on. Mesos flag <c>--ip</c>. Agents that share an
+    /// address get consecutive ports.</summary>
+    /// <value>An IPv4 or IPv6 literal. Default null: each agent has an address of its own.</value>
     public string? Ip { get; init; }
 
     /// <summary>Port that the first agent listens on. Mesos flag <c>--port</c>.</summary>
     /// <value>1 to 65535. Default null: 5051.</value>
     public int? Port { get; init; }
 
-    /// <summary>
-    /// Address that the agents tell others, or one for each agent, with blanks between. Mesos flag
-    /// <c>--advertise_ip</c>.
-    /// </summary>
-    /// <value>IPv4 or IPv6 literals. Default null: the one that they listen on.</value>
+    /// <summary>Address that the agents advertise, or one for each agent, separated by spaces.
+    /// Mesos flag <c>--advertise_ip</c>.</summary>
+    /// <value>IPv4 or IPv6 literals. Default null: the address that the agents listen on.</value>
     public string? AdvertiseIp { get; init; }
 
-    /// <summary>
-    /// Port that the first agent tells others. Mesos flag <c>--advertise_port</c>.
-    /// </summary>
-    /// <value>1 to 65535. Default null: the one that it listens on.</value>
+    /// <summary>Port that the first agent advertises. Mesos flag <c>--advertise_port</c>.</summary>
+    /// <value>1 to 65535. Default null: the port that the agent listens on.</value>
     public int? AdvertisePort { get; init; }
 
-    /// <summary>
-    /// Ids that the agents keep from an earlier master, with blanks between; the others get new
-    /// ones.
-    /// </summary>
+    /// <summary>Ids that the agents keep from an earlier master, separated by spaces; the other
+    /// agents get new ids.</summary>
     /// <value>Default empty.</value>
     public string Ids { get; init; } = "";
 
@@ -475,10 +458,9 @@ public sealed record AgentGroupOptions
     /// <value>Default <c>cpus:64;mem:65536;disk:100000;ports:[31000-32000]</c>.</value>
     public string Resources { get; init; } = "cpus:64;mem:65536;disk:100000;ports:[31000-32000]";
 
-    /// <summary>
-    /// The role that resources are reserved for which name none. Mesos flag <c>--default_role</c>.
-    /// </summary>
-    /// <value>A role. Default <c>*</c>: they are unreserved.</value>
+    /// <summary>Resources that name no role are reserved for this role. Mesos flag
+    /// <c>--default_role</c>.</summary>
+    /// <value>A role. Default <c>*</c>: the resources are unreserved.</value>
     public string DefaultRole { get; init; } = "*";
 
     /// <summary>
@@ -503,10 +485,8 @@ public sealed record AgentGroupOptions
     /// <value>1 ms to 15 s. Default 2 s.</value>
     public TimeSpan ExecutorReregistrationTimeout { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>
-    /// Resources that tasks may use until the agent wants them back, as its resource estimator
-    /// tells them; in the form of <see cref="Resources"/>.
-    /// </summary>
+    /// <summary>Resources that tasks may use until the agent revokes them, as its resource
+    /// estimator reports them; in the form of <see cref="Resources"/>.</summary>
     /// <value>Default empty: none.</value>
     public string Revocable { get; init; } = "";
 

@@ -129,7 +129,7 @@ public enum DurationDistributionKind
     /// <summary>Times between random events, given their mean.</summary>
     Exponential,
 
-    /// <summary>Many short ones and a long tail, given median and 99th percentile.</summary>
+    /// <summary>Many short durations and a long tail, given median and 99th percentile.</summary>
     LogNormal,
 }
 

@@ -14,12 +14,12 @@ public static partial class DurationText
     /// <summary>Longest duration that can be written down.</summary>
     public static readonly TimeSpan Max = TimeSpan.FromDays(3650);
 
-    /// <summary>The allowed plain durations, for messages.</summary>
+    /// <summary>The allowed plain durations, for error messages.</summary>
     public const string DurationAllowed =
         "seconds as a number, or a string with a unit such as \"500ms\", \"15s\", \"2m\", "
         + "\"1h\", \"7d\"";
 
-    /// <summary>The allowed distributions, for messages.</summary>
+    /// <summary>The allowed distributions, for error messages.</summary>
     public const string DistributionAllowed =
         DurationAllowed + ", or \"5s +- 2s\", \"uniform(1s,9s)\", \"exp(mean=10s)\", "
         + "\"lognormal(p50=2s,p99=30s)\"";
@@ -30,8 +30,8 @@ public static partial class DurationText
     private static readonly (string Suffix, double Seconds)[] Units =
         [("ms", 0.001), ("s", 1), ("m", 60), ("h", 3600), ("d", 86400)];
 
-    // As in the flags of masters and agents (3rdparty/stout, Duration::parse), and longer forms
-    // that users write.
+    // Duration units as in the flags of masters and agents (3rdparty/stout, Duration::parse), and
+    // longer forms that users write.
     private static readonly (string Suffix, double Seconds)[] OtherUnits =
     [
         ("secs", 1), ("mins", 60), ("hrs", 3600), ("days", 86400), ("weeks", 604800),
@@ -101,7 +101,7 @@ public static partial class DurationText
     /// <param name="seconds">The number.</param>
     /// <param name="value">The duration, or 0 s when there is an error.</param>
     /// <param name="error">What is wrong, or empty.</param>
-    /// <returns>Whether it lies from 0 s to <see cref="Max"/>.</returns>
+    /// <returns>Whether the duration is from 0 s to <see cref="Max"/>.</returns>
     public static bool TryFromSeconds(double seconds, out TimeSpan value, out string error)
     {
         error = seconds switch

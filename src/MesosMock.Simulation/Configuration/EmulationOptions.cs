@@ -123,7 +123,7 @@ public sealed record AgentEmulationOptions
     public DurationDistribution DelayAgentRegistration { get; init; } =
         DurationDistribution.Constant(TimeSpan.Zero);
 
-    /// <summary>Sum of the probabilities; they exclude each other.</summary>
+    /// <summary>Sum of the probabilities of agent failures; they exclude each other.</summary>
     /// <value>0 to 1.</value>
     public double RatioSum =>
         RatioAgentKilled + RatioAgentPartitioned + RatioAgentRestarted
@@ -140,7 +140,7 @@ public sealed record ResourceEmulationOptions
     /// <value>0 to 1. Default 0.</value>
     public double RatioLost { get; init; }
 
-    /// <summary>Time between two losses.</summary>
+    /// <summary>Time between two losses of free resources.</summary>
     /// <value>1 ms and above. Default 60 s.</value>
     public TimeSpan Interval { get; init; } = TimeSpan.FromSeconds(60);
 
@@ -154,11 +154,11 @@ public sealed record ResourceEmulationOptions
     public int Competitors { get; init; }
 
     /// <summary>CPUs that each background framework wants.</summary>
-    /// <value>0 and above; 0 for all that it is offered. Default 0.</value>
+    /// <value>0 and above; 0 for all that the framework is offered. Default 0.</value>
     public double CompetitorCpus { get; init; }
 
     /// <summary>Memory that each background framework wants.</summary>
-    /// <value>MB, 0 and above; 0 for all that it is offered. Default 0.</value>
+    /// <value>MB, 0 and above; 0 for all that the framework is offered. Default 0.</value>
     public double CompetitorMem { get; init; }
 }
 
@@ -187,7 +187,7 @@ public sealed record TaskRuleOptions
     public int? ExitStatus { get; init; }
 
     /// <summary>Time from TASK_RUNNING during which the task's <c>check</c> fails.</summary>
-    /// <value>Default null: it passes at once.</value>
+    /// <value>Default null: the check passes at once.</value>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DurationDistribution? ReadyAfter { get; init; }
 }
@@ -205,23 +205,21 @@ public sealed record ExecutorRuleOptions
     public required string Match { get; init; }
 
     /// <summary>Time without tasks after which a custom executor exits.</summary>
-    /// <value>
-    /// 0 s and above, or <see cref="Never"/>. Default null: 0 s for one whose id contains the id of
-    /// its first task, else never.
-    /// </value>
+    /// <value>0 s and above, or <see cref="Never"/>. Default null: 0 s for an executor whose id
+    /// contains the id of its first task, else never.</value>
     public TimeSpan? IdleTimeout { get; init; }
 
     /// <summary>Time from an executor's launch until it registers with its agent.</summary>
-    /// <value>Default null: none. Its agent kills it after
+    /// <value>Default null: none. The agent kills the executor after
     /// <see cref="AgentGroupOptions.ExecutorRegistrationTimeout"/>.</value>
     public DurationDistribution? RegisterAfter { get; init; }
 
     /// <summary>Time after which an executor exits with code 0, whatever it runs.</summary>
-    /// <value>Default null: it does not.</value>
+    /// <value>Default null: the executor has no planned exit.</value>
     public DurationDistribution? RunFor { get; init; }
 
     /// <summary>Time after which an executor exits with code 1, whatever it runs.</summary>
-    /// <value>Default null: it does not.</value>
+    /// <value>Default null: the executor does not crash.</value>
     public DurationDistribution? CrashAfter { get; init; }
 
     /// <summary>Whether a custom executor sends each message of its framework back.</summary>
@@ -267,12 +265,12 @@ public sealed record FaultOptions
     /// <value><c>one</c>, <c>all</c>, a count, or a share. Default <c>one</c>.</value>
     public string Mode { get; init; } = "one";
 
-    /// <summary>Probability that an opportunity fires.</summary>
+    /// <summary>Probability that the fault fires at each opportunity.</summary>
     /// <value>0 to 1. Default 1.</value>
     public double Probability { get; init; } = 1;
 
     /// <summary>Simulated time since the start when the fault fires by itself.</summary>
-    /// <value>0 s and above. Default null: not at a time.</value>
+    /// <value>0 s and above. Default null: no scheduled time.</value>
     public TimeSpan? At { get; init; }
 
     /// <summary>Simulated time between firings.</summary>
@@ -292,7 +290,7 @@ public sealed record FaultOptions
     public TimeSpan Cooldown { get; init; }
 
     /// <summary>Time after which the fault heals by itself.</summary>
-    /// <value>Default null: it stays until it is healed.</value>
+    /// <value>Default null: the fault stays until it is healed.</value>
     public TimeSpan? For { get; init; }
 
     /// <summary>Whether firings are only written to the journal.</summary>

@@ -19,7 +19,8 @@ internal sealed record FrameworkDesign
     public static readonly TimeSpan TimeoutMin = TimeSpan.FromSeconds(4);
     public static readonly TimeSpan TimeoutMax = TimeSpan.FromHours(1);
 
-    /// <summary>A valid expression of waits, which replaces the comparison of tasks.</summary>
+    /// <summary>A valid wait expression that says when the framework is healthy; it replaces the
+    /// comparison of tasks.</summary>
     public string? Healthy { get; init; }
 
     public FrameworkKind? Kind { get; init; }
@@ -50,18 +51,18 @@ internal sealed record FrameworkDesign
     public bool NeedsLearning() => Healthy is null && Replicas is null;
 }
 
-/// <summary>What a framework is for. That decides what <c>steady</c> means.</summary>
+/// <summary>A framework's kind of workload, which decides what <c>steady</c> means.</summary>
 internal enum FrameworkKind
 {
-    /// <summary>It keeps a number of tasks running.</summary>
+    /// <summary>The framework keeps a number of tasks running.</summary>
     Service,
 
-    /// <summary>It has work that finishes.</summary>
+    /// <summary>The framework has work that finishes.</summary>
     Batch,
 
-    /// <summary>It runs no task.</summary>
+    /// <summary>The framework runs no task.</summary>
     Idle,
 
-    /// <summary>It runs jobs without an end, from a queue or by a schedule.</summary>
+    /// <summary>The framework keeps running jobs, from a queue or on a schedule.</summary>
     Queue,
 }

@@ -7,7 +7,7 @@ namespace MesosMock.Simulation.Configuration;
 public static class RatioText
 {
     /// <summary>Reads a share.</summary>
-    /// <param name="text">A number, or one of percent.</param>
+    /// <param name="text">A number or a percentage.</param>
     /// <param name="value">The fraction; 0 when there is an error.</param>
     /// <returns>Whether the text is a share from 0 to 1.</returns>
     public static bool TryParse(string text, out double value) =>

@@ -15,7 +15,8 @@ public sealed record RealTaskOptions
     /// <value>Default false.</value>
     public bool RefusesContainers { get; init; }
 
-    /// <summary>Commands and custom executors that run at once; one more fails to launch.</summary>
+    /// <summary>The most commands and custom executors that run at once; one more fails to
+    /// launch.</summary>
     /// <value>1 to 1000. Default 1000.</value>
     public int ProcessesMax { get; init; } = 1000;
 

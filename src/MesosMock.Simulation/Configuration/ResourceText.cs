@@ -14,7 +14,7 @@ namespace MesosMock.Simulation.Configuration;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class ResourceText
 {
-    /// <summary>The allowed text, for messages.</summary>
+    /// <summary>The allowed text form of resources, for error messages.</summary>
     public const string Allowed =
         "NAME:VALUE pairs with ; between them, as in "
         + "\"cpus:16;mem:65536;disk:100000;ports:[31000-32000];gpus:2\"";
@@ -46,7 +46,7 @@ public static class ResourceText
     /// <returns>The text with the defaults of cpus, mem, disk and ports that it lacks.</returns>
     public static string Complete(string text) => Complete(text, new AgentGroupOptions().Resources);
 
-    /// <summary>The same with other defaults.</summary>
+    /// <summary>Adds the given detected resources that the text does not name.</summary>
     internal static string Complete(string text, string detected)
     {
         var given = ResourceSetText.Read(text).Resources;

@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Configuration;
 
-/// <summary>The types of values that lines, files and faults take.</summary>
+/// <summary>The types of values that action lines, configuration files and faults take.</summary>
 internal static class TextTypes
 {
     public static TextType<bool> Boolean { get; } = new(
@@ -24,7 +24,7 @@ internal static class TextTypes
         Brief = "a duration or a distribution",
     };
 
-    /// <summary>How many of the targets, as it was written.</summary>
+    /// <summary>How many of the targets to take, as the user wrote it.</summary>
     public static TextType<string> Mode { get; } = Text(
         TargetMode.Allowed,
         text => TargetMode.TryParse(text, out _) ? null : $"\"{text}\" is unknown");
@@ -84,7 +84,7 @@ internal static class TextTypes
         }
     }
 
-    /// <summary>Text with a check, which returns an error or null.</summary>
+    /// <summary>A type of free text with a validator, which returns an error or null.</summary>
     public static TextType<string> Text(string allowed, Func<string, string?> check)
     {
         return new TextType<string>(allowed, Read);
@@ -129,7 +129,7 @@ internal static class TextTypes
         where T : struct, Enum =>
         EnumNames<T>.ShortName(value).Replace('_', '-').ToLowerInvariant();
 
-    /// <summary>A name of Mesos, with or without its prefix.</summary>
+    /// <summary>A Mesos enum name, with or without its prefix.</summary>
     private static TextType<T> Name<T>(string what, string allowed)
         where T : struct, Enum
     {
@@ -140,9 +140,9 @@ internal static class TextTypes
     }
 
     /// <summary>Several values with commas between them.</summary>
-    /// <param name="type">The type of each.</param>
+    /// <param name="type">The type of each value.</param>
     /// <param name="allowed">The allowed values, for messages.</param>
-    /// <param name="options">Whether there may be none.</param>
+    /// <param name="options">Whether the list may be empty.</param>
     public static TextType<IReadOnlyList<T>> List<T>(
         TextType<T> type, string allowed, StringSplitOptions options)
     {
@@ -258,7 +258,7 @@ internal abstract record TextType(string Allowed)
     /// <summary>Returns the error of a value; null if it is valid.</summary>
     public abstract string? Check(string text);
 
-    /// <summary>Adds to an error what is allowed and what may have been meant.</summary>
+    /// <summary>Adds the allowed values and suggestions to an error message.</summary>
     public string Explain(string error, string text)
     {
         var nearest = Nearest(text);

@@ -19,7 +19,7 @@ public sealed record TextValue(string Name, TextValueKind Kind)
     /// <summary>The words of a set, in the order of the text.</summary>
     public IReadOnlyList<string> Set { get; init; } = [];
 
-    /// <summary>The word of a text.</summary>
+    /// <summary>The value of a text attribute.</summary>
     public string Text { get; init; } = "";
 }
 

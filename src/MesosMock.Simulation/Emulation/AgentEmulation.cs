@@ -8,7 +8,7 @@ internal sealed class AgentEmulation : Timer
 {
     private long _round;
 
-    /// <summary>Starts the random draws, unless all ratios are 0.</summary>
+    /// <summary>Starts the random draws for agent failures, unless all ratios are 0.</summary>
     public void Start(Simulator simulator)
     {
         var ratios = simulator.AgentRatios;

@@ -7,7 +7,7 @@ namespace MesosMock.Simulation.Emulation;
 /// A background framework that competes for resources. It launches tasks on its offers until it has
 /// what it wants, and again when they end.
 /// </summary>
-/// <param name="name">Its name, also used for its stream.</param>
+/// <param name="name">The framework's name, also used for its stream.</param>
 /// <param name="cpus">Wanted CPUs, in thousandths; 0 for as many as there are.</param>
 /// <param name="memory">Wanted memory, in thousandths of MB; 0 for all there is.</param>
 /// <param name="simulator">The simulator.</param>
@@ -54,7 +54,7 @@ internal sealed class BackgroundFramework(string name, long cpus, long memory, S
         }
     }
 
-    /// <summary>Keeps an event for later: it must not react during this call.</summary>
+    /// <summary>Keeps an event for later: the framework must not react during this call.</summary>
     public void Receive(Event message)
     {
         if (message.Offers is not null || message.Update is not null || message.Failure is not null)
@@ -196,7 +196,8 @@ internal sealed class BackgroundFramework(string name, long cpus, long memory, S
         }
     }
 
-    /// <summary>Asks for refused offers again, since it has room again.</summary>
+    /// <summary>Asks for declined offers again, since the framework wants more resources
+    /// again.</summary>
     private void Revive()
     {
         if (simulator.FrameworkTable.FindByStream(StreamId) is { } framework)

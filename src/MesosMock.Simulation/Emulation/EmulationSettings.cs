@@ -1,11 +1,11 @@
 namespace MesosMock.Simulation.Emulation;
 
 /// <summary>One value that may change at runtime: a ratio, time, amount or switch.</summary>
-/// <param name="Name">Its name in lines and answers, such as <c>task_failed</c>.</param>
+/// <param name="Name">The setting's name in lines and answers, such as <c>task_failed</c>.</param>
 /// <param name="Kind">The kind of value.</param>
-/// <param name="IsShare">Whether it is one of the ratios that exclude each other.</param>
-/// <param name="Read">Reads it from the given values.</param>
-/// <param name="Write">Returns the given values with this one replaced.</param>
+/// <param name="IsShare">Whether the setting is one of the ratios that exclude each other.</param>
+/// <param name="Read">Reads the setting from the given values.</param>
+/// <param name="Write">Returns the given values with this setting replaced.</param>
 internal sealed record EmulationSetting(
     string Name,
     EmulationSettingKind Kind,
@@ -44,10 +44,10 @@ internal sealed record EmulationSetting(
 
     public bool IsOfResources => Table == EmulationTable.Resources;
 
-    /// <summary>Whether it is the share of tasks that end in some state.</summary>
+    /// <summary>Whether the setting is the share of tasks that end in some state.</summary>
     public bool EndsTasks => IsShare && Table == EmulationTable.TaskState;
 
-    /// <summary>The allowed values, for messages.</summary>
+    /// <summary>The setting's allowed values, for error messages.</summary>
     public string Allowed => Kind switch
     {
         EmulationSettingKind.Share => "a fraction from 0 to 1",

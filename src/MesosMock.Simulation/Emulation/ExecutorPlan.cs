@@ -8,16 +8,18 @@ namespace MesosMock.Simulation.Emulation;
 /// </summary>
 internal sealed record ExecutorPlan
 {
-    /// <summary>How long it waits without tasks before it exits; null for ever.</summary>
+    /// <summary>How long the executor waits without tasks before it exits; null for ever.</summary>
     public TimeSpan? IdleTimeout { get; init; }
 
-    /// <summary>Time from its launch until it registers with its agent.</summary>
+    /// <summary>Time from the executor's launch until it registers with its agent.</summary>
     public DurationDistribution? RegisterAfter { get; init; }
 
-    /// <summary>Time from its launch until it exits with status 0, whatever it runs.</summary>
+    /// <summary>Time from the executor's launch until it exits with status 0, whatever it
+    /// runs.</summary>
     public DurationDistribution? RunFor { get; init; }
 
-    /// <summary>Time from its launch until it exits with status 1, whatever it runs.</summary>
+    /// <summary>Time from the executor's launch until it exits with status 1, whatever it
+    /// runs.</summary>
     public DurationDistribution? CrashAfter { get; init; }
 
     /// <summary>Whether the executor sends each message of its framework back.</summary>
@@ -39,8 +41,8 @@ internal sealed class ExecutorRules(ClusterOptions options)
 
     /// <summary>The plan of an executor.</summary>
     /// <param name="executor">A custom or default executor.</param>
-    /// <param name="first">Its first task.</param>
-    /// <param name="simulator">Is told of labels that are invalid.</param>
+    /// <param name="first">The executor's first task.</param>
+    /// <param name="simulator">Is notified of invalid labels.</param>
     public ExecutorPlan PlanOf(Executor executor, ClusterTask first, Simulator simulator)
     {
         var match = FindRule(first);
@@ -52,7 +54,7 @@ internal sealed class ExecutorRules(ClusterOptions options)
             plan = ExecutorDirectives.Read(first, plan, simulator);
         }
 
-        // The default executor decides by itself when it ends, and answers nobody
+        // The default executor decides by itself when it ends, and answers no messages
         // (src/launcher/default_executor.cpp, received).
         return executor.IsDefault ? plan with { IdleTimeout = TimeSpan.Zero, Echo = false } : plan;
     }
@@ -110,7 +112,7 @@ internal sealed class ExecutorRules(ClusterOptions options)
 
     /// <summary>
     /// An executor that is named after its first task, such as Aurora's <c>thermos-web-1</c>,
-    /// serves that task alone. Every other one waits for more.
+    /// serves that task alone. Every other executor waits for more tasks.
     /// </summary>
     private static TimeSpan? UsualIdleTimeout(Executor executor, ClusterTask first) =>
         HasWord(executor.Id.Value, first.Id.Value) ? TimeSpan.Zero : null;
@@ -153,7 +155,7 @@ internal sealed class ExecutorRules(ClusterOptions options)
 /// </summary>
 internal static class ExecutorDirectives
 {
-    /// <summary>What labels about executors begin with; others are about the task.</summary>
+    /// <summary>The prefix of labels about executors; other labels are about the task.</summary>
     public const string Prefix = "mesosmock.executor_";
 
     public static ExecutorPlan Read(ClusterTask first, ExecutorPlan plan, Simulator simulator)

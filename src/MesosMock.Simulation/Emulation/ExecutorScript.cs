@@ -6,7 +6,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Emulation;
 
-/// <summary>What an emulated custom executor puts into its updates: by default nothing.</summary>
+/// <summary>The content that an emulated custom executor puts into its updates: by default
+/// none.</summary>
 internal sealed record ExecutorScript
 {
     public static ExecutorScript Silent { get; } = new();
@@ -24,7 +25,7 @@ internal sealed record ExecutorScript
 
     private ImmutableDictionary<TaskState, Bytes?> FrameworkMessages { get; init; } = [];
 
-    /// <summary>Null for none.</summary>
+    /// <summary>The labels of the executor's updates; null for none.</summary>
     private Labels? Labels { get; init; }
 
     /// <exception cref="ArgumentException">The rule has an unknown state, or invalid data.
@@ -57,7 +58,7 @@ internal sealed record ExecutorScript
         };
     }
 
-    /// <summary>An update in this executor's words instead of the command executor's.</summary>
+    /// <summary>An update with this executor's content instead of the command executor's.</summary>
     public TaskStatusInfo Reword(TaskStatusInfo status) => status with
     {
         Message = Messages.GetValueOrDefault(status.State),

@@ -12,7 +12,7 @@ internal sealed class ForcedStates(Simulator simulator)
     public static bool IsOver(ClusterTask task) =>
         task.State.IsTerminal() || task.AgentState.IsTerminal();
 
-    /// <summary>Why a state cannot be forced; null if it can.</summary>
+    /// <summary>Why a state cannot be forced on a task; null if it can.</summary>
     public string? Refuse(ClusterTask task, TaskState state)
     {
         var isUnreachable = task.Place == TaskPlace.Unreachable && !IsOver(task);

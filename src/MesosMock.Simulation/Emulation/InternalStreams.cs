@@ -8,8 +8,8 @@ internal sealed class InternalStreams
     private readonly Dictionary<string, BackgroundFramework?> _streams = [];
 
     /// <summary>Opens a stream.</summary>
-    /// <param name="streamId">Its id.</param>
-    /// <param name="reader">Its reader; null for none.</param>
+    /// <param name="streamId">The stream's id.</param>
+    /// <param name="reader">The stream's reader; null for none.</param>
     public void Open(string streamId, BackgroundFramework? reader) =>
         _streams.Add(streamId, reader);
 

@@ -26,8 +26,8 @@ internal static class Reconfiguration
         simulator.Faults.Reconfigure(options.Faults);
     }
 
-    /// <summary>A file starts and stops no background framework. Its values count only if they are
-    /// already in use, as after <c>ratio save</c>.</summary>
+    /// <summary>Reloading the configuration starts and stops no background framework. The file's
+    /// values for them count only if they are already in use, as after <c>ratio save</c>.</summary>
     private static ResourceEmulationOptions KeepCompetitors(
         ResourceEmulationOptions inFile, Simulator simulator)
     {

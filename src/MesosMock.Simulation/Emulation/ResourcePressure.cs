@@ -26,7 +26,8 @@ internal sealed class ResourcePressure(Simulator simulator) : Timer
 
     public void Start() => Use(Options);
 
-    /// <summary>Applies settings. Competitors of another size replace those that run.</summary>
+    /// <summary>Applies settings. Background frameworks of another size replace the running
+    /// ones.</summary>
     public void Use(ResourceEmulationOptions options)
     {
         var keepsSize = options.CompetitorCpus.Equals(Options.CompetitorCpus)
@@ -51,8 +52,8 @@ internal sealed class ResourcePressure(Simulator simulator) : Timer
         Continue();
     }
 
-    /// <summary>Begins a shortage in place of any other one.</summary>
-    /// <returns>The number of offers that it has rescinded.</returns>
+    /// <summary>Begins a shortage, replacing any current shortage.</summary>
+    /// <returns>The number of offers that the shortage has rescinded.</returns>
     public int BeginShortage(Shortage shortage)
     {
         Shortage = shortage;
@@ -83,7 +84,7 @@ internal sealed class ResourcePressure(Simulator simulator) : Timer
         simulator.Allocator.ReconsiderAll();
     }
 
-    /// <summary>What a shortage leaves of the unallocated resources of an agent.</summary>
+    /// <summary>The unallocated resources of an agent that remain during a shortage.</summary>
     public ResourceSet LeftOf(Agent agent) =>
         Shortage?.LeftOf(agent.Unallocated, agent.Total) ?? agent.Unallocated;
 

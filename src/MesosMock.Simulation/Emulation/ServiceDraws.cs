@@ -3,8 +3,8 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Emulation;
 
 /// <summary>
-/// Applies a ratio to services, which never come to the draw at a task's end. It ends that share of
-/// the running ones at once, and again after each interval. The seed chooses them.
+/// Applies a ratio to services, which never reach the random draw at a task's end. It ends that
+/// share of the running services at once, and again after each interval. The seed chooses them.
 /// </summary>
 internal sealed class ServiceDraws(EmulationSetting ratio, TimeSpan interval) : Timer
 {
@@ -16,14 +16,14 @@ internal sealed class ServiceDraws(EmulationSetting ratio, TimeSpan interval) : 
 
     private long _round;
 
-    // A round takes whole tasks, and the next one makes up for the part that was too much.
+    // A round ends a whole number of tasks, and the next round compensates for the excess.
     private double _tasksDue;
 
     public EmulationSetting Ratio => ratio;
 
     public TimeSpan Interval => interval;
 
-    /// <summary>When it last ended a task; null before the first.</summary>
+    /// <summary>When the ratio last ended a task; null before the first.</summary>
     public Instant? LastHit { get; private set; }
 
     private TaskState End => ratio.Name switch

@@ -48,13 +48,13 @@ internal sealed class SettingOverrides(Simulator simulator)
     public TimeSpan? ActiveIntervalOf(EmulationSetting key) =>
         _temporary.TryGetValue(key.Name, out var timer) ? timer.Interval : LastingIntervalOf(key);
 
-    /// <summary>The same for its permanent value.</summary>
+    /// <summary>How often a ratio's permanent value ends services; null if it does not.</summary>
     public TimeSpan? LastingIntervalOf(EmulationSetting key) =>
         _lastingIntervals.TryGetValue(key.Name, out var interval) ? interval : null;
 
     /// <summary>Changes settings; the changes must be valid.</summary>
     /// <param name="changes">The changes.</param>
-    /// <param name="span">How long they apply; null for permanently.</param>
+    /// <param name="span">How long the changes apply; null for permanently.</param>
     /// <param name="every">How often ratios of tasks end services; null for never.</param>
     public void Set(IReadOnlyList<SettingValue> changes, TimeSpan? span, TimeSpan? every = null)
     {
@@ -130,7 +130,7 @@ internal sealed class SettingOverrides(Simulator simulator)
     }
 
     /// <summary>Ends the permanent ratios that apply to services.</summary>
-    /// <returns>Their number.</returns>
+    /// <returns>The number of ratios that were ended.</returns>
     public int EndServiceRatios()
     {
         List<SettingValue> changes = [];
@@ -205,7 +205,8 @@ internal sealed class SettingOverrides(Simulator simulator)
         }
     }
 
-    /// <summary>A new value with the same interval waits for the next round.</summary>
+    /// <summary>A ratio for services that gets a new value with the same interval waits for the
+    /// next round of draws.</summary>
     private void ScheduleServiceDraws(EmulationSetting key)
     {
         var running = _serviceDraws.Find(draws => draws.Ratio == key);

@@ -17,19 +17,20 @@ internal sealed record TaskPlan
 
     public DurationDistribution? RunFor { get; init; }
 
-    /// <summary>Shares of its outcomes; the rest finish. Null if the ratios decide.</summary>
+    /// <summary>Shares of the task's outcomes; the rest finish. Null if the ratios
+    /// decide.</summary>
     public ImmutableArray<(TaskState State, double Share)>? Ends { get; init; }
 
     /// <summary>Reasons in place of the usual ones, by state.</summary>
     public ImmutableArray<(TaskState State, TaskStatusReason Reason)> Reasons { get; init; } = [];
 
-    /// <summary>The exit status of its command if that fails; null for 1.</summary>
+    /// <summary>The exit status of the task's command if it fails; null for 1.</summary>
     public int? ExitStatus { get; init; }
 
-    /// <summary>Time from TASK_RUNNING during which its check fails.</summary>
+    /// <summary>Time from TASK_RUNNING during which the task's check fails.</summary>
     public DurationDistribution? ReadyAfter { get; init; }
 
-    /// <summary>How long its process takes to exit after SIGTERM.</summary>
+    /// <summary>How long the task's process takes to exit after SIGTERM.</summary>
     public TimeSpan? ExitAfterKill { get; init; }
 
     /// <summary>Whether the task gets no SIGKILL after its grace period.</summary>
@@ -37,13 +38,11 @@ internal sealed record TaskPlan
 
     public TaskState KilledAs { get; init; } = TaskState.Killed;
 
-    /// <summary>Whether its health checks fail from the start.</summary>
+    /// <summary>Whether the task's health checks fail from the start.</summary>
     public bool FailsHealthChecks { get; init; }
 
-    /// <summary>
-    /// Periods after which its health toggles. The last one applies; those before it wait until it
-    /// is removed.
-    /// </summary>
+    /// <summary>Periods after which the task's health toggles. The last period applies; earlier
+    /// periods wait until it is removed.</summary>
     public ImmutableArray<DurationDistribution> HealthFlaps { get; init; } = [];
 
     /// <summary>The period that applies now; null if the task's health does not toggle.</summary>
@@ -103,7 +102,7 @@ internal sealed class TaskRules(ClusterOptions options)
             return plan;
         }
 
-        // Such a rule must not hide the one that keeps tasks running.
+        // A rule that only adds details must not hide the rule that keeps tasks running.
         var next = _rules.Find(rule => !OnlyAddsDetails(rule.Plan) && rule.Match.Matches(task));
         return plan with { RunFor = next?.Plan.RunFor, Ends = next?.Plan.Ends };
     }

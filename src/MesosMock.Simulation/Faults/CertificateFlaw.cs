@@ -1,9 +1,9 @@
 namespace MesosMock.Simulation.Faults;
 
-/// <summary>What is wrong with the certificate that masters and agents show.</summary>
+/// <summary>What is wrong with the certificate that masters and agents present.</summary>
 public enum CertificateFlaw
 {
-    /// <summary>Nothing.</summary>
+    /// <summary>The certificate is valid.</summary>
     None,
 
     /// <summary>The certificate expired yesterday.</summary>

@@ -6,7 +6,8 @@ namespace MesosMock.Simulation.Journal;
 /// journal has no messages, and a new master knows no ended tasks.</summary>
 internal sealed class CallHistory(Simulator simulator)
 {
-    /// <summary>The most tasks, and calls of each type; the oldest one is dropped.</summary>
+    /// <summary>The most tasks, and calls of each type, that are kept; the oldest is
+    /// dropped.</summary>
     public const int KeptMax = 10_000;
 
     private readonly Dictionary<CallType, Queue<KeptCall>> _calls = [];
@@ -63,7 +64,7 @@ internal sealed class CallHistory(Simulator simulator)
     }
 }
 
-/// <param name="Sequence">Its entry in the journal.</param>
+/// <param name="Sequence">The call's entry in the journal.</param>
 /// <param name="Call">The message.</param>
 /// <param name="Framework">The caller's name, or its id if the master did not know it.</param>
 /// <param name="Status">The HTTP status of the answer.</param>

@@ -63,7 +63,8 @@ internal static class CommandEntries
         _ => OfOtherCommand(command, simulator),
     };
 
-    /// <summary>A refused scheduler call, with its status and the reason.</summary>
+    /// <summary>The journal entry of a refused scheduler call, with its status and the
+    /// reason.</summary>
     public static JournalEntry OfRefusal(Call call, CallReply reply, Simulator simulator) => new()
     {
         Kind = JournalKind.Refusal,
@@ -78,7 +79,7 @@ internal static class CommandEntries
         Type = EnumNames<MasterCallType>.Name(call.Type ?? MasterCallType.Unknown),
     };
 
-    /// <summary>A scheduler's call.</summary>
+    /// <summary>The journal entry of a scheduler's call.</summary>
     /// <param name="call">The call.</param>
     /// <param name="framework">The caller's name; null if unknown.</param>
     public static JournalEntry OfCall(Call call, string? framework)

@@ -6,13 +6,14 @@ using MesosMock.Protocol.V1.Scheduler;
 namespace MesosMock.Simulation.Journal;
 
 /// <summary>
-/// One input, internal event or output of the simulator. It refers to names that exist anyway and
-/// to no message, so that it is cheap to write and keeps nothing large alive.
+/// A journal entry: one input, internal event or output of the simulator. It refers to names that
+/// exist anyway and to no protocol message, so that it is cheap to write and keeps nothing large
+/// alive.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct JournalEntry
 {
-    /// <summary>The type of notes that report which master leads.</summary>
+    /// <summary>The type of the journal's notes that report which master leads.</summary>
     public const string OfMaster = "master";
 
     /// <summary>The entry's number, starting at 1.</summary>
@@ -24,7 +25,8 @@ public readonly record struct JournalEntry
     /// <summary>The kind of entry.</summary>
     public JournalKind Kind { get; init; }
 
-    /// <summary>The number of the entry that caused it; 0 for none in the journal.</summary>
+    /// <summary>The number of the entry that caused this entry; 0 for none in the
+    /// journal.</summary>
     public long Cause { get; init; }
 
     /// <summary>The type of the call or event, or the name of the timer, rule or fault.</summary>
@@ -60,13 +62,15 @@ public readonly record struct JournalEntry
     /// <summary>The entry as one line of text.</summary>
     public string Text => JournalTexts.Of(this);
 
-    /// <summary>The operations of an ACCEPT. Only waits read them; no text has them.</summary>
+    /// <summary>The operations of an ACCEPT. Only wait expressions read them; the journal's text
+    /// omits them.</summary>
     internal OperationTypes Operations { get; init; }
 
     /// <summary>What has happened to a stream, if the entry is of that kind.</summary>
     internal StreamChange StreamChange { get; init; }
 
-    /// <summary>What a note about an action or an agent says; null for other entries.</summary>
+    /// <summary>The content of a note about an action or an agent; null for other
+    /// entries.</summary>
     internal NoteContent? Content { get; init; }
 
     /// <summary>The type of a scheduler's call; null for other entries, such as refusals.</summary>
@@ -91,10 +95,10 @@ public readonly record struct JournalEntry
     internal int? RuleNumber => Kind == JournalKind.Fault ? Count : null;
 }
 
-/// <summary>Snapshots have the numbers of these values, so a new one goes to the end.</summary>
+/// <summary>Snapshots store these values by number, so add new values at the end.</summary>
 internal enum StreamChange
 {
-    /// <summary>The entry is of another kind, or from an older mock.</summary>
+    /// <summary>The journal entry is not about a stream, or is from an older mock.</summary>
     None,
     SubscribeAttempted,
     CallAtDeposedMaster,
@@ -150,14 +154,14 @@ public enum JournalKind
 
 /// <summary>The result of an action, from the note that follows it in the journal.</summary>
 /// <param name="Text">What the action did, or why it was refused.</param>
-/// <param name="IsRefusal">Whether it was refused.</param>
+/// <param name="IsRefusal">Whether the action was refused.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct ActionNote(string Text, bool IsRefusal)
 {
-    /// <summary>Reads a note.</summary>
+    /// <summary>Reads an action's result from a note in the journal.</summary>
     /// <param name="action">The entry of the action.</param>
     /// <param name="note">A later entry.</param>
-    /// <returns>Null if it is not a note about this action.</returns>
+    /// <returns>Null if the entry is not a note about this action.</returns>
     public static ActionNote? Read(in JournalEntry action, in JournalEntry note)
     {
         var summary = ActionSummary.Find(action, note);

@@ -3,10 +3,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Journal;
 
-/// <summary>
-/// Numbers what enters and leaves the simulator and links each entry to its cause. Without a
-/// journal it only counts actions.
-/// </summary>
+/// <summary>Numbers the simulator's inputs and outputs, and links each entry to its cause. Without
+/// a journal it only counts actions.</summary>
 internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
 {
     private const long NoCause = 0;
@@ -143,7 +141,7 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
         _ => "note",
     };
 
-    /// <summary>The entry that has led to a command; 0 for none.</summary>
+    /// <summary>The journal entry that has led to a simulator command; 0 for none.</summary>
     private long CauseOf(Command command)
     {
         if (command is Command.Report report)

@@ -1,19 +1,19 @@
 namespace MesosMock.Simulation.Journal;
 
-/// <summary>What a note says, as typed values, so that no code has to read its text.</summary>
+/// <summary>The content of a note as typed values, so that no code has to parse its text.</summary>
 internal abstract record NoteContent;
 
-/// <summary>The content of the note that follows each action.</summary>
+/// <summary>The content of the journal note that follows each action.</summary>
 /// <param name="Line">The line of the action.</param>
 /// <param name="Text">What the action did, or why it was refused.</param>
-/// <param name="IsRefusal">Whether it was refused.</param>
-/// <param name="Facts">What it did, for code.</param>
+/// <param name="IsRefusal">Whether the action was refused.</param>
+/// <param name="Facts">What the action did, in machine-readable form.</param>
 internal sealed record ActionSummary(string Line, string Text, bool IsRefusal, ActionFacts Facts)
     : NoteContent
 {
     /// <param name="action">The entry of an action.</param>
     /// <param name="note">A later entry.</param>
-    /// <returns>Null if that entry is not the note about this action.</returns>
+    /// <returns>Null if the later entry is not the note about this action.</returns>
     public static ActionSummary? Find(in JournalEntry action, in JournalEntry note)
     {
         if (note.Kind != JournalKind.Note)
@@ -37,16 +37,18 @@ internal sealed record ActionFacts
 {
     public static ActionFacts None { get; } = new();
 
-    /// <summary>The tasks that its agents had before it ran; null for other targets.</summary>
+    /// <summary>The number of tasks on the target agents before the action ran; null for other
+    /// targets.</summary>
     public int? TasksHit { get; init; }
 
-    /// <summary>Whether its fault waits for the next launch of a task that runs now.</summary>
+    /// <summary>Whether the action's fault waits for the next launch of a task that runs
+    /// now.</summary>
     public bool WaitsForLaunch { get; init; }
 
-    /// <summary>The line of the action that it has undone; null for none.</summary>
+    /// <summary>The action line that this action has undone; null for none.</summary>
     public string? UndoneLine { get; init; }
 
-    /// <summary>The number of the fault rule that it has added; null for none.</summary>
+    /// <summary>The number of the fault rule that the action has added; null for none.</summary>
     public int? RuleAdded { get; init; }
 
     /// <summary>Whether the framework's supervisor finishes the action after the turn.</summary>
@@ -55,17 +57,17 @@ internal sealed record ActionFacts
     /// <summary>Whether a fresh cluster replaces this one.</summary>
     public bool ReplacesCluster { get; init; }
 
-    /// <summary>The simulated time that it has skipped.</summary>
+    /// <summary>The simulated time that the action has skipped.</summary>
     public TimeSpan TimeJump { get; init; }
 
-    /// <summary>The short id of its agent; null unless it had exactly one.</summary>
+    /// <summary>The short id of the action's agent; null unless it targeted exactly one.</summary>
     public string? Agent { get; init; }
 }
 
 /// <summary>What has happened to an agent, in words that follow the agent's name.</summary>
 /// <param name="Text">For the log, such as <c>is removed: REASON</c>.</param>
 /// <param name="Summary">For a story, such as <c>is removed</c>.</param>
-/// <param name="PluralSummary">The same for several agents: <c>are removed</c>.</param>
+/// <param name="PluralSummary">The summary for several agents: <c>are removed</c>.</param>
 internal sealed record AgentChange(string Text, string Summary, string PluralSummary) : NoteContent
 {
     public static AgentChange Disconnected { get; } = FromVerb("disconnected");

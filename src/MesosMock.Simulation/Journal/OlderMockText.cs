@@ -39,7 +39,7 @@ internal static partial class OlderMockText
 
     /// <summary>Reads what a report needs of <c>SEEN; nearest: ENTRY</c>.</summary>
     /// <param name="expression">The expression of the wait, as the user wrote it.</param>
-    /// <param name="text">The sentence about one of its conditions.</param>
+    /// <param name="text">The sentence about one of the wait's conditions.</param>
     public static Unmet ReadUnmet(string expression, string text)
     {
         var parts = text.Split(NearestPrefix, 2);

@@ -6,7 +6,7 @@ namespace MesosMock.Simulation.Journal;
 /// <summary>The journal's entries about the processes of real tasks.</summary>
 internal static class ProcessEntries
 {
-    /// <summary>Their type; their kind is that of notes.</summary>
+    /// <summary>The type of process entries; their kind is that of notes.</summary>
     public const string Type = "process";
 
     private const long NoCause = 0;
@@ -36,7 +36,8 @@ internal static class ProcessEntries
         _ => null,
     };
 
-    /// <summary>The entry that has made a process act as the command says; 0 for none.</summary>
+    /// <summary>The journal entry that caused what the simulator command reports of a real process;
+    /// 0 for none.</summary>
     public static long CauseOf(Command command, RealTasks real) => command switch
     {
         Command.ProcessEnded ended => real.Host.Find(ended.Process)?.Cause ?? NoCause,

@@ -1,13 +1,13 @@
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>
-/// The framework that waits for <c>steady</c> are about: the oldest one. It has a judge of its own,
-/// so asking changes no story. The baseline follows the workload while nothing is broken, and
-/// stays from a failure until the recovery.
+/// The framework that a wait for <c>steady</c> refers to: the oldest framework. It has a judge of
+/// its own, so a wait changes no story. The baseline follows the workload while nothing is broken,
+/// and is frozen from a failure until the recovery.
 /// </summary>
 internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
 {
-    // Between two waits, nobody needs an answer for each turn.
+    // While no wait for steady is under way, the framework need not be judged after each turn.
     private static readonly TimeSpan IdlePause = TimeSpan.FromMilliseconds(100);
 
     private bool _hasBaseline;
@@ -17,13 +17,14 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     private TimeSpan _pause;
     private TimeSpan _idlePause;
 
-    // What is in doubt about the baseline itself, until the next action.
+    // What is unverified about the baseline itself, until the next action.
     private IReadOnlyList<string> _unverified = [];
 
     // Set if a framework has answered an action with a TEARDOWN.
     private (Problem Problem, TimeSpan SeenAt)? _teardown;
 
-    /// <summary>Null before the first wait, and without a framework.</summary>
+    /// <summary>The awaited framework's judge; null before the first wait for steady, and without a
+    /// framework.</summary>
     public Judge? Judge { get; private set; }
 
     private TimeSpan Now => simulator.Observers.RealTime.Now;

@@ -3,14 +3,15 @@ namespace MesosMock.Simulation.Judging;
 /// <summary>A batch job is steady when it is over, and has done what it does without faults.
 /// </summary>
 /// <param name="presence">The framework.</param>
-/// <param name="usual">What it does without faults; null while that is learned.</param>
+/// <param name="usual">The job's outcome without faults; null while that outcome is
+/// learned.</param>
 internal sealed class BatchJob(Presence presence, JobOutcome? usual)
 {
     private Framework Framework => presence.Framework;
 
     private string Name => Framework.Info.Name;
 
-    /// <returns>Null if its work is done.</returns>
+    /// <returns>Null if the job's work is done.</returns>
     public Problem? Examine(Problem? absence, HostFacts host)
     {
         var job = new JobOutcome(host.Finished, host.ExitCode)
@@ -29,7 +30,7 @@ internal sealed class BatchJob(Presence presence, JobOutcome? usual)
             return difference is null ? null : difference with { IsFinal = true };
         }
 
-        // A job that has left can do no more work, but its process may yet report that.
+        // A batch framework that has left can do no more work, but its process may yet report that.
         var mayYetReport = host.HasProcess && presence.AbsentFor <= Steadiness.JobEndTime;
         var isOver = absence is { Kind: ProblemKind.Left } && !mayYetReport;
         if (isOver && difference is not null)
@@ -37,7 +38,7 @@ internal sealed class BatchJob(Presence presence, JobOutcome? usual)
             return difference with { IsFinal = true };
         }
 
-        // A job may leave before its process exits.
+        // A batch framework may leave the cluster before its process exits.
         var isAbsentWithoutTeardown = absence is not null && !Framework.HasLeft;
         if (isAbsentWithoutTeardown)
         {

@@ -13,10 +13,10 @@ internal sealed class CallRate
     private readonly Queue<(TimeSpan Time, long Calls)> _samples = new();
     private TimeSpan _sampledAt;
 
-    /// <summary>Calls a second.</summary>
+    /// <summary>Calls per second.</summary>
     public double Current { get; private set; }
 
-    /// <summary>The same when the framework was steady.</summary>
+    /// <summary>Calls per second when the framework was steady.</summary>
     public double Usual { get; set; }
 
     public bool IsFlood => Current > (FloodFactor * Usual) + FloodMargin;
@@ -34,7 +34,8 @@ internal sealed class CallRate
             _sampledAt = now;
         }
 
-        // The difference is negative if a new record of the framework has begun to count from 0.
+        // The difference is negative if the master has a new record of the framework, which counts
+        // calls from 0.
         var recentCalls = Math.Max(0, calls - _samples.Peek().Calls);
         Current = recentCalls / Window.TotalSeconds;
     }

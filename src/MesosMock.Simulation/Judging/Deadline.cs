@@ -1,11 +1,12 @@
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>How long something may take, in real time.</summary>
-/// <param name="Prompt">After this it is weak.</param>
-/// <param name="Timeout">After this it has failed.</param>
+/// <param name="Prompt">After this time the verdict is weak.</param>
+/// <param name="Timeout">After this time the verdict is a failure.</param>
 internal readonly record struct Limits(TimeSpan Prompt, TimeSpan Timeout)
 {
-    /// <summary>The limits of a recovery, plus the calm time that proves it.</summary>
+    /// <summary>The time limits of a framework's recovery, plus the calm time that proves
+    /// it.</summary>
     public static Limits Of(FrameworkDesign design)
     {
         var timeout = design.Timeout ?? Steadiness.RecoveryTimeout;
@@ -15,7 +16,7 @@ internal readonly record struct Limits(TimeSpan Prompt, TimeSpan Timeout)
 
 /// <summary>
 /// Times a problem for a <see cref="Recovery"/>, by one rule: limits are real time, and time under
-/// a doubt does not count. A limit only runs out at a look that finds it unmet.
+/// a doubt does not count. A limit only expires at a poll that finds the expectation unmet.
 /// </summary>
 internal sealed class Deadline(Limits limits, TimeSpan calmTime, RealTime time)
 {
@@ -33,7 +34,8 @@ internal sealed class Deadline(Limits limits, TimeSpan calmTime, RealTime time)
     /// <summary>The part of <see cref="Elapsed"/> that does not count.</summary>
     public TimeSpan Excused => _excused + _starved;
 
-    /// <summary>Whether a wait has lasted so long that it ends, although it is unclear.</summary>
+    /// <summary>Whether a wait has lasted so long that it ends, although its verdict is
+    /// unclear.</summary>
     public bool IsOverdue => time.Now - _plannedUntil >= 2 * limits.Timeout;
 
     /// <summary>The time so far was a delay with a known end, so it makes no wait overdue.
@@ -48,16 +50,18 @@ internal sealed class Deadline(Limits limits, TimeSpan calmTime, RealTime time)
         _plannedUntil += span;
     }
 
-    /// <summary>The verdict on what holds now.</summary>
+    /// <summary>The verdict on an expectation that is met now.</summary>
     public Judgement DecideMet()
     {
         TrackTime(doubt: null);
         return new(_wasLate ? Verdict.Weak : Verdict.Pass);
     }
 
-    /// <summary>The verdict on what does not hold now. It is unclear while a doubt lasts.</summary>
-    /// <param name="problem">Why not; null if it is no question of being steady.</param>
-    /// <param name="doubt">What excuses that; null for nothing.</param>
+    /// <summary>The verdict on an expectation that is not met now. It is unclear while a doubt
+    /// lasts.</summary>
+    /// <param name="problem">Why the expectation is not met; null if it is not about being
+    /// steady.</param>
+    /// <param name="doubt">The doubt that excuses the framework; null for none.</param>
     public Judgement DecideUnmet(Problem? problem, Doubt? doubt)
     {
         TrackTime(doubt);
@@ -96,7 +100,7 @@ internal sealed class Deadline(Limits limits, TimeSpan calmTime, RealTime time)
         return new(Verdict.Open, problem);
     }
 
-    /// <summary>Adds up the time since the last look that does not count.</summary>
+    /// <summary>Adds up the time since the last poll that does not count.</summary>
     private void TrackTime(Doubt? doubt)
     {
         if (_wasExcused)

@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>Finds why one framework is not to blame for a problem: the mock is in its way, or the
-/// framework has the right to wait.</summary>
+/// <summary>Finds why one framework is not to blame for a problem: the mock blocks it, or the
+/// framework is allowed to wait.</summary>
 internal sealed class Excuses(Presence presence, Simulator simulator)
 {
     // docs/scheduler-http-api.md, Network partitions: five heartbeats may be missed.
@@ -18,7 +18,7 @@ internal sealed class Excuses(Presence presence, Simulator simulator)
     /// <summary>When the framework was last steady.</summary>
     public Instant SteadyAt { get; private set; }
 
-    /// <summary>Why it was not healthy before the failure; null if it was.</summary>
+    /// <summary>Why the framework was not healthy before the failure; null if it was.</summary>
     public Problem? ProblemBefore { get; set; }
 
     private Framework Framework => presence.Framework;
@@ -35,7 +35,7 @@ internal sealed class Excuses(Presence presence, Simulator simulator)
         _launchesWhenSteady = Framework.Launches;
     }
 
-    /// <summary>Follows the unreachable tasks; call it at each look.</summary>
+    /// <summary>Tracks the unreachable tasks; call this method at each poll.</summary>
     public void Update()
     {
         var unreachable = Framework.UnreachableTasks.Count;

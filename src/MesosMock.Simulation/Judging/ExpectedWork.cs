@@ -4,10 +4,10 @@ namespace MesosMock.Simulation.Judging;
 
 /// <summary>Says whether a framework runs the work that it should. What the user has stated comes
 /// first; for the rest, the framework is compared with its baseline.</summary>
-/// <param name="baseline">Its services when it was steady.</param>
-/// <param name="design">What is stated.</param>
+/// <param name="baseline">The framework's services when it was steady.</param>
+/// <param name="design">What the user has stated about the framework.</param>
 /// <param name="health">The condition and the probe; null without either.</param>
-/// <param name="isService">Tells services from jobs.</param>
+/// <param name="isService">Distinguishes services from jobs.</param>
 /// <param name="since">The time of the baseline.</param>
 internal sealed class ExpectedWork(
     WorkComparison baseline,
@@ -33,7 +33,7 @@ internal sealed class ExpectedWork(
     public IEnumerable<ClusterTask> Lost => baseline.Lost.Union(_jobs.NotRetried);
 
     /// <summary>Compares the running services with a number.</summary>
-    /// <returns>Null if so many run.</returns>
+    /// <returns>Null if the expected number of services runs.</returns>
     public static Problem? CompareCount(TaskSurvey tasks, int replicas, string framework)
     {
         if (tasks.Running == replicas)
@@ -69,7 +69,7 @@ internal sealed class ExpectedWork(
             : ExamineStated(health, tasks, framework.Info.Name);
         var isFinal = _historyProblem is { IsFinal: true };
 
-        // A stated retry is checked in a cluster of any size.
+        // If the user has stated retries_jobs, retries are checked in a cluster of any size.
         var readsHistory = TakesCensus || design.RetriesJobs is true;
         if (readsHistory && !isFinal && tasks.Fingerprint != _examinedFingerprint)
         {
@@ -94,9 +94,10 @@ internal sealed class ExpectedWork(
         return problem;
     }
 
-    /// <summary>What a look without a problem could not verify.</summary>
+    /// <summary>What could not be verified by a poll that found no problem.</summary>
     /// <param name="hasOnlyJobs">Whether the framework has jobs, and no service.</param>
-    /// <param name="hasLaunched">Whether it has launched a task since the failure.</param>
+    /// <param name="hasLaunched">Whether the framework has launched a task since the
+    /// failure.</param>
     public IEnumerable<string> FindUnverified(bool hasOnlyJobs, bool hasLaunched)
     {
         if (health is null && baseline is { IsByNumber: true, Replicas: > 0 })
@@ -158,7 +159,8 @@ internal sealed class ExpectedWork(
         return design.Replicas is { } replicas ? CompareCount(tasks, replicas, name) : null;
     }
 
-    /// <summary>Looks among the tasks that are not compared with the baseline.</summary>
+    /// <summary>Searches for duplicates among the tasks that are not compared with the
+    /// baseline.</summary>
     private Problem? FindCopies(Framework framework, TaskSurvey tasks)
     {
         var live = health is null ? tasks.Jobs : [.. tasks.Jobs, .. tasks.Services];

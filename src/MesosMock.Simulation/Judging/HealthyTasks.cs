@@ -49,14 +49,14 @@ internal sealed class HealthyTasks(Simulator simulator)
 
     public void OnAction() => _hasHadAction = true;
 
-    /// <summary>The framework may replace its tasks until it is steady again.</summary>
+    /// <summary>Allows the framework to replace healthy tasks until it is steady again.</summary>
     public void AllowReplacing()
     {
         _mayReplaceTasks = true;
         _harm = null;
     }
 
-    /// <returns>The harm that it has done since it was steady; null for none.</returns>
+    /// <returns>The harm that the framework has done since it was steady; null for none.</returns>
     public Problem? Look(Presence presence, TaskSurvey tasks, IReadOnlyList<string> copies)
     {
         if (MustKeepTasks && _harm is null)
@@ -121,7 +121,7 @@ internal sealed class HealthyTasks(Simulator simulator)
     private Problem? FindAnyHarm(
         Framework framework, TaskSurvey tasks, IReadOnlyList<string> copies)
     {
-        // A replacement must be kept, too.
+        // The framework must not kill a replacement task either.
         Tasks = [.. Tasks.Union(tasks.Services)];
         foreach (var task in Tasks)
         {
@@ -153,7 +153,8 @@ internal sealed class HealthyTasks(Simulator simulator)
     private static bool HasComeBack(ClusterTask task) =>
         task.OverAt is not null && Steadiness.IsLive(task);
 
-    /// <summary>The framework has its own reason for such a kill, so it is no harm.</summary>
+    /// <summary>A framework that kills a healthy task without any interruption has its own reason,
+    /// so the kill is no harm.</summary>
     private void OnKillWithoutInterruption()
     {
         if (!_hasHadAction)
@@ -170,10 +171,8 @@ internal sealed class HealthyTasks(Simulator simulator)
     /// <summary>Whether a task has ended, and not by its framework's KILL.</summary>
     private bool HasEnded(ClusterTask task) => _ended.Contains(task);
 
-    /// <summary>
-    /// Some frameworks restart all tasks when one of them ends. One that has launched a replacement
-    /// without a kill does not.
-    /// </summary>
+    /// <summary>Some frameworks restart all tasks when one task ends. A framework that has launched
+    /// a replacement without a kill is not one of them.</summary>
     private bool MayKill()
     {
         var hasUnreplacedEnd = _ended.Count > _endedAtLaunch;

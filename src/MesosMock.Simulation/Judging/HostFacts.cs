@@ -1,21 +1,23 @@
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>What only the one who has started a framework knows about it.</summary>
+/// <summary>Facts about a framework that only the part of the mock that started its process
+/// knows.</summary>
 internal sealed record HostFacts
 {
     public static HostFacts Unknown { get; } = new();
 
-    /// <summary>Whether the framework lives and dies with a process that is watched.</summary>
+    /// <summary>Whether the framework runs as a process that the host watches.</summary>
     public bool HasProcess { get; init; }
 
-    /// <summary>Whether a scenario has killed or paused that process for now.</summary>
+    /// <summary>Whether a scenario has killed or paused the framework's process for now.</summary>
     public bool IsStopped { get; init; }
 
     /// <summary>Whether the host leaves out the time of the cluster's present stop, so that the
     /// calm time need not begin again.</summary>
     public bool SkipsStop { get; init; }
 
-    /// <summary>The code of that process; null unless it has exited by itself.</summary>
+    /// <summary>The exit code of the framework's process; null unless it has exited by
+    /// itself.</summary>
     public int? ExitCode { get; init; }
 
     /// <summary>The tasks of a batch job that have finished.</summary>
@@ -25,10 +27,8 @@ internal sealed record HostFacts
     public int RepeatsAllowed { get; init; }
 }
 
-/// <summary>
-/// Real time, in which a framework lives. The host tells it before each turn. Only observers read
-/// it, so it is no part of a run.
-/// </summary>
+/// <summary>Real time, in which a framework runs. The simulator's host reports it before each turn.
+/// Only observers read it, so it does not affect the simulation.</summary>
 internal sealed class RealTime(Simulator simulator)
 {
     private const int HeartbeatsMissed = 2;
@@ -37,8 +37,8 @@ internal sealed class RealTime(Simulator simulator)
 
     private TimeSpan? _now;
 
-    /// <summary>The time in which the mock has run. Without a host it is the simulated time.
-    /// </summary>
+    /// <summary>The real time in which the mock has run. It is the simulated time if nothing
+    /// reports real time.</summary>
     public TimeSpan Now
     {
         get => _now ?? (simulator.Now - simulator.Started);

@@ -4,7 +4,8 @@ namespace MesosMock.Simulation.Judging;
 /// Create it right after the action.</summary>
 internal sealed class IdleTime(Simulator simulator)
 {
-    // A skip is a command, and so an entry in the journal. A shorter time is not worth one.
+    // A skip of simulated time is a command, and so an entry in the journal. A shorter idle time is
+    // not worth one.
     private static readonly TimeSpan SpanMin = TimeSpan.FromSeconds(1);
 
     private readonly int _tasksBefore =
@@ -30,7 +31,7 @@ internal sealed class IdleTime(Simulator simulator)
         return !given.Any(role => role is DurationRole.Length or DurationRole.OutageStep);
     }
 
-    /// <summary>Call it several times a second.</summary>
+    /// <summary>Call this method several times a second.</summary>
     /// <returns>The simulated time until the outage's next step; null if it must pass.</returns>
     public TimeSpan? Track()
     {
@@ -61,7 +62,7 @@ internal sealed class IdleTime(Simulator simulator)
         var hasUnreachable = framework.UnreachableTasks.Count > 0;
         var ownWait = hasUnreachable ? judge.Design.UnreachableWait : null;
 
-        // Until the master misses an agent, the framework knows of no failure.
+        // Until the master notices that an agent is missing, the framework knows of no failure.
         var isSteady = judge.Problem is null
             || (judge.Problem.Kind == ProblemKind.AgentAway && judge.UnchangedFor >= calmTime);
         return isSteady
@@ -76,14 +77,14 @@ internal sealed class IdleTime(Simulator simulator)
         var living = judge.Framework.TaskCounts.Living;
         var replicas = judge.Steady?.Replicas ?? 0;
 
-        // Only with that statement does the judge wait for the retry of a job.
+        // The judge waits for the retry of a job only if the user has stated retries_jobs.
         return judge.HasJobs
             ? judge.Design.RetriesJobs is not null && living >= replicas
             : living >= Math.Max(_tasksBefore, replicas);
     }
 
-    /// <summary>The linter needs time to report an update or a reservation that is left alone.
-    /// </summary>
+    /// <summary>The linter needs time to report an update or a reservation that the framework
+    /// ignores.</summary>
     private bool MayGetFinding(Framework framework) =>
         simulator.PendingStatuses.Views.Count > 0
         || framework.Tasks.Any(task => !task.Resources.Reserved.IsEmpty);

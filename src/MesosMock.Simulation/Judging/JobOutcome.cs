@@ -1,8 +1,9 @@
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>What a run of a batch job has done.</summary>
-/// <param name="Finished">Its tasks that have finished.</param>
-/// <param name="ExitCode">The code of its process; null if that goes on running.</param>
+/// <summary>The outcome of one run of a batch job.</summary>
+/// <param name="Finished">The job's finished tasks.</param>
+/// <param name="ExitCode">The exit code of the job's process; null if the process keeps
+/// running.</param>
 internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? ExitCode)
 {
     public JobNames Names { get; init; }
@@ -45,7 +46,7 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
         }
     }
 
-    /// <summary>Compares this run with one without faults.</summary>
+    /// <summary>Compares this run of the batch job with one without faults.</summary>
     /// <returns>Null if the same work has finished, each piece once.</returns>
     public Problem? CompareWith(JobOutcome usual, string framework)
     {
@@ -63,7 +64,8 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
                 lost.Add(work);
             }
 
-            // A framework that replaces an unreachable task cannot keep both from finishing.
+            // A framework that replaces an unreachable task cannot prevent both tasks from
+            // finishing.
             var surplus = finished[work].Count(task => !task.WasLost) - expected;
             if (surplus > 0)
             {
@@ -96,17 +98,18 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
 /// <summary>Where the names of a job's tasks come from.</summary>
 internal enum JobNames
 {
-    /// <summary>One run had them, and the next may have others.</summary>
+    /// <summary>The task names were seen in one run of the batch job, and may differ in the
+    /// next.</summary>
     Seen,
 
-    /// <summary>The user has written them.</summary>
+    /// <summary>The user has stated the names of the batch job's tasks.</summary>
     Written,
 
-    /// <summary>The user has only written their number.</summary>
+    /// <summary>The user has only written the number of tasks.</summary>
     None,
 }
 
 /// <summary>A task that has finished.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="WasLost">Whether the framework may have taken it as lost.</param>
+/// <param name="Name">The task's name.</param>
+/// <param name="WasLost">Whether the framework may have considered the task lost.</param>
 internal sealed record FinishedTask(string Name, bool WasLost);

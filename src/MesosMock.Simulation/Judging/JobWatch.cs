@@ -37,7 +37,7 @@ internal sealed class JobWatch
     }
 
     /// <param name="framework">The framework.</param>
-    /// <param name="lost">The jobs that it has lost since it was last steady.</param>
+    /// <param name="lost">The jobs that the framework has lost since it was last steady.</param>
     public void Update(Framework framework, List<ClusterTask> lost)
     {
         _notRetried.AddRange(lost.Except(_seen));

@@ -47,45 +47,48 @@ internal sealed class Judge
 
     public Expectation Expected { get; private set; } = new();
 
-    /// <summary>The framework's newest record.</summary>
+    /// <summary>The master's newest record of the framework.</summary>
     public Framework Framework => _presence.Framework;
 
-    /// <summary>What the framework is compared with; null until that is learned.</summary>
+    /// <summary>The baseline that the framework is compared with; null until it is
+    /// learned.</summary>
     public WorkComparison? Steady => _workload?.Baseline;
 
     /// <summary>What the user has stated about the framework.</summary>
     public FrameworkDesign Design { get; private set; } = new();
 
-    /// <summary>Whether a condition or a probe says when it is healthy.</summary>
+    /// <summary>Whether a condition or a probe defines when the framework is healthy.</summary>
     public bool HasStatedHealth => !Expected.IsBystander && _health.IsGiven;
 
-    /// <summary>Whether its baseline needs no time to be learned.</summary>
+    /// <summary>Whether the framework's baseline needs no time to be learned.</summary>
     public bool IsWorkStated => HasStatedHealth || Design.Replicas is not null || IsQueue;
 
     /// <inheritdoc cref="ExpectedWork.TakesCensus"/>
     public bool TakesCensus { get; set; } = true;
 
-    /// <summary>The result of the last look.</summary>
+    /// <summary>The result of the judge's last poll of the cluster.</summary>
     public Observation Observation => Problem is null
         ? new(Holds: true) { Unverified = [.. FindUnverified()] }
         : new(Holds: false, Problem, Doubt);
 
-    /// <summary>Whether it has lost a task or its stream since it was last steady.</summary>
+    /// <summary>Whether the framework has lost a task or its stream since it was last
+    /// steady.</summary>
     public bool HasMetFailure => Framework.ReregisteredAt > _excuses.SteadyAt || Lost.Any();
 
-    /// <summary>Why it was not steady at the last look; null if it was.</summary>
+    /// <summary>Why the framework was not steady at the last poll; null if it was.</summary>
     public Problem? Problem { get; private set; }
 
-    /// <summary>Why it is not to blame for that; null if it is, or has no problem.</summary>
+    /// <summary>Why the framework is not to blame for its problem; null if it is, or has no
+    /// problem.</summary>
     public Doubt? Doubt { get; private set; }
 
-    /// <summary>Whether it has had tasks that end by themselves.</summary>
+    /// <summary>Whether the framework has had tasks that end by themselves.</summary>
     public bool HasJobs { get; private set; }
 
-    /// <summary>Whether it has only jobs, and some of them were not done.</summary>
+    /// <summary>Whether the framework has only jobs, and some of them were not done.</summary>
     public bool HasWorkUndone => Steady is { Replicas: 0 } && Undone.Any();
 
-    /// <summary>How long its stream and services have stayed the same.</summary>
+    /// <summary>How long the framework's stream and services have stayed the same.</summary>
     public TimeSpan UnchangedFor => Now - _changedAt;
 
     private bool IsQueue { get; set; }
@@ -126,7 +129,8 @@ internal sealed class Judge
     }
 
     /// <summary>Restarts the calm time after an action. Call <see cref="Look"/> next.</summary>
-    /// <param name="givesWork">Whether it has given the framework work, and broken nothing.</param>
+    /// <param name="givesWork">Whether the action has given the framework work, and broken
+    /// nothing.</param>
     public void OnAction(bool givesWork = false)
     {
         RestartCalmTime();
@@ -149,7 +153,7 @@ internal sealed class Judge
         _changedAt += span;
     }
 
-    /// <summary>Shortens the learning time of a framework that has long been at rest.</summary>
+    /// <summary>Shortens the learning time of a framework that has long been unchanged.</summary>
     public void BackdateLastChange()
     {
         var launches = _tasks.Services.Select(task => task.LaunchedAt);
@@ -157,7 +161,7 @@ internal sealed class Judge
         _calmSince = Now - ((_simulator.Now - lastChange) / _simulator.Clock.Speed);
     }
 
-    /// <summary>Takes the state of the last look as the steady one.</summary>
+    /// <summary>Takes the framework's workload at the last poll as its baseline.</summary>
     public WorkComparison LearnBaseline()
     {
         _calls.Usual = _calls.Current;
@@ -165,9 +169,11 @@ internal sealed class Judge
         return SetBaseline(learnsWork: true);
     }
 
-    /// <summary>Takes the present state as the steady one, without having watched it.</summary>
+    /// <summary>Takes the framework's present workload as its baseline, without having watched
+    /// it.</summary>
     /// <param name="learnsWork">Whether to learn which tasks do the same work.</param>
-    /// <param name="earlierReplicas">A number of replicas that it may want to reach again.</param>
+    /// <param name="earlierReplicas">A number of replicas that the framework may want to reach
+    /// again.</param>
     public void AssumeBaseline(bool learnsWork, int earlierReplicas)
     {
         Refresh(HostFacts.Unknown);
@@ -184,7 +190,8 @@ internal sealed class Judge
                 || LacksOffersFor(_tasks.Services[0]);
         }
 
-        // The rate was not watched. Its estimate allows one more call a second for each replica.
+        // The framework's call rate was not watched. Its estimate allows one more call a second for
+        // each replica.
         var averageCallRate = Framework.Metrics.AllCalls / Math.Max(1, realAge.TotalSeconds);
         _calls.Usual = averageCallRate + steady.Replicas;
         Problem = FindRecentChange(Design.CalmTime);
@@ -192,12 +199,12 @@ internal sealed class Judge
         NoteUndone();
     }
 
-    /// <summary>A failure is about to begin. It tests nothing if the stated health is lacking.
-    /// </summary>
+    /// <summary>A failure is about to begin. It tests nothing unless the framework is healthy as
+    /// stated.</summary>
     public void CheckPrecondition() =>
         _excuses.ProblemBefore = HasStatedHealth ? _health.FindProblem(Name) : null;
 
-    /// <summary>Looks at the cluster after a turn.</summary>
+    /// <summary>Polls the cluster after a turn.</summary>
     public void Look(HostFacts host)
     {
         var absence = Refresh(host);
@@ -249,14 +256,14 @@ internal sealed class Judge
         new Obstacles(Framework, _simulator).FindLackOfOffers([task]) is not null;
 
     /// <summary>Updates what is known of the framework's stream, tasks and calls.</summary>
-    /// <returns>Why the framework is not there; null if it is.</returns>
+    /// <returns>Why the framework is absent; null if it is present.</returns>
     private Problem? Refresh(HostFacts host)
     {
         var streamBefore = _presence.Stream;
         var runningBefore = _tasks.RunningFingerprint;
         if (streamBefore is not null)
         {
-            // A job may have finished between the last look and the end of the stream.
+            // A job may have finished between the last poll and the end of the stream.
             _liveJobs.RemoveAll(job => job.State == TaskState.Finished);
         }
 
@@ -294,7 +301,7 @@ internal sealed class Judge
 
     private WorkComparison SetBaseline(bool learnsWork)
     {
-        // Before the first action, nothing has given it a reason to kill a task.
+        // Before the first action, nothing has given the framework a reason to kill a task.
         if (_simulator.Observers.Stories.IsEmpty
             && Framework.CompletedTasks.Any(task => task.IsKillAsked))
         {
@@ -359,7 +366,8 @@ internal sealed class Judge
         return FindLateAcknowledgement() ?? FindRecentChange(Design.CalmTime) ?? FindFlood();
     }
 
-    /// <summary>What the framework has done to tasks that no failure had touched.</summary>
+    /// <summary>The harm that the framework has done to tasks that no failure had
+    /// touched.</summary>
     private Problem? TrackHarm(WorkComparison baseline, Problem? workProblem)
     {
         if (Expected.MayReplaceTasks)
@@ -373,7 +381,7 @@ internal sealed class Judge
             return harm;
         }
 
-        // A step down launches nothing, and a careful rollout stays healthy.
+        // A scale-down launches nothing, and a careful rollout stays healthy.
         _wasUnhealthyAfterKill |= workProblem is { IsOfStatedHealth: true };
         var hasLaunched = Framework.Launches != _launchesWhenSteady;
         _toleratedKills = harm.Tasks;
@@ -470,8 +478,8 @@ internal sealed class Judge
         return unhealthy ?? FindRecentChange(quietTime);
     }
 
-    /// <summary>The health of a framework that has left. No probe can ask it any more, so one
-    /// that has held before is enough.</summary>
+    /// <summary>The health of a framework that has left. It can no longer be probed, so a probe
+    /// that passed earlier is enough.</summary>
     private Problem? FindUnmetCondition()
     {
         var unmet = HasStatedHealth ? _health.FindProblem(Name) : null;
@@ -535,7 +543,8 @@ internal sealed class Judge
         return doubt is null && mayBeDone ? new Doubt(DoubtKind.MayBeDone, Name) : doubt;
     }
 
-    /// <summary>The last tasks of the work that is missing, which show what it needs.</summary>
+    /// <summary>The last tasks of the missing work, which show the resources that the work
+    /// needs.</summary>
     private List<ClusterTask> FindUnplaced(Problem problem)
     {
         var ended = _healthy.Tasks.Union(Lost).Where(task => !Steadiness.IsLive(task)).ToList();

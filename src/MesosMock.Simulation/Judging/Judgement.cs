@@ -3,33 +3,34 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>Whether a framework has recovered. Snapshots have the numbers of the enums in this
-/// file, so a new value goes to the end.</summary>
+/// <summary>Whether a framework has recovered. Snapshots store the enums in this file by number, so
+/// add new values at the end.</summary>
 /// <param name="Verdict">The verdict.</param>
 /// <param name="Problem">Why the framework is not steady; null if it is.</param>
 /// <param name="Doubt">Why the verdict is unclear; null for every other verdict.</param>
 internal sealed record Judgement(Verdict Verdict, Problem? Problem = null, Doubt? Doubt = null)
 {
-    /// <summary>What a pass could not verify, each as a clause that begins with "that".</summary>
+    /// <summary>What a passing verdict could not verify, each as a clause that begins with
+    /// "that".</summary>
     public IReadOnlyList<string> Unverified { get; init; } = [];
 
     public bool HasRecovered => Verdict is Verdict.Pass or Verdict.Weak && Problem is null;
 }
 
-/// <summary>What came of a story, a step, a scenario or a check.
-/// <see cref="Verdicts"/> says which is worse.</summary>
+/// <summary>The outcome of a story, a step, a scenario or a check. <see cref="Verdicts"/> says
+/// which is worse.</summary>
 internal enum Verdict
 {
     /// <summary>The scenario ended before the step was decided.</summary>
     Skipped,
 
-    /// <summary>No limit has run out yet.</summary>
+    /// <summary>There is no verdict yet, since no time limit has run out.</summary>
     Open,
     Pass,
     Weak,
     Fail,
 
-    /// <summary>Nobody is to blame. The reports of scenarios call it broken.</summary>
+    /// <summary>Nobody is to blame. The reports of scenarios call this verdict broken.</summary>
     Unclear,
     NotApplicable,
 }
@@ -39,10 +40,12 @@ internal enum Verdict
 /// <param name="Framework">The framework's name.</param>
 internal sealed record Problem(ProblemKind Kind, string Framework)
 {
-    /// <summary>The ids of the tasks that it is about, or the names of their work.</summary>
+    /// <summary>The ids of the tasks that the problem is about, or the names of their
+    /// work.</summary>
     public IReadOnlyList<string> Tasks { get; init; } = [];
 
-    /// <summary>What the kind counts: tasks, calls a second, seconds, or an exit code.</summary>
+    /// <summary>The value found, depending on the problem's kind: tasks, calls per second, seconds,
+    /// or an exit code.</summary>
     public double Found { get; init; }
 
     public double Expected { get; init; }
@@ -50,33 +53,37 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     /// <summary>The state of a task that is starting or being killed.</summary>
     public TaskState State { get; init; }
 
-    /// <summary>Whether waiting is of no use.</summary>
+    /// <summary>Whether waiting cannot resolve the problem.</summary>
     public bool IsFinal { get; init; }
 
-    /// <summary>What the kind says in words, such as the unmet part of a condition.</summary>
+    /// <summary>Text that depends on the problem's kind, such as the unmet part of a
+    /// condition.</summary>
     public string Detail { get; init; } = "";
 
     /// <summary>What the judge had to guess to call this a problem.</summary>
     public Guess Guess { get; init; }
 
-    /// <summary>The last lines of a probe that has failed. They may have secrets.</summary>
+    /// <summary>The last output lines of a health probe that has failed. They may have
+    /// secrets.</summary>
     public IReadOnlyList<string> Output { get; init; } = [];
 
     /// <summary>How many tasks are missing, if that is the problem.</summary>
     public int Lack => Tasks is [] ? (int)(Expected - Found) : Tasks.Count;
 
-    /// <summary>Whether the user's condition or probe has found it.</summary>
+    /// <summary>Whether the user's condition or probe has found the problem.</summary>
     public bool IsOfStatedHealth => Kind is ProblemKind.Unhealthy or ProblemKind.ProbeFailed;
 
-    /// <summary>Whether other tasks run than in the baseline.</summary>
+    /// <summary>Whether the problem is that the framework runs other tasks than when it was
+    /// steady.</summary>
     public bool IsOfWorkload => Kind is ProblemKind.WorkMissing or ProblemKind.WorkTwice
         or ProblemKind.TooManyTasks or ProblemKind.OtherTasks;
 
-    /// <summary>Whether the right number of tasks runs, and only a little time is lacking.
-    /// </summary>
+    /// <summary>Whether the right number of tasks runs, and only a little more time is
+    /// needed.</summary>
     public bool IsSettling => Kind is ProblemKind.TaskChanging or ProblemKind.RecentChange;
 
-    /// <summary>Whether it usually ends although the framework does nothing more.</summary>
+    /// <summary>Whether the problem usually ends although the framework does nothing
+    /// more.</summary>
     public bool EndsByItself =>
         IsSettling || Kind is ProblemKind.TaskStarting or ProblemKind.AgentAway;
 
@@ -84,10 +91,10 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     public bool IsOfHealthyTask =>
         Kind is ProblemKind.HealthyTaskKilled or ProblemKind.HealthyTaskCopied;
 
-    /// <summary>Whether an offer might let the framework mend it.</summary>
+    /// <summary>Whether an offer might let the framework fix the problem.</summary>
     public bool MayNeedOffer => Damage == Damage.Lost && !IsFinal;
 
-    /// <summary>What it costs if it stays so.</summary>
+    /// <summary>The damage if the problem persists.</summary>
     public Damage Damage => Kind switch
     {
         ProblemKind.ProcessEnded or ProblemKind.Left or ProblemKind.NotSubscribed
@@ -104,7 +111,7 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     public string Text => JudgementText.Of(this);
 }
 
-/// <summary><see cref="JudgementText"/> has the sentence for each.</summary>
+/// <summary><see cref="JudgementText"/> has the sentence for each kind of problem.</summary>
 internal enum ProblemKind
 {
     ProcessEnded,
@@ -135,25 +142,27 @@ internal enum ProblemKind
     FailureNotOver,
 }
 
-/// <summary>What the judge assumes where <c>[framework]</c> is silent.</summary>
+/// <summary>What the judge assumes where <c>[framework]</c> states nothing.</summary>
 internal enum Guess
 {
     None,
 
-    /// <summary>The framework wants the tasks that it ran before.</summary>
+    /// <summary>The judge assumes that the framework wants the tasks that it ran before.</summary>
     SameTasks,
 
-    /// <summary>The framework has no reason of its own to kill or to copy a task.</summary>
+    /// <summary>The judge assumes that the framework has no reason of its own to kill or to
+    /// duplicate a task.</summary>
     KeepsHealthyTasks,
 
-    /// <summary>The framework runs a failed job again.</summary>
+    /// <summary>The judge assumes that the framework runs a failed job again.</summary>
     RetriesJobs,
 
-    /// <summary>The framework replaces an unreachable task without a long wait.</summary>
+    /// <summary>The judge assumes that the framework replaces an unreachable task without a long
+    /// wait.</summary>
     ReplacesUnreachable,
 }
 
-/// <summary>What a failure has cost, the worst last.</summary>
+/// <summary>The damage that a failure has caused, the worst last.</summary>
 internal enum Damage
 {
     /// <summary>Only the protocol was broken.</summary>
@@ -165,14 +174,14 @@ internal enum Damage
     /// <summary>Work never ran again.</summary>
     Lost,
 
-    /// <summary>The framework is gone or deaf.</summary>
+    /// <summary>The framework is gone or unresponsive.</summary>
     Dead,
 }
 
 /// <summary>Why a framework is not to blame, or why nothing was tested.</summary>
 /// <param name="Kind">The reason.</param>
 /// <param name="Subject">What the reason names, such as a task or a fault; may be empty.</param>
-/// <param name="EndLine">An action that would end it; null for none.</param>
+/// <param name="EndLine">An action that would end the doubt; null for none.</param>
 internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLine = null)
 {
     public const string AddAgent = "agents add";
@@ -185,11 +194,12 @@ internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLin
     /// <summary>The allocator's reason for a lack of offers; may be empty.</summary>
     public string Detail { get; init; } = "";
 
-    /// <summary>Whether it may last for good, as when the framework has rightly left.</summary>
+    /// <summary>Whether the doubt may be permanent, as when the framework has rightly
+    /// left.</summary>
     public bool IsFinal =>
         Kind is DoubtKind.TakenOver or DoubtKind.MayBeDone or DoubtKind.UnhealthyBefore;
 
-    /// <summary>Whether it lasts for a known time, which is worth waiting for.</summary>
+    /// <summary>Whether the doubt lasts for a known time, which is worth waiting for.</summary>
     public bool EndsByItself => Kind is DoubtKind.MayWait or DoubtKind.SilenceUnnoticed;
 
     public string Text => JudgementText.Of(this);
@@ -220,7 +230,7 @@ internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLin
         new(DoubtKind.FaultActive, $"the ratio {name}", $"ratio set {name}=0");
 }
 
-/// <summary><see cref="JudgementText"/> has the sentence for each.</summary>
+/// <summary><see cref="JudgementText"/> has the sentence for each kind of doubt.</summary>
 internal enum DoubtKind
 {
     NoRoom,

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>The sentences for problems and doubts. Nothing reads them back.</summary>
+/// <summary>The sentences for problems and doubts. No code parses them.</summary>
 internal static class JudgementText
 {
     public const string SameWork = "that the same work runs (compared by number)";
@@ -17,14 +17,14 @@ internal static class JudgementText
         return names.Count > countMax ? $"{listed} and {names.Count - countMax} more" : listed;
     }
 
-    /// <summary>What a pass could not verify; empty if it has verified all.</summary>
+    /// <summary>What a passing verdict could not verify; empty if it has verified all.</summary>
     /// <param name="unverified">The clauses.</param>
     /// <param name="separator">Joins the text to a sentence before it.</param>
     public static string NotVerified(IReadOnlyList<string> unverified, string separator = "; ") =>
         unverified is [] ? "" : $"{separator}not verified: {string.Join(", and ", unverified)}";
 
-    /// <summary>The guess behind a problem, and the line that overrides it; empty for none.
-    /// </summary>
+    /// <summary>The judge's guess behind a problem, and the configuration line that overrides it;
+    /// empty for none.</summary>
     public static string[] GuessOf(Problem? problem)
     {
         return problem?.Guess switch
@@ -48,7 +48,8 @@ internal static class JudgementText
             [$"guessed: it {guess}", $"if not: [{FrameworkDesign.Table}] {line}"];
     }
 
-    /// <summary>The lines that follow a failure: the probe's output, and the guess.</summary>
+    /// <summary>The lines printed after a failed verdict: the probe's output, and the judge's
+    /// guess.</summary>
     public static IEnumerable<string> NotesOf(Problem? problem)
     {
         var output = (problem?.Output ?? []).Select(line => $"probe: {line}");
@@ -105,7 +106,8 @@ internal static class JudgementText
         };
     }
 
-    /// <summary>A problem that lasts, short enough for the last line of a story.</summary>
+    /// <summary>The text of a problem that lasts, short enough for the last line of a
+    /// story.</summary>
     /// <param name="problem">The problem.</param>
     /// <param name="time">Such as <c> after 5 s</c>; may be empty.</param>
     public static string Still(Problem problem, string time = "")
@@ -133,7 +135,7 @@ internal static class JudgementText
         };
     }
 
-    /// <summary>Missing work that may still run on unreachable agents.</summary>
+    /// <summary>The text for missing work that may still run on unreachable agents.</summary>
     public static string StillWaits(Problem problem, string time) =>
         $"still waits for {Counts.Of(problem.Lack, "unreachable task")}{time}";
 

@@ -6,10 +6,10 @@ namespace MesosMock.Simulation.Judging;
 /// </summary>
 internal sealed class Judges(Simulator simulator)
 {
-    // With more, only the numbers of tasks are compared.
+    // With more frameworks, only the numbers of tasks are compared.
     private const int CensusFrameworksMax = 8;
 
-    // A look costs about two microseconds for each task, which is 1 % of this pause.
+    // A poll costs about two microseconds for each task, which is 1 % of this pause.
     private static readonly TimeSpan PausePerTask = TimeSpan.FromMicroseconds(200);
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(1);
 
@@ -20,13 +20,14 @@ internal sealed class Judges(Simulator simulator)
     /// It still has the baseline from before that failure.</summary>
     public Judge? FirstFailed { get; private set; }
 
-    /// <summary>How a bystander has failed since the last action; null if none has.</summary>
+    /// <summary>How a framework other than the one under test has failed since the last action;
+    /// null if none has.</summary>
     public Problem? BystanderFailure { get; set; }
 
-    /// <summary>The more tasks there are, the longer is the pause until the next look.</summary>
+    /// <summary>The more tasks there are, the longer the pause until the next poll.</summary>
     public TimeSpan FullPause => PausePerTask * CostOfLook();
 
-    /// <summary>The same while somebody waits for a verdict.</summary>
+    /// <summary>The pause until the next poll while somebody waits for a verdict.</summary>
     public TimeSpan Pause => TimeSpan.FromTicks(Math.Min(FullPause.Ticks, PauseMax.Ticks));
 
     public bool IsSmallEnoughForCensus =>
@@ -35,10 +36,10 @@ internal sealed class Judges(Simulator simulator)
 
     public IEnumerable<Judge> All => _watched.Select(watched => watched.Judge);
 
-    /// <summary>Whether the next look would not delay the cluster.</summary>
+    /// <summary>Whether the next poll would not delay the cluster.</summary>
     public bool MayLook => simulator.Observers.RealTime.Now >= _nextLookAt;
 
-    /// <summary>Takes all frameworks as they are now.</summary>
+    /// <summary>Takes the present state of each framework as its baseline.</summary>
     /// <param name="learnsWork">Whether to learn which tasks do the same work.</param>
     public void AssumeBaselines(bool learnsWork)
     {
@@ -63,7 +64,7 @@ internal sealed class Judges(Simulator simulator)
         AddNewFrameworks(learnsWork && takesCensus);
     }
 
-    /// <summary>An action has run, so the limits begin anew.</summary>
+    /// <summary>An action has run, so the time limits for recovery begin anew.</summary>
     public void OnAction()
     {
         BystanderFailure = null;
@@ -74,10 +75,8 @@ internal sealed class Judges(Simulator simulator)
         }
     }
 
-    /// <summary>
-    /// An earlier action has had another effect. That gives more time only to a framework which has
-    /// reacted to the one before.
-    /// </summary>
+    /// <summary>An earlier action has had another effect. A framework gets more time only if it has
+    /// reacted to the previous effect.</summary>
     public void OnEffect()
     {
         foreach (var watched in _watched)
@@ -90,8 +89,8 @@ internal sealed class Judges(Simulator simulator)
         }
     }
 
-    /// <summary>Looks at all frameworks.</summary>
-    /// <returns>The judgement on the one that does worst.</returns>
+    /// <summary>Polls all frameworks.</summary>
+    /// <returns>The judgement on the framework that does worst.</returns>
     public Judgement Look()
     {
         PlanNextLook();
@@ -140,7 +139,7 @@ internal sealed class Judges(Simulator simulator)
     private static (long Launches, string? Stream) ProgressOf(Judge judge) =>
         (judge.Framework.Launches, judge.Framework.StreamId);
 
-    /// <summary>A look costs one unit for each framework and for each task.</summary>
+    /// <summary>A poll costs one unit for each framework and for each task.</summary>
     private int CostOfLook()
     {
         var frameworks = simulator.FrameworkTable.Known;
@@ -181,7 +180,7 @@ internal sealed class Judges(Simulator simulator)
         watched.Progress = ProgressOf(watched.Judge);
     }
 
-    /// <summary>A framework's judge, and the time that the framework has.</summary>
+    /// <summary>A framework's judge, and the time that the framework has to recover.</summary>
     private sealed class WatchedFramework(Judge judge, Recovery recovery)
     {
         public Judge Judge { get; set; } = judge;
@@ -193,7 +192,7 @@ internal sealed class Judges(Simulator simulator)
 
         public bool HasFailed { get; set; }
 
-        /// <summary>Tasks that it has failed to replace may still come back.</summary>
+        /// <summary>Tasks that the framework has failed to replace may still come back.</summary>
         public int ReplicasAtFailure { get; set; }
     }
 }

@@ -1,13 +1,13 @@
 
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>Finds what in the mock keeps a framework from mending a problem.</summary>
+/// <summary>Finds obstacles in the mock that keep a framework from fixing a problem.</summary>
 internal sealed class Obstacles(Framework framework, Simulator simulator)
 {
-    // Missing tasks of more sizes than this are not looked at.
+    // The most distinct sizes of missing tasks that are examined.
     private const int SizesMax = 8;
 
-    // Below this speed, filters and offers take much of any limit.
+    // Below this speed of simulated time, offer filters and offers use up much of any time limit.
     private const double SpeedMin = 0.2;
 
     private const double Median = 0.5;
@@ -24,18 +24,18 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
     /// <summary>When the framework was last steady.</summary>
     public Instant Since { get; init; }
 
-    /// <summary>Whether it has launched a task since then.</summary>
+    /// <summary>Whether the framework has launched a task since it was last steady.</summary>
     public bool HasLaunched { get; init; }
 
     /// <param name="problem">A problem that is not final.</param>
     /// <param name="tasks">The framework's tasks.</param>
     /// <param name="findUnplaced">Finds the last tasks of the work that is missing.</param>
-    /// <returns>Null if the framework could mend it.</returns>
+    /// <returns>Null if the framework could fix the problem.</returns>
     public Doubt? Find(Problem problem, TaskSurvey tasks, Func<List<ClusterTask>> findUnplaced)
     {
         if (simulator.Breakpoints.IsStopped)
         {
-            // The framework may stand in a debugger, so this excuses every problem.
+            // The framework may be paused in a debugger, so this excuses every problem.
             return FindSlowClock(problem);
         }
 
@@ -65,7 +65,8 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         return doubt;
     }
 
-    /// <summary>Why no offer can have room for any of some tasks; null if one can.</summary>
+    /// <summary>Why no offer can have enough resources for any of the given tasks; null if an offer
+    /// can.</summary>
     /// <param name="tasks">The tasks; none if their size is not known.</param>
     public Doubt? FindLackOfOffers(IReadOnlyList<ClusterTask> tasks)
     {
@@ -188,7 +189,8 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
             !rule.IsOver && (BlockedBy(rule) & relevant) != Blocks.Nothing;
     }
 
-    /// <summary>A ratio that goes on ending services excuses as a crash loop does.</summary>
+    /// <summary>A ratio that keeps ending services excuses the framework, as a crash loop
+    /// does.</summary>
     private Doubt? FindServiceRatio(Blocks needs)
     {
         if (!needs.HasFlag(Blocks.Running))
@@ -202,7 +204,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         return hitting is null ? null : Doubt.OfRatio(hitting.Ratio.Name);
     }
 
-    /// <summary>What a rule keeps the framework from doing.</summary>
+    /// <summary>What a fault rule keeps the framework from doing.</summary>
     private Blocks BlockedBy(FaultRule rule)
     {
         var blocked = rule.Fault.BlocksNow(framework);
@@ -214,7 +216,8 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         return blocked;
     }
 
-    /// <summary>Only a hit since the framework was steady can excuse it.</summary>
+    /// <summary>A fault rule excuses the framework only if it has hit since the framework was last
+    /// steady.</summary>
     private bool LastHitStillExcuses(FaultRule rule)
     {
         if (rule.LastHitOf(framework) is not { } hit || hit < Since)
@@ -227,7 +230,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         var excusedFor = hitsEveryAttempt ? BackoffMax : RetryTime;
         var isRecent = simulator.Now - hit < excusedFor * simulator.Clock.Speed;
 
-        // Only a task that has ended surely tells the framework to try again.
+        // Only a task that has ended is a sure sign for the framework to try again.
         var mayBeUnnoticed = hitsEveryAttempt && rule.Fault.BlocksWhenFiring != Blocks.Running;
         return isRecent || mayBeUnnoticed;
     }
@@ -263,7 +266,8 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
     }
 
     /// <param name="agent">The agent.</param>
-    /// <param name="tasks">One of them must fit. Without tasks, any free resource will do.</param>
+    /// <param name="tasks">One of these tasks must fit. Without tasks, any free resource will
+    /// do.</param>
     /// <param name="countsAsFree">Whether the resources of an offer count as free.</param>
     private bool HasRoom(Agent agent, List<ClusterTask> tasks, Func<Offer, bool> countsAsFree) =>
         Fits(agent, tasks, simulator.Allocator.FreeOf(agent), countsAsFree);
@@ -296,8 +300,8 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         return role is null || Eligibility.FindMismatch(role, agent, simulator.Options) is null;
     }
 
-    /// <returns>Null unless the mock keeps the agent from the framework. A quota does not count,
-    /// since the framework may have used it up itself.</returns>
+    /// <returns>Null unless the mock withholds the agent from the framework. A quota does not
+    /// count, since the framework may have used it up itself.</returns>
     private RoleSubscription? FindBlockedRole(Agent agent) => framework.Roles.Find(role =>
         simulator.Allocator.FindCause(role, agent) is NoOfferCause.Withheld
             or NoOfferCause.AwaitingAgents or NoOfferCause.NotWhitelisted or NoOfferCause.Fault

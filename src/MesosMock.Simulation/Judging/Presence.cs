@@ -1,7 +1,6 @@
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>Follows a framework through its streams and ids, and says why it is not there.
-/// </summary>
+/// <summary>Tracks a framework across its streams and ids, and says why it is absent.</summary>
 internal sealed class Presence(Framework framework, Simulator simulator)
 {
     private Framework[] _namesakes = [];
@@ -10,13 +9,14 @@ internal sealed class Presence(Framework framework, Simulator simulator)
     private TimeSpan _standstillWhenPresent;
     private bool _hasNewId;
 
-    /// <summary>Its newest record, which a new master may not know yet.</summary>
+    /// <summary>The framework's newest record, which a new master may not know yet.</summary>
     public Framework Framework { get; private set; } = framework;
 
-    /// <summary>Its own stream; null without one.</summary>
+    /// <summary>The framework's own stream; null without one.</summary>
     public string? Stream { get; private set; } = framework.StreamId;
 
-    /// <summary>Whether another scheduler has taken its id, and it has not come back.</summary>
+    /// <summary>Whether another scheduler has taken the framework's id, and the framework has not
+    /// come back.</summary>
     public bool IsTakenOver { get; private set; }
 
     public TimeSpan AbsentFor => simulator.Observers.RealTime.Now - _presentAt;
@@ -25,8 +25,10 @@ internal sealed class Presence(Framework framework, Simulator simulator)
 
     private string Name => Framework.Info.Name;
 
-    /// <summary>Whether it was removed whatever it did, so that it needs a new id: by an action,
-    /// or because its failover timeout ran out while the mock stood still.</summary>
+    /// <summary>
+    /// Whether the framework was removed regardless of its behaviour, so that it needs a new id: by
+    /// an action, or because its failover timeout ran out while the mock was stalled.
+    /// </summary>
     private bool IsRemovedByOthers => IsRemoved && !Framework.HasLeft && !HasTimedOutByItself;
 
     private bool HasTimedOutByItself =>
@@ -35,8 +37,8 @@ internal sealed class Presence(Framework framework, Simulator simulator)
     private bool HasMockStoodStillSincePresent =>
         simulator.Observers.RealTime.Standstill > _standstillWhenPresent;
 
-    /// <param name="mayChangeId">Whether it loses nothing with its id.</param>
-    /// <returns>Why it is not there with the id that it had; null if it is.</returns>
+    /// <param name="mayChangeId">Whether the framework loses nothing by changing its id.</param>
+    /// <returns>Why the framework is not present under its earlier id; null if it is.</returns>
     public Problem? Look(bool mayChangeId)
     {
         Follow(simulator.FrameworkTable.Known.Find(Framework.Id) ?? Framework);
@@ -82,7 +84,8 @@ internal sealed class Presence(Framework framework, Simulator simulator)
         Stream = IsTakenOver ? null : record.StreamId;
     }
 
-    /// <summary>A framework of its name that has subscribed since it went away.</summary>
+    /// <summary>A framework of the same name that has subscribed since this framework went
+    /// away.</summary>
     private Framework? FindSuccessor() =>
         simulator.FrameworkTable.Known.FirstOrDefault(IsSuccessor);
 
@@ -99,8 +102,8 @@ internal sealed class Presence(Framework framework, Simulator simulator)
 
     private Problem DescribeAbsence(bool mayChangeId)
     {
-        // Its process may be about to exit. The delay gives the same verdict whether the exit or
-        // the end of the stream is seen first.
+        // The framework's process may be about to exit. The delay gives the same verdict whether
+        // the exit or the end of the stream is seen first.
         var isFinal = AbsentFor > Steadiness.ExitTime;
         if (Framework.HasLeft)
         {

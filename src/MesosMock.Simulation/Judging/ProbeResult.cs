@@ -2,7 +2,7 @@ namespace MesosMock.Simulation.Judging;
 
 /// <summary>The newest run of the command of <c>--probe</c>. Runs never overlap.</summary>
 /// <param name="Number">Counts the runs that have ended, from 1.</param>
-/// <param name="State">How it has ended.</param>
+/// <param name="State">How the run has ended.</param>
 internal sealed record ProbeResult(long Number, ProbeState State)
 {
     /// <summary>A probe that runs longer is killed.</summary>
@@ -14,7 +14,8 @@ internal sealed record ProbeResult(long Number, ProbeState State)
     /// <summary>The exit code of a probe that has found the framework unhealthy.</summary>
     public int ExitCode { get; init; }
 
-    /// <summary>Its last few lines, safe for a terminal. They may have secrets.</summary>
+    /// <summary>The probe's last few lines, safe for a terminal. They may contain
+    /// secrets.</summary>
     public IReadOnlyList<string> Output { get; init; } = [];
 }
 

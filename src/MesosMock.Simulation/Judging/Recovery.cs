@@ -1,18 +1,19 @@
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>
-/// One question: has the framework recovered? Stories, waits, scenarios and checks each hold one,
-/// show it what their <see cref="Judge"/> has observed, and take its verdict.
+/// Decides whether the framework has recovered. Stories, waits, scenarios and checks each hold an
+/// instance, pass it the observations of their <see cref="Judge"/>, and take its verdict.
 /// </summary>
-/// <param name="limits">The framework's time. It begins anew after each step of the failure.
-/// </param>
+/// <param name="limits">The framework's time limits. They restart after each step of the
+/// failure.</param>
 /// <param name="simulator">The cluster.</param>
 internal sealed class Recovery(Limits limits, Simulator simulator)
 {
     /// <summary>No verdict waits longer for a failure to end.</summary>
     public static readonly TimeSpan HorizonMax = TimeSpan.FromMinutes(10);
 
-    // A search reads every story, and a wait asks after every turn.
+    // A search for the failure's next planned step reads every story, and a wait asks after every
+    // turn.
     private static readonly TimeSpan SearchInterval = TimeSpan.FromMilliseconds(200);
 
     private TimeSpan _start = simulator.Observers.RealTime.Now;
@@ -27,17 +28,19 @@ internal sealed class Recovery(Limits limits, Simulator simulator)
     /// <summary>How long the verdict may wait for the planned steps of a failure.</summary>
     public TimeSpan Horizon { get; init; } = HorizonMax;
 
-    /// <summary>Whether a pass waits for those steps. If not, they only prolong a doubt.</summary>
+    /// <summary>Whether a passing verdict waits for the planned steps of a failure. If not, they
+    /// only prolong a doubt.</summary>
     public bool AwaitsEnd { get; init; }
 
-    /// <summary>Whether that includes the return of an agent for which the user gave no time. A
-    /// test that only waits may mean to end such a partition itself.</summary>
+    /// <summary>Whether a pass also waits for the return of an agent for which the user gave no
+    /// time. A test that only waits may mean to end such a partition itself.</summary>
     public bool AwaitsDefaultReturn { get; init; } = true;
 
     /// <summary>Whether it may be the framework's policy to wait for an unreachable task.</summary>
     public bool AllowsWaiting { get; init; }
 
-    /// <summary>Whether the failure has hit nothing, which makes a pass unclear.</summary>
+    /// <summary>Whether the injected failure has hit nothing, which turns a passing verdict into an
+    /// unclear one.</summary>
     public Func<bool> HasHitNothing { get; init; } = () => false;
 
     /// <summary>Whether the last judgement is final.</summary>
@@ -58,7 +61,7 @@ internal sealed class Recovery(Limits limits, Simulator simulator)
         return (at - simulator.Now).TotalSeconds / simulator.Clock.Speed <= horizon.TotalSeconds;
     }
 
-    /// <summary>Leaves out a part of the time since the last look.</summary>
+    /// <summary>Leaves out a part of the time since the last poll.</summary>
     public void Skip(TimeSpan span)
     {
         _start += span;
@@ -77,8 +80,8 @@ internal sealed class Recovery(Limits limits, Simulator simulator)
         return judgement;
     }
 
-    /// <summary>Why the framework is not to blame if a timeout that counts all time ends the
-    /// question now; null if it is.</summary>
+    /// <summary>Why the framework is not to blame if a timeout that counts all time ends the wait
+    /// now; null if it is to blame.</summary>
     public Doubt? FindExcuseAtTimeout(Judgement last)
     {
         var excused = _deadline.Excused;
@@ -168,10 +171,11 @@ internal sealed class Recovery(Limits limits, Simulator simulator)
     }
 }
 
-/// <summary>What one look at the cluster has found.</summary>
+/// <summary>The result of one poll of the cluster.</summary>
 /// <param name="Holds">Whether the framework is steady, or another expectation is met.</param>
-/// <param name="Problem">Why the framework is not steady; null if that is not the question.</param>
-/// <param name="Doubt">Why it is not to blame for that; null if it is.</param>
+/// <param name="Problem">Why the framework is not steady; null if the expectation is not about
+/// being steady.</param>
+/// <param name="Doubt">Why the framework is not to blame for the problem; null if it is.</param>
 internal sealed record Observation(bool Holds, Problem? Problem = null, Doubt? Doubt = null)
 {
     /// <inheritdoc cref="Judgement.Unverified"/>
@@ -180,13 +184,13 @@ internal sealed record Observation(bool Holds, Problem? Problem = null, Doubt? D
 
 /// <summary>The next step of a failure that is not over.</summary>
 /// <param name="Text">Such as <c>S0 has yet to return</c>.</param>
-/// <param name="At">When it comes; null if it needs another action.</param>
+/// <param name="At">When the step comes; null if it needs another action.</param>
 internal sealed record PlannedStep(string Text, Instant? At)
 {
     /// <summary>Whether an agent comes back.</summary>
     public bool IsReturn { get; init; }
 
-    /// <summary>Whether it ends a partition for which the user gave no time.</summary>
+    /// <summary>Whether the step ends a partition for which the user gave no time.</summary>
     public bool IsDefaultReturn { get; init; }
 
     public string Unverified => $"that it survives the end of the failure ({Text})";

@@ -1,17 +1,18 @@
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>What the observers know of the framework's process. The host tells it before each
-/// turn. Like real time, it is no part of a run.</summary>
+/// <summary>The state of the framework's process, which the simulator's host reports to the
+/// observers before each turn. Like real time, it does not affect the simulation.</summary>
 internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
 {
-    /// <summary>Null unless the mock runs the framework.</summary>
+    /// <summary>The state of the framework's process; null unless the mock runs the
+    /// framework.</summary>
     public SchedulerView? View { get; private set; }
 
     /// <summary>The name of the first framework that has subscribed; null until one has, and
     /// without a process.</summary>
     public string? Name { get; private set; }
 
-    /// <summary>Null if none of them is given.</summary>
+    /// <summary>The mock's command-line flags about the framework; null if none is given.</summary>
     public FrameworkFlags? Flags { get; set; }
 
     /// <summary>The most services that the framework ran before an action; null for none.
@@ -76,12 +77,14 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
     private static bool HasReplicas(Judge judge) => judge.Steady is { Replicas: > 0 };
 }
 
-/// <summary>What a replay knows from the cluster before it.</summary>
+/// <summary>What the replay of a story knows of the framework's replicas from the cluster before
+/// it.</summary>
 /// <param name="Count">How many services the framework ran.</param>
-/// <param name="MayGrow">Whether it may still have been starting more.</param>
+/// <param name="MayGrow">Whether the framework may still have been starting more services.</param>
 internal sealed record SeenReplicas(int Count, bool MayGrow)
 {
-    /// <summary>A number that was certain earlier stays so.</summary>
+    /// <summary>A number of replicas that was certain on an earlier cluster stays
+    /// certain.</summary>
     public SeenReplicas After(SeenReplicas? earlier) =>
         earlier is { MayGrow: false } && earlier.Count == Count ? earlier : this;
 }

@@ -1,9 +1,9 @@
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>Asks the key <c>healthy</c> and the probe about one framework.</summary>
+/// <summary>Evaluates the setting <c>healthy</c> and the health probe for one framework.</summary>
 internal sealed class StatedHealth(Simulator simulator)
 {
-    // The run that is under way at a change may have asked the framework before it.
+    // A probe that is running during a change may have queried the framework before the change.
     private const int RunsUntilFresh = 2;
 
     // A task that is stuck must not keep a healthy framework from passing.
@@ -32,7 +32,7 @@ internal sealed class StatedHealth(Simulator simulator)
         _calmTimeLeftAt = simulator.Observers.RealTime.Now;
     }
 
-    /// <summary>What has yet to show after the calm time; null for nothing.</summary>
+    /// <summary>What the judge still waits for after the calm time; null for nothing.</summary>
     public string? TrackPending()
     {
         // A task that was launched in the calm time may be one too many once it runs.

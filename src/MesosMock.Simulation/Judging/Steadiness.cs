@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>The limits of a steady framework, in real time.</summary>
+/// <summary>The limits by which a framework is judged steady; all times are real.</summary>
 internal static class Steadiness
 {
     /// <summary>With more tasks only their numbers are compared, where a census would delay the
@@ -16,8 +16,8 @@ internal static class Steadiness
     /// <summary>How long a known number of replicas must run at a start.</summary>
     public static readonly TimeSpan StartTime = TimeSpan.FromSeconds(2);
 
-    /// <summary>How long a job that stays must run no task before its work counts as over. A
-    /// service that is slow to launch again is not to look like one.</summary>
+    /// <summary>How long a batch job that stays subscribed must run no task before its work counts
+    /// as over. A service that is slow to launch again must not look like a finished job.</summary>
     public static readonly TimeSpan JobEndTime = TimeSpan.FromSeconds(35);
 
     /// <summary>The end of a process and that of its stream are seen this far apart, in either
@@ -35,32 +35,35 @@ internal static class Steadiness
     public static bool IsLive(ClusterTask task) => task.State == TaskState.Running || IsBusy(task);
 }
 
-/// <summary>What a judge is told about its framework.</summary>
+/// <summary>What a judge should expect of its framework.</summary>
 internal record Expectation
 {
     public FrameworkKind Kind { get; init; }
 
-    /// <summary>Whether it is another framework than the one that the user has described.
-    /// </summary>
+    /// <summary>Whether this framework is not the one that the user has described.</summary>
     public bool IsBystander { get; init; }
 
-    /// <summary>The tasks that must run before its baseline is learned; null for any.</summary>
+    /// <summary>The number of tasks that must run before the framework's baseline is learned; null
+    /// for any.</summary>
     public int? Replicas { get; init; }
 
-    /// <summary>The services that it ran on an earlier cluster. As many need no time to be learned;
-    /// any other number is learned as usual. Null if there was no such cluster.</summary>
+    /// <summary>
+    /// The number of services that the framework ran on an earlier cluster. The same number needs
+    /// no learning time; any other number is learned as usual. Null if there was no such cluster.
+    /// </summary>
     public int? EarlierReplicas { get; init; }
 
-    /// <summary>What a batch job does without faults; null while that is learned.</summary>
+    /// <summary>A batch job's outcome without faults; null while that outcome is learned.</summary>
     public JobOutcome? Job { get; init; }
 
     /// <summary>Whether the tasks that end by themselves are left out.</summary>
     public bool IgnoresJobs { get; init; }
 
-    /// <summary>Whether it may have a reason to kill a healthy task or to launch it again.
-    /// </summary>
+    /// <summary>Whether the framework may have a reason to kill a healthy task or to launch it
+    /// again.</summary>
     public bool MayReplaceTasks { get; init; }
 
-    /// <summary>Whether the failure is known to give it no such reason.</summary>
+    /// <summary>Whether the failure is known to give the framework no reason to kill or relaunch a
+    /// healthy task.</summary>
     public bool MustKeepTasks { get; init; }
 }

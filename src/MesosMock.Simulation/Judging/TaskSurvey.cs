@@ -2,12 +2,12 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>The tasks of a framework at one look.</summary>
+/// <summary>The tasks of a framework at one poll.</summary>
 internal sealed class TaskSurvey
 {
     /// <param name="framework">The framework.</param>
     /// <param name="simulator">The cluster.</param>
-    /// <param name="isService">Tells services from jobs.</param>
+    /// <param name="isService">Distinguishes services from jobs.</param>
     public TaskSurvey(Framework framework, Simulator simulator, Func<ClusterTask, bool> isService)
     {
         // The fingerprint is a sum, so that the order of the tasks does not matter.
@@ -41,10 +41,10 @@ internal sealed class TaskSurvey
     /// <summary>A task that the mock is killing, as in a drain; null for none.</summary>
     public ClusterTask? Evicted { get; private set; }
 
-    /// <summary>Changes when other services run.</summary>
+    /// <summary>Changes when the set of running services changes.</summary>
     public int RunningFingerprint { get; private set; }
 
-    /// <summary>Changes when any task does.</summary>
+    /// <summary>A hash that changes when any of the framework's tasks does.</summary>
     public long Fingerprint { get; }
 
     /// <summary>The tasks that run on agents which a new master has not heard from.</summary>
@@ -61,7 +61,8 @@ internal sealed class TaskSurvey
             .Where(task => task.Framework == framework && task.Place != TaskPlace.Tracked);
     }
 
-    /// <summary>Differs for each state, place and step of a kill, and is never 0.</summary>
+    /// <summary>A number that differs for each task state, list of the master and stage of a kill,
+    /// and is never 0.</summary>
     private static int NumberOfState(ClusterTask task)
     {
         // Each part has its own bits.

@@ -16,7 +16,8 @@ internal static class Verdicts
 
     public static Verdict Worst(params IEnumerable<Verdict> verdicts) => verdicts.MaxBy(RankOf);
 
-    /// <summary>The judgement on the framework that does worst; a pass without any.</summary>
+    /// <summary>The judgement on the framework that does worst; a pass if there are no
+    /// judgements.</summary>
     public static Judgement Worst(IReadOnlyList<Judgement> judgements)
     {
         var worst = judgements.MaxBy(RankOf) ?? new(Verdict.Pass);
@@ -36,7 +37,8 @@ internal static class Verdicts
         return new(verdict, judgement.Doubt is null ? judgement.Problem : null);
     }
 
-    /// <summary>Nothing is tested if the stated health is lacking before the failure.</summary>
+    /// <summary>Nothing is tested unless the framework is healthy as stated before the
+    /// failure.</summary>
     public static Judgement OfPrecondition(Judgement judgement) =>
         judgement is { Verdict: Verdict.Fail, Problem: { IsOfStatedHealth: true } problem }
             ? new(Verdict.Unclear, problem, new Doubt(DoubtKind.UnhealthyBefore, problem.Detail))

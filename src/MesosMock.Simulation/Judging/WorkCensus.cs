@@ -18,7 +18,8 @@ internal sealed class WorkCensus
 
     /// <param name="simulator">The cluster.</param>
     /// <param name="isMeant">Selects the tasks.</param>
-    /// <param name="known">What was learned at a time without faults; null for nothing.</param>
+    /// <param name="known">The work that was learned at a time without faults; null for
+    /// none.</param>
     public WorkCensus(Simulator simulator, Func<ClusterTask, bool> isMeant, KnownWork? known = null)
     {
         _baseline = known;
@@ -64,7 +65,8 @@ internal sealed class WorkCensus
     public bool IsByNames =>
         !HasNameless && _pieces.Count > 0 && _pieces.TrueForAll(piece => piece.Key.IsName);
 
-    /// <summary>Whether some tasks belong to no piece, so that only their number counts.</summary>
+    /// <summary>Whether some tasks belong to no piece of work, so that only their number
+    /// counts.</summary>
     public bool HasNameless => _nameless.Count > 0;
 
     /// <summary>An id without its trailing counter: <c>web-2</c> of <c>web-2.17</c>.</summary>
@@ -83,7 +85,7 @@ internal sealed class WorkCensus
         return idIdentifiesWork ? id.Text : task.Info.Name;
     }
 
-    /// <summary>What a later census is to take for granted.</summary>
+    /// <summary>The grouping of work that a later census should assume.</summary>
     public KnownWork ToKnownWork() => new(_isPieceByKey, _nameless.Count(Runs));
 
     /// <summary>The ids of the running tasks of the piece of work that has the most.</summary>
@@ -159,10 +161,8 @@ internal sealed class WorkCensus
         }
     }
 
-    /// <summary>
-    /// If more run than were learned, two of them do the same: a task that came back and the next
-    /// launch after its loss, or else the two newest.
-    /// </summary>
+    /// <summary>If more tasks run than were learned, two of them do the same work: a task that came
+    /// back and the next launch after its loss, or else the two newest tasks.</summary>
     private IEnumerable<ClusterTask> FindNamelessCopies()
     {
         var running = _nameless.FindAll(Runs);
@@ -242,10 +242,8 @@ internal sealed class WorkCensus
         return !isSettledLater;
     }
 
-    /// <summary>
-    /// Whether a task ended as its framework meant it to. A framework that leaves takes its tasks
-    /// along.
-    /// </summary>
+    /// <summary>Whether a task ended as its framework meant it to. A framework that leaves also
+    /// ends its tasks.</summary>
     private static bool IsSettled(ClusterTask task)
     {
         var isKilledByTeardown = task.State == TaskState.Killed && task.Framework.HasLeft;
@@ -282,12 +280,13 @@ internal sealed class WorkCensus
 
     private sealed record WorkArrived(Instant At) : WorkChange(At);
 
-    /// <param name="Key">What its tasks share.</param>
-    /// <param name="Tasks">Its tasks, in the order of their launches.</param>
+    /// <param name="Key">The key that the tasks of this piece of work share.</param>
+    /// <param name="Tasks">The tasks of this piece of work, in the order of their launches.</param>
     private sealed record Piece(WorkKey Key, IReadOnlyList<ClusterTask> Tasks);
 }
 
 /// <summary>The work of a framework at a time when it was steady.</summary>
-/// <param name="Keys">For each name and id that was looked at, whether it is one piece.</param>
-/// <param name="Nameless">How many running tasks belonged to no piece.</param>
+/// <param name="Keys">For each name and id that was examined, whether it is one piece of
+/// work.</param>
+/// <param name="Nameless">How many running tasks belonged to no piece of work.</param>
 internal sealed record KnownWork(IReadOnlyDictionary<WorkKey, bool> Keys, int Nameless);

@@ -23,11 +23,11 @@ internal sealed class WorkComparison
     private long? _comparedFingerprint;
     private Problem? _cachedProblem;
 
-    /// <summary>Takes the present tasks as the steady ones.</summary>
+    /// <summary>Takes the present tasks as the baseline.</summary>
     /// <param name="presence">The framework.</param>
     /// <param name="simulator">The cluster.</param>
-    /// <param name="tasks">Its tasks.</param>
-    /// <param name="isService">Tells services from jobs.</param>
+    /// <param name="tasks">The framework's tasks.</param>
+    /// <param name="isService">Distinguishes services from jobs.</param>
     /// <param name="learnsWork">Whether to learn which tasks do the same work.</param>
     public WorkComparison(
         Presence presence,
@@ -62,16 +62,17 @@ internal sealed class WorkComparison
     /// <summary>How many services the framework keeps running.</summary>
     public int Replicas { get; set; }
 
-    /// <summary>Null if it was not learned.</summary>
+    /// <summary>The framework's known work; null if it was not learned.</summary>
     public KnownWork? Known { get; }
 
-    /// <summary>How its work is told apart; null if that was not learned.</summary>
+    /// <summary>How the framework's pieces of work are distinguished; null if that was not
+    /// learned.</summary>
     public string? Naming { get; }
 
     /// <summary>Whether the framework may need more services than it had.</summary>
     public bool MayGrow { get; set; }
 
-    /// <summary>Whether the last comparison could not tell that the same work runs.</summary>
+    /// <summary>Whether the last comparison could not verify that the same work runs.</summary>
     public bool IsByNumber { get; private set; }
 
     /// <summary>The ids of the largest group of services that do the same work, or none.</summary>
@@ -91,7 +92,7 @@ internal sealed class WorkComparison
             State = task.Kill is null ? task.State : TaskState.Killing,
         };
 
-    /// <summary>The framework is steady, so what it has lost before is mended.</summary>
+    /// <summary>The framework is steady, so it has recovered from its earlier losses.</summary>
     public void OnSteady() => _steadyAt = _simulator.Now;
 
     /// <summary>The lost jobs after which the framework has launched nothing.</summary>
@@ -186,7 +187,7 @@ internal sealed class WorkComparison
     }
 
     /// <summary>Such as <c>web: 2 running, not 3; api: 3, not 2</c>.</summary>
-    /// <returns>Null unless instances of one app have taken the place of another's.</returns>
+    /// <returns>Null unless instances of one app have replaced instances of another app.</returns>
     private string? DescribeOtherTasks(TaskSurvey tasks)
     {
         var found = CountByName(tasks);
@@ -239,7 +240,7 @@ internal sealed class WorkComparison
         return copies.Count > 1 ? copies : [];
     }
 
-    /// <returns>No name at all if the names do not explain the whole lack.</returns>
+    /// <returns>No names if they do not account for all missing tasks.</returns>
     private IReadOnlyList<string> NameMissing(TaskSurvey tasks, WorkCensus? census)
     {
         var lack = Replicas - tasks.Running - tasks.Starting;

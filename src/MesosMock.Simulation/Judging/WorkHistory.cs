@@ -4,8 +4,8 @@ namespace MesosMock.Simulation.Judging;
 
 /// <summary>
 /// Finds the tasks that do the same work where no baseline names it: among jobs, and in a workload
-/// that changes. A name, an id or a command stands for one piece of work only if some task has
-/// another one, and no two tasks with it have run side by side without a failure.
+/// that changes. A name, an id or a command identifies one piece of work only if some task has a
+/// different value, and no two tasks with the same value have run side by side without a failure.
 /// </summary>
 internal sealed class WorkHistory
 {
@@ -34,8 +34,8 @@ internal sealed class WorkHistory
     public static IEnumerable<ClusterTask> TasksOf(Framework framework) =>
         framework.UnreachableTasks.Concat(framework.CompletedTasks).Concat(framework.Tasks);
 
-    /// <summary>Whether the work of a task was launched again; null if that cannot be told.
-    /// </summary>
+    /// <summary>Whether the work of a task was launched again; null if that cannot be
+    /// determined.</summary>
     public bool? IsLaunchedAgain(ClusterTask lost)
     {
         var name = lost.Info.Name;
@@ -53,7 +53,7 @@ internal sealed class WorkHistory
         var isPeriodic = ofName.Any(task => task.State == TaskState.Finished && !IsLater(task));
         if (isPeriodic && ofName.Any(IsLater))
         {
-            // Its next run looks like a retry.
+            // The job's next run looks like a retry.
             return null;
         }
 
@@ -73,7 +73,7 @@ internal sealed class WorkHistory
 
         bool IsLater(ClusterTask task) => task.LaunchedAt > lost.LaunchedAt;
 
-        // A key that an earlier job of another name has had stands for a sort of jobs.
+        // If an earlier job with another name had the same key, the key identifies a kind of job.
         bool HasRetry(IEnumerable<ClusterTask> tasks) => tasks.Any(IsLater) && !tasks.Any(
             task => task.State == TaskState.Finished && task.Info.Name != name && !IsLater(task));
     }

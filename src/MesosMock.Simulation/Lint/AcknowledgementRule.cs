@@ -2,13 +2,14 @@ using MesosMock.Protocol;
 
 namespace MesosMock.Simulation.Lint;
 
-/// <summary>A rule about statuses that wait for their acknowledgement.</summary>
+/// <summary>A lint rule about statuses that wait for their acknowledgement.</summary>
 internal abstract class AcknowledgementRule : FrameworkRule
 {
     private static readonly TimeSpan WarningAfter = Seconds(10);
     private static readonly TimeSpan ErrorAfter = Seconds(30);
 
-    // One for each task or operation: its agent sends no other before this is acknowledged.
+    // One status for each task or operation: its agent sends no other status until this one is
+    // acknowledged.
     private readonly Dictionary<string, PendingStatus> _pending = [];
 
     /// <summary>Agents resend the statuses that are still pending on the new stream.</summary>
@@ -18,7 +19,8 @@ internal abstract class AcknowledgementRule : FrameworkRule
     {
         if (Simulator.Masters.RefusesCallsOf(Framework.Record))
         {
-            // The framework may have tried, and now waits for the status to come again.
+            // The framework may have tried to acknowledge, and now waits for the status to be
+            // resent.
             _pending.Clear();
         }
 

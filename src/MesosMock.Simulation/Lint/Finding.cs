@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Lint;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum Severity
 {
-    /// <summary>Legal, and it cost something just now.</summary>
+    /// <summary>The behaviour is legal, but has just had a cost.</summary>
     Hint,
 
     /// <summary>The framework harms others, or itself under load.</summary>
@@ -38,23 +38,24 @@ public static class Severities
         return null;
     }
 
-    /// <summary>The message for a word that is no severity.</summary>
+    /// <summary>The error message for a word that is no lint severity.</summary>
     public static string Explain(string name) =>
         $"\"{name}\" is no severity; allowed: {string.Join(", ", Names)}"
         + NearestName.Suggest(name, Names);
 }
 
-/// <summary>A mistake of a framework. There is one for each rule, framework and subject.</summary>
+/// <summary>A mistake of a framework. There is one finding for each rule, framework and
+/// subject.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Finding
 {
-    /// <summary>The finding's number in the run, from 1.</summary>
+    /// <summary>The lint finding's number, counted from 1.</summary>
     public required long Number { get; init; }
 
-    /// <summary>The id of its rule, such as <c>ACK-MISSING</c>.</summary>
+    /// <summary>The id of the finding's rule, such as <c>ACK-MISSING</c>.</summary>
     public required string Rule { get; init; }
 
-    /// <summary>The worst that it has been.</summary>
+    /// <summary>The worst severity that the finding has had.</summary>
     public required Severity Severity { get; init; }
 
     /// <summary>The framework's name.</summary>
@@ -69,7 +70,8 @@ public sealed record Finding
     /// <summary>What the framework should do instead.</summary>
     public required string Remedy { get; init; }
 
-    /// <summary>Where Mesos demands that, or where it hurt somebody.</summary>
+    /// <summary>Where Mesos requires the correct behaviour, or where the mistake has caused
+    /// harm.</summary>
     public required string Source { get; init; }
 
     /// <summary>How often the finding happened.</summary>
@@ -81,19 +83,22 @@ public sealed record Finding
     /// <summary>When the finding last happened, in simulated time.</summary>
     public required Instant Last { get; init; }
 
-    /// <summary>The number of the journal's newest entry when it last happened.</summary>
+    /// <summary>The number of the journal's newest entry when the finding last happened.</summary>
     public required long LastEntry { get; init; }
 
-    /// <summary>The numbers of the journal's entries that prove the message, in order.</summary>
+    /// <summary>The numbers of the journal's entries that prove the lint finding, in
+    /// order.</summary>
     public required IReadOnlyList<long> Evidence { get; init; }
 
-    /// <summary>Whether <c>[lint] ignore</c> names it: it is listed, and fails nothing.</summary>
+    /// <summary>Whether <c>[lint] ignore</c> names the finding, which is then listed but fails
+    /// nothing.</summary>
     public required bool IsIgnored { get; init; }
 }
 
-/// <summary>The findings of a run so far.</summary>
-/// <param name="Findings">The worst first, ignored ones last; else the oldest first.</param>
-/// <param name="Dropped">How many were not kept; see <see cref="FindingsMax"/>.</param>
+/// <summary>The linter's findings so far.</summary>
+/// <param name="Findings">The findings: the worst first and ignored ones last; otherwise the oldest
+/// first.</param>
+/// <param name="Dropped">How many findings were not kept; see <see cref="FindingsMax"/>.</param>
 /// <param name="IsEnabled">Whether there is a linter at all.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LintView(IReadOnlyList<Finding> Findings, long Dropped, bool IsEnabled)
@@ -103,7 +108,7 @@ public sealed record LintView(IReadOnlyList<Finding> Findings, long Dropped, boo
 
     private const string Ignored = "ignored";
 
-    /// <summary>The view of a run without a linter.</summary>
+    /// <summary>The empty findings of a cluster whose linter is off.</summary>
     public static LintView Off { get; } = new([], 0, IsEnabled: false);
 
     /// <summary>The findings of a severity or worse that are not ignored.</summary>
@@ -128,7 +133,7 @@ public sealed record LintView(IReadOnlyList<Finding> Findings, long Dropped, boo
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LintOptions
 {
-    /// <summary>Whether calls of frameworks are judged.</summary>
+    /// <summary>Whether the linter checks the calls of frameworks.</summary>
     /// <value>Default true.</value>
     public bool IsEnabled { get; init; } = true;
 

@@ -32,7 +32,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
     private bool HasRepeatedKinds => _countsByKind.Count < _kept.Count;
 
     /// <param name="rule">The rule.</param>
-    /// <param name="owner">What tells frameworks apart: the id, or the name without one.</param>
+    /// <param name="owner">Identifies the framework: its id, or its name if it has no id.</param>
     /// <param name="name">The framework's name.</param>
     /// <param name="claim">What the rule has seen.</param>
     public void Add(LintRuleInfo rule, string owner, string name, Claim claim)
@@ -208,22 +208,22 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
     }
 }
 
-/// <summary>What a rule has seen.</summary>
-/// <param name="Subject">What it is about; empty for the framework itself.</param>
+/// <summary>A mistake that a lint rule has seen.</summary>
+/// <param name="Subject">The claim's subject; empty for the framework itself.</param>
 /// <param name="Message">What happened.</param>
 /// <param name="Evidence">Numbers of entries of the journal; 0 for none.</param>
 internal sealed record Claim(string Subject, string Message, params long[] Evidence)
 {
-    /// <summary>Null for that of the rule.</summary>
+    /// <summary>The finding's severity; null for that of its lint rule.</summary>
     public Severity? Severity { get; init; }
 
-    /// <summary>Null for that of the rule.</summary>
+    /// <summary>The finding's remedy; null for that of its lint rule.</summary>
     public string? Remedy { get; init; }
 }
 
 /// <summary>A finding that is new or worse, or that happened for the 10th, 100th or 1000th time.
 /// </summary>
 /// <param name="Finding">The finding.</param>
-/// <param name="IsRepetition">Whether only its count is new.</param>
+/// <param name="IsRepetition">Whether only the finding's count is new.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LintNews(Finding Finding, bool IsRepetition);

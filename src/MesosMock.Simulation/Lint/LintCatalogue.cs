@@ -52,10 +52,10 @@ public static class LintCatalogue
         () => new SlowReader(),
     ];
 
-    /// <summary>The rules in the order of the manual.</summary>
+    /// <summary>The lint rules in the order of the manual.</summary>
     public static IReadOnlyList<LintRuleInfo> All { get; } = [.. Rules.Select(make => make().Info)];
 
-    /// <summary>Why a pattern names no rule; null if it names one or more.</summary>
+    /// <summary>Why a pattern names no lint rule; null if it names one or more.</summary>
     /// <param name="pattern">An id in any case, with or without wildcards.</param>
     public static string? FindProblem(string pattern)
     {

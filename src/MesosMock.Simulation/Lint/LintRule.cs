@@ -6,13 +6,14 @@ namespace MesosMock.Simulation.Lint;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LintRuleInfo
 {
-    /// <summary>Such as <c>ACK-MISSING</c>.</summary>
+    /// <summary>The lint rule's id, such as <c>ACK-MISSING</c>.</summary>
     public required string Id { get; init; }
 
-    /// <summary>The severity of its findings, unless <see cref="Fires"/> names another.</summary>
+    /// <summary>The severity of the rule's findings, unless <see cref="Fires"/> names
+    /// another.</summary>
     public required Severity Severity { get; init; }
 
-    /// <summary>When it fires.</summary>
+    /// <summary>Describes the behaviour that the lint rule reports.</summary>
     public required string Fires { get; init; }
 
     /// <summary>Similar behaviour that the rule does not report.</summary>
@@ -21,7 +22,8 @@ public sealed record LintRuleInfo
     /// <summary>What a framework should do instead.</summary>
     public required string Remedy { get; init; }
 
-    /// <summary>Where Mesos demands that, or where it hurt somebody.</summary>
+    /// <summary>Where Mesos requires the correct behaviour, or where the mistake has caused
+    /// harm.</summary>
     public required string Source { get; init; }
 }
 
@@ -49,15 +51,14 @@ internal abstract class LintRule
     protected static string SubjectOf(TaskId id) => id.Value.Length > 0 ? id.Value : "(empty id)";
 }
 
-/// <summary>
-/// A rule about one framework id; each has an instance of its own. It sees a call or an event after
-/// the master has acted on it, and before the linter records it.
-/// </summary>
+/// <summary>A rule about one framework id; each id has its own instance. The rule sees a call or an
+/// event after the master has acted on it, and before the linter records it.</summary>
 internal abstract class FrameworkRule : LintRule
 {
     public WatchedFramework Framework { get; set; } = null!; // set before anything is seen
 
-    /// <summary>What <see cref="OnCall"/> and <see cref="OnEvent"/> are called for.</summary>
+    /// <summary>The kinds of traffic that <see cref="OnCall"/> and <see cref="OnEvent"/> are called
+    /// for.</summary>
     public virtual Traffic Watches => Traffic.None;
 
     /// <summary>Real time.</summary>
@@ -92,12 +93,11 @@ internal abstract class FrameworkRule : LintRule
     {
     }
 
-    /// <summary>
-    /// The call that the rule waits for, and reports if it is late; null for none.
-    /// </summary>
+    /// <summary>The call that the lint rule waits for, and reports if it is late; null for
+    /// none.</summary>
     public virtual Owed? FindOwed(SeenStream stream) => null;
 
-    /// <summary>Such as <c>40 s of 2 min</c>.</summary>
+    /// <summary>How much of a time limit has passed, such as <c>40 s of 2 min</c>.</summary>
     protected static string Progress(TimeSpan passed, TimeSpan limit) =>
         $"{passed.TotalSeconds:0} s of {SpanText.Exact(limit)}";
 
@@ -108,14 +108,13 @@ internal abstract class FrameworkRule : LintRule
         Report(new Claim(subject, message, evidence));
 }
 
-/// <summary>Something that a framework still has time to do.</summary>
-/// <param name="Entry">The entry of the journal since which it is owed.</param>
-/// <param name="Text">What it is, with the time so far and the limit.</param>
+/// <summary>An obligation that a framework still has time to meet.</summary>
+/// <param name="Entry">The journal entry at which the obligation began.</param>
+/// <param name="Text">The obligation in words, with the time so far and the limit.</param>
 internal sealed record Owed(long Entry, string Text);
 
-/// <summary>
-/// A rule about attempts to subscribe. These may have no id, so each name has an instance.
-/// </summary>
+/// <summary>A lint rule about attempts to subscribe. These may have no framework id, so each
+/// framework name has an instance.</summary>
 internal abstract class AttemptRule : LintRule
 {
     public WatchedName Caller { get; set; } = null!; // set before anything is seen

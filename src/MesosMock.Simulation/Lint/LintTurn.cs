@@ -4,15 +4,13 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Lint;
 
-/// <summary>
-/// Collects what one command or timer does, and shows it to the linter afterwards: first the call,
-/// whose answer is known by then, and then the events in their order.
-/// </summary>
+/// <summary>Collects what one command or timer does, and passes it to the linter afterwards: first
+/// the call, whose answer is known by then, and then the events in their order.</summary>
 internal sealed class LintTurn(Linter linter)
 {
     private readonly List<(Effect Effect, long Entry, bool IsGenuine)> _effects = [];
 
-    // The genuine events among those that wait at a breakpoint.
+    // The events that wait at a breakpoint and that no fault has changed or invented.
     private readonly ConditionalWeakTable<Event, object?> _stopped = [];
     private List<(TaskInfo Task, MasterRefusal Refusal)>? _invalid;
     private DroppedOperation? _dropped;
@@ -62,7 +60,8 @@ internal sealed class LintTurn(Linter linter)
         _invalid.Add((task, refusal));
     }
 
-    /// <summary>The master drops an operation. Later ones may only follow from the first.</summary>
+    /// <summary>The master drops an operation. Later drops may be mere consequences of the
+    /// first.</summary>
     public void OnDropped(OfferOperation operation, string why) =>
         _dropped ??= new(operation, why);
 
@@ -132,7 +131,7 @@ internal sealed class LintTurn(Linter linter)
         _effects.Add((effect, LastEntry, isGenuine));
     }
 
-    /// <returns>Whether the master has just made the event, and no fault had a part.</returns>
+    /// <returns>Whether the master has just made the event, and no fault was involved.</returns>
     private bool TakeOriginal(Event message)
     {
         var isOriginal = ReferenceEquals(message, _original);

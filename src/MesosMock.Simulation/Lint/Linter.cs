@@ -11,7 +11,7 @@ namespace MesosMock.Simulation.Lint;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Linter
 {
-    // This many frameworks without a stream, and this many names, are remembered.
+    // The linter remembers this many frameworks without a stream, and this many framework names.
     private const int RememberedMax = 1000;
 
     // Ids and names are kept as keys. A framework with a longer one is not judged.
@@ -86,7 +86,7 @@ public sealed class Linter
     internal bool IsAnyStarved { get; private set; }
 
     /// <summary>Finds the calls that frameworks have not made in time.</summary>
-    /// <param name="isStalled">Whether the socket of a stream takes no more bytes.</param>
+    /// <param name="isStalled">Whether the socket of a stream accepts no more bytes.</param>
     public void Tick(Func<string, bool> isStalled)
     {
         ArgumentNullException.ThrowIfNull(isStalled);
@@ -119,7 +119,8 @@ public sealed class Linter
     /// <summary>Takes the findings that are not logged and journalled yet.</summary>
     public IReadOnlyList<LintNews> TakeNews() => Findings.TakeNews();
 
-    /// <summary>What frameworks still have time to do before it becomes a finding.</summary>
+    /// <summary>The obligations that frameworks still have time to meet before they become
+    /// findings.</summary>
     internal IEnumerable<Owed> FindOwed() =>
         _frameworks.Values.SelectMany(framework => framework.FindOwed());
 
@@ -182,7 +183,7 @@ public sealed class Linter
             takesOver = false;
         }
 
-        // Nor does a closed stream show that two frameworks share the name.
+        // A closed stream is also no evidence that two frameworks share the name.
         foreach (var namesake in name.Frameworks)
         {
             if (known is null && namesake.Stream is { } stream && HasClientClosed(stream.Id))
@@ -338,7 +339,8 @@ public sealed class Linter
         }
     }
 
-    /// <summary>This process did not run, so frameworks' answers may have waited for it.</summary>
+    /// <summary>Restarts the linter's time limits after the mock's process did not run, since
+    /// frameworks' answers may have waited for it.</summary>
     private void RestartLimits()
     {
         foreach (var stream in _streams.Values)

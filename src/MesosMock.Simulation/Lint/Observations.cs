@@ -4,7 +4,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Lint;
 
-/// <summary>Kinds of calls and events. A call may be of several, or of none.</summary>
+/// <summary>Kinds of calls and events. A call may be of several kinds, or of none.</summary>
 [Flags]
 internal enum Traffic
 {
@@ -31,16 +31,17 @@ internal enum Traffic
 
 /// <summary>A call that reached the master, with its answer.</summary>
 /// <param name="Call">The call.</param>
-/// <param name="StreamId">Its <c>Mesos-Stream-Id</c>; null without one.</param>
-/// <param name="Entry">Its number in the journal.</param>
+/// <param name="StreamId">The call's <c>Mesos-Stream-Id</c>; null without one.</param>
+/// <param name="Entry">The call's number in the journal.</param>
 internal readonly record struct SeenCall(Call Call, string? StreamId, long Entry)
 {
     public CallReply Reply { get; init; }
 
-    /// <summary>Whether a fault refused, held or lost it, or took its answer.</summary>
+    /// <summary>Whether a fault refused, held or lost the call, or intercepted its
+    /// answer.</summary>
     public bool IsIntercepted { get; init; }
 
-    /// <summary>Whether any fault fired while it was carried out.</summary>
+    /// <summary>Whether any fault fired while the call was carried out.</summary>
     public bool HasFaultFired { get; init; }
 
     /// <summary>The tasks that the master found invalid, and why; null for none.</summary>
@@ -58,10 +59,8 @@ internal readonly record struct SeenCall(Call Call, string? StreamId, long Entry
         ? Call.Accept
         : null;
 
-    /// <summary>
-    /// The tasks of all its operations. LINQ for a single operation makes a task's life in the
-    /// simulator 12 % slower (benchmark TaskLife, one task for each ACCEPT).
-    /// </summary>
+    /// <summary>The tasks of all the call's operations. LINQ for a single operation makes a task's
+    /// life in the simulator 12 % slower (benchmark TaskLife, one task for each ACCEPT).</summary>
     public Repeated<TaskInfo> Launches => Accept?.Operations switch
     {
         null => [],
@@ -69,7 +68,7 @@ internal readonly record struct SeenCall(Call Call, string? StreamId, long Entry
         { } several => several.SelectMany(operation => LaunchedTasks.Of(operation)).ToRepeated(),
     };
 
-    /// <summary>Whether it has an operation other than a LAUNCH without tasks.</summary>
+    /// <summary>Whether the call has an operation other than a LAUNCH without tasks.</summary>
     public bool UsesOffers
     {
         get
@@ -125,38 +124,37 @@ internal readonly record struct SeenCall(Call Call, string? StreamId, long Entry
     }
 }
 
-/// <summary>An operation that the master has dropped, with its words.</summary>
+/// <summary>An operation that the master has dropped, with the master's reason.</summary>
 internal sealed record DroppedOperation(OfferOperation Operation, string Why);
 
 /// <summary>An event that was sent to a framework.</summary>
 /// <param name="Event">The event.</param>
-/// <param name="Entry">Its number in the journal.</param>
-/// <param name="IsGenuine">
-/// Whether it is as the master made it, and will arrive. Otherwise it may excuse the framework, but
-/// is never held against it.
-/// </param>
-/// <param name="Damage">What a fault does to its bytes; null for nothing.</param>
+/// <param name="Entry">The event's number in the journal.</param>
+/// <param name="IsGenuine">Whether the event is as the master made it, and will arrive. Any other
+/// event may excuse the framework, but is never held against it.</param>
+/// <param name="Damage">How a fault corrupts the event's bytes; null for not at all.</param>
 internal readonly record struct SeenEvent(
     Event Event, long Entry, bool IsGenuine, RecordDamageKind? Damage)
 {
-    /// <summary>The task of its update as the framework knew it before; null for none.</summary>
+    /// <summary>The updated task as the framework knew it before this event; null for
+    /// none.</summary>
     public SeenTask? Task { get; init; }
 
     public TaskStatusInfo? Status => Event.Update?.Status;
 
-    /// <summary>The update of a task, if it is genuine.</summary>
+    /// <summary>The update of a task, unless a fault has changed or invented it.</summary>
     public TaskStatusInfo? GenuineStatus => IsGenuine ? Status : null;
 
     public Traffic Kind => Status is null ? Traffic.OtherEvent : Traffic.Update;
 }
 
-/// <summary>What only the web server knows of a request.</summary>
-/// <param name="StreamId">Its <c>Mesos-Stream-Id</c>; null without one.</param>
+/// <summary>Details of a request that only the web server knows.</summary>
+/// <param name="StreamId">The request's <c>Mesos-Stream-Id</c>; null without one.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record SeenRequest(string? StreamId)
 {
-    /// <summary>A request was refused for its form.</summary>
-    /// <param name="StreamId">Its <c>Mesos-Stream-Id</c>; null without one.</param>
+    /// <summary>A request was refused as malformed.</summary>
+    /// <param name="StreamId">The request's <c>Mesos-Stream-Id</c>; null without one.</param>
     /// <param name="Status">The status of the answer.</param>
     /// <param name="Text">The body of the answer.</param>
     public sealed record Malformed(string? StreamId, int Status, string Text)
@@ -167,14 +165,14 @@ public abstract record SeenRequest(string? StreamId)
     }
 
     /// <summary>A valid SUBSCRIBE was refused because it has a stream id.</summary>
-    /// <param name="StreamId">That id.</param>
-    /// <param name="Info">What the framework says of itself.</param>
+    /// <param name="StreamId">The stream id that the SUBSCRIBE had.</param>
+    /// <param name="Info">The FrameworkInfo of the SUBSCRIBE.</param>
     public sealed record SubscribeWithStreamId(string? StreamId, FrameworkInfo Info)
         : SeenRequest(StreamId);
 
     /// <summary>A client still waits for an answer after <see cref="Limit"/>.</summary>
-    /// <param name="StreamId">Its <c>Mesos-Stream-Id</c>; null without one.</param>
-    /// <param name="Type">The type of its call.</param>
+    /// <param name="StreamId">The request's <c>Mesos-Stream-Id</c>; null without one.</param>
+    /// <param name="Type">The type of the unanswered call.</param>
     public sealed record Unanswered(string? StreamId, CallType Type) : SeenRequest(StreamId)
     {
         /// <summary>After this time Mesos's own client gives a call up.</summary>
@@ -182,9 +180,9 @@ public abstract record SeenRequest(string? StreamId)
     }
 
     /// <summary>A master that does not lead has answered a valid SUBSCRIBE.</summary>
-    /// <param name="Info">What the framework says of itself.</param>
-    /// <param name="Master">The number of that master, from 1.</param>
-    /// <param name="Status">307 if it knows the leader, else 503.</param>
+    /// <param name="Info">The FrameworkInfo of the SUBSCRIBE.</param>
+    /// <param name="Master">The number of the master that answered, from 1.</param>
+    /// <param name="Status">307 if the master knows the leader, else 503.</param>
     internal sealed record AtFollower(FrameworkInfo Info, int Master, int Status)
         : SeenRequest(StreamId: null)
     {
@@ -192,16 +190,16 @@ public abstract record SeenRequest(string? StreamId)
     }
 }
 
-/// <summary>A SUBSCRIBE, and what came of it.</summary>
-/// <param name="Info">What the framework says of itself.</param>
-/// <param name="At">When it came, in real time.</param>
-/// <param name="Entry">Its number in the journal; 0 if it has none.</param>
+/// <summary>A SUBSCRIBE and its outcome.</summary>
+/// <param name="Info">The FrameworkInfo of the SUBSCRIBE.</param>
+/// <param name="At">When the SUBSCRIBE arrived, in real time.</param>
+/// <param name="Entry">The SUBSCRIBE's number in the journal; 0 if it has none.</param>
 internal sealed record Attempt(FrameworkInfo Info, TimeSpan At, long Entry)
 {
-    /// <summary>The id that it came with; null without one.</summary>
+    /// <summary>The framework id in the SUBSCRIBE; null without one.</summary>
     public string? Id => string.IsNullOrEmpty(Info.Id?.Value) ? null : Info.Id?.Value;
 
-    /// <summary>The framework that it subscribed; null if it failed.</summary>
+    /// <summary>The framework that was subscribed; null if the attempt failed.</summary>
     public WatchedFramework? Framework { get; init; }
 
     /// <summary>The ERROR that the master itself answered with; null without one.</summary>
@@ -212,9 +210,11 @@ internal sealed record Attempt(FrameworkInfo Info, TimeSpan At, long Entry)
 
     public bool HasStreamId { get; init; }
 
-    /// <summary>The answer of a master that does not lead; null if it reached the leader.</summary>
+    /// <summary>The answer of a master that does not lead; null if the SUBSCRIBE reached the
+    /// leader.</summary>
     public SeenRequest.AtFollower? Follower { get; init; }
 
-    /// <summary>The number of its answer in the journal; 0 if that has none.</summary>
+    /// <summary>The journal number of the answer to the SUBSCRIBE; 0 if the answer has
+    /// none.</summary>
     public long AnswerEntry { get; init; }
 }

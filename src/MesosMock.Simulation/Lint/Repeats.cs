@@ -1,10 +1,11 @@
 namespace MesosMock.Simulation.Lint;
 
-/// <summary>How often something came within a window that began with its first time.</summary>
+/// <summary>The number of occurrences within a window that began with the first
+/// occurrence.</summary>
 internal readonly record struct Repeats(
     int Count, TimeSpan First, TimeSpan Last, long FirstEntry)
 {
-    /// <summary>The usual window.</summary>
+    /// <summary>The usual time window in which lint rules count repetitions.</summary>
     public static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
     private TimeSpan FirstPause { get; init; }
@@ -42,7 +43,7 @@ internal readonly record struct Repeats(
 /// <summary>Values by key, of which only the newest are kept.</summary>
 internal sealed class RecentMap<T>
 {
-    // At least this many are kept, and at most twice as many.
+    // At least this many values are kept, and at most twice as many.
     private const int Kept = 10_000;
 
     private Dictionary<string, T> _newGeneration = [];

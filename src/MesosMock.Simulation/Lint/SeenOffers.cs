@@ -7,12 +7,14 @@ using MesosMock.Protocol.V1.Scheduler;
 namespace MesosMock.Simulation.Lint;
 
 /// <summary>
-/// The offers that a framework holds, and what became of its last ones. They are structs, found
-/// by the number in their id, because an object and a string key made each offer 50 % dearer.
+/// The offers that a framework holds, and the outcomes of its recent offers. They are structs,
+/// found by the number in their id, because an object and a string key made each offer 50 % more
+/// expensive.
 /// </summary>
 internal sealed class SeenOffers(WatchedFramework framework)
 {
-    // Each master numbers its offers from 0. An offer of the last one may still be used by mistake.
+    // Each master numbers its offers from 0. An offer of the previous master may still be used by
+    // mistake.
     private MasterOffers _currentMaster = new(framework.Simulator.Ids);
     private MasterOffers? _formerMaster;
 
@@ -59,7 +61,8 @@ internal sealed class SeenOffers(WatchedFramework framework)
         var state = StateAfter(seen);
         foreach (var id in OffersOf(seen.Call))
         {
-            // The framework may repeat a call that a fault took, whatever it has learnt since.
+            // The framework may repeat a call that a fault intercepted, whatever it has learnt
+            // since.
             Close(id, state, seen.Entry, replaces: seen.IsIntercepted);
         }
     }
@@ -139,7 +142,7 @@ internal sealed class SeenOffers(WatchedFramework framework)
     /// <summary>The newest offers of one master, in two generations.</summary>
     private sealed class MasterOffers(IdGenerator ids)
     {
-        // At least this many are kept beside those that the framework holds.
+        // At least this many offers are kept besides those that the framework holds.
         private const int Kept = 1000;
 
         private Dictionary<long, SeenOffer> _newGeneration = [];
@@ -191,13 +194,13 @@ internal sealed class SeenOffers(WatchedFramework framework)
 }
 
 /// <summary>One offer as its framework knows it. All times are real.</summary>
-/// <param name="Agent">Its agent.</param>
-/// <param name="At">When it was sent.</param>
-/// <param name="Entry">Its event's number in the journal.</param>
-/// <param name="Subscription">How many subscriptions had ended by then.</param>
+/// <param name="Agent">The offer's agent.</param>
+/// <param name="At">When the offer was sent.</param>
+/// <param name="Entry">The journal number of the offer's event.</param>
+/// <param name="Subscription">How many subscriptions had ended when the offer was sent.</param>
 internal readonly record struct SeenOffer(AgentId Agent, TimeSpan At, long Entry, long Subscription)
 {
-    /// <summary>Whether a fault has changed it or made it up.</summary>
+    /// <summary>Whether a fault has changed or invented the offer.</summary>
     public bool IsDisturbed { get; init; }
 
     public SeenOfferState State { get; init; }
@@ -214,9 +217,9 @@ internal enum SeenOfferState
     Declined,
     Rescinded,
 
-    /// <summary>The framework's subscription has ended.</summary>
+    /// <summary>The offer is void, since the framework's subscription has ended.</summary>
     Void,
 
-    /// <summary>The framework cannot know what became of it.</summary>
+    /// <summary>The framework cannot know what became of the offer.</summary>
     Unknown,
 }

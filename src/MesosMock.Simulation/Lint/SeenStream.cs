@@ -7,13 +7,14 @@ internal sealed class SeenStream(string id, Attempt attempt)
 
     public Attempt Attempt => attempt;
 
-    /// <summary>Null until SUBSCRIBED is sent.</summary>
+    /// <summary>The stream's framework; null until SUBSCRIBED is sent.</summary>
     public WatchedFramework? Framework { get; set; }
 
     /// <summary>Whether another stream had the framework's id when this one asked for it.</summary>
     public bool TakesOver { get; init; }
 
-    /// <summary>Whether that other stream belonged to a scheduler that a fault runs.</summary>
+    /// <summary>Whether the stream that was taken over belonged to a scheduler that a fault
+    /// runs.</summary>
     public bool TakesOverInternalStream { get; init; }
 
     public TimeSpan SubscribedAt { get; set; }
@@ -24,41 +25,44 @@ internal sealed class SeenStream(string id, Attempt attempt)
 
     public StreamShape Shape { get; set; } = StreamShape.Usual;
 
-    /// <summary>Since when not even heartbeats are sent; null while they are.</summary>
+    /// <summary>When the stream went silent, even for heartbeats; null while heartbeats are
+    /// sent.</summary>
     public TimeSpan? SilentSince { get; set; }
 
     public long SilenceEntry { get; set; }
 
-    /// <summary>Since when its socket takes no more bytes; null while it does.</summary>
+    /// <summary>When the stream's socket stopped accepting bytes; null while it accepts
+    /// them.</summary>
     public TimeSpan? StalledSince { get; set; }
 
-    /// <summary>Whether a record was corrupted, so that no later one may be understood.</summary>
+    /// <summary>Whether a RecordIO record of the stream was corrupted, so that no later one may be
+    /// understood.</summary>
     public bool IsCorrupted { get; set; }
 
     /// <summary>Whether a fault ever changed the stream or intercepted a call, or a scenario
     /// stopped the process that reads it.</summary>
     public bool WasDisturbed { get; set; }
 
-    /// <summary>Whether a scenario has killed the process that reads it.</summary>
+    /// <summary>Whether a scenario has killed the process that reads the stream.</summary>
     public bool IsKilled { get; set; }
 
-    /// <summary>The text of its ERROR event; null without one.</summary>
+    /// <summary>The text of the stream's ERROR event; null without one.</summary>
     public string? Error { get; set; }
 
     /// <summary>Why the master refused the SUBSCRIBE, if it did.</summary>
     public RefusalKind RefusalKind { get; set; }
 
-    /// <summary>Null while it is open.</summary>
+    /// <summary>When the stream ended; null while it is open.</summary>
     public TimeSpan? EndedAt { get; set; }
 
     public long EndEntry { get; set; }
 
     public bool IsEndedByClient { get; set; }
 
-    /// <summary>The running tasks that the framework had when it ended.</summary>
+    /// <summary>The number of running tasks that the framework had when the stream ended.</summary>
     public int RunningAtEnd { get; set; }
 
-    /// <summary>Whether what is sent now may arrive late, or never.</summary>
+    /// <summary>Whether events that are sent now may arrive late, or never.</summary>
     public bool IsBlocked => IsCorrupted || StalledSince is not null || Shape.IsSilent || IsSlowed;
 
     private bool IsSlowed =>

@@ -17,7 +17,7 @@ internal sealed class SeenTasks(WatchedFramework framework)
     private string? _sharedName;
     private int _sweepAtCount = 2 * EndedMax;
 
-    /// <summary>Whether a task that is not here may have existed all the same.</summary>
+    /// <summary>Whether a task that is not recorded here may still have existed.</summary>
     public bool HasForgotten { get; private set; }
 
     public IEnumerable<SeenTask> All => _tasks.Values;
@@ -31,8 +31,8 @@ internal sealed class SeenTasks(WatchedFramework framework)
             : null;
 
     /// <summary>
-    /// Whether two commands are known, and run the same. Where ids say nothing, this tells a
-    /// replacement from the next job of a queue that gives all jobs one name.
+    /// Whether two commands are known, and run the same thing. Where ids give no hint, this
+    /// distinguishes a replacement from the next job of a queue that gives all jobs one name.
     /// </summary>
     public static bool AreSame(CommandInfo? left, CommandInfo? right) =>
         left is not null && right is not null
@@ -49,7 +49,8 @@ internal sealed class SeenTasks(WatchedFramework framework)
         return record.Info.Command ?? NoCommand;
     }
 
-    /// <summary>A task that the framework takes for running, and the master has ended.</summary>
+    /// <summary>A task that the framework believes to be running, but that the master has
+    /// ended.</summary>
     public SeenTask? FindUnreportedEnd()
     {
         if (framework.Simulator.Masters.IsAwaitingAgents)
@@ -161,10 +162,10 @@ internal sealed class SeenTask(TaskId id)
 {
     public TaskId Id => id;
 
-    /// <summary>Null if its launch was not seen.</summary>
+    /// <summary>The task's name; null if the linter did not see its launch.</summary>
     public string? Name { get; init; }
 
-    /// <summary>Null if its launch was not seen.</summary>
+    /// <summary>When the task was launched; null if the linter did not see its launch.</summary>
     public TimeSpan? LaunchedAt { get; init; }
 
     public long LaunchEntry { get; init; }
@@ -175,7 +176,7 @@ internal sealed class SeenTask(TaskId id)
     /// <summary>The state in the last update; null before the first update.</summary>
     public TaskState? State { get; private set; }
 
-    /// <summary>When that state was first sent.</summary>
+    /// <summary>When the task's current state was first sent.</summary>
     public TimeSpan StateSince { get; private set; }
 
     public long StateEntry { get; private set; }
@@ -183,12 +184,13 @@ internal sealed class SeenTask(TaskId id)
     /// <summary>When the last update was sent.</summary>
     public TimeSpan LastUpdateAt { get; private set; }
 
-    /// <summary>Whether a fault has changed or made up one of its updates.</summary>
+    /// <summary>Whether a fault has changed or invented one of the task's updates.</summary>
     public bool IsDisturbed { get; set; }
 
     public bool IsKillAsked { get; set; }
 
-    /// <summary>Whether the master refused its launch, so that no agent ever had it.</summary>
+    /// <summary>Whether the master refused the task's launch, so that no agent ever had the
+    /// task.</summary>
     public bool IsRefused { get; private set; }
 
     public UuidSet Uuids { get; set; }
@@ -218,7 +220,7 @@ internal sealed class SeenTask(TaskId id)
             IsRefused = true;
         }
 
-        // Answers to RECONCILE and KILL call the same end by other names.
+        // Answers to RECONCILE and KILL report the same end with other states.
         var isMissing = status.State is TaskState.Lost or TaskState.Gone or TaskState.Unknown;
         var isSameEnd = IsEnded && isMissing && status.Reason == TaskStatusReason.Reconciliation;
         if (status.State != State && !isSameEnd)
@@ -236,10 +238,8 @@ internal sealed class SeenTask(TaskId id)
     }
 }
 
-/// <summary>
-/// The uuids of a task's updates, as a Bloom filter of constant size. It may take a wrong uuid for
-/// one of them, which costs a finding, but never the other way round.
-/// </summary>
+/// <summary>The uuids of a task's updates, as a Bloom filter of constant size. A false positive
+/// means a missed finding; there are no false negatives.</summary>
 internal readonly record struct UuidSet(UInt128 Bits)
 {
     public UuidSet With(Bytes uuid) => new(Bits | BitsOf(uuid));
@@ -248,7 +248,8 @@ internal readonly record struct UuidSet(UInt128 Bits)
 
     private bool HasAll(UInt128 wanted) => (Bits & wanted) == wanted;
 
-    /// <summary>Three bits, each chosen by a third of the bytes, which are random.</summary>
+    /// <summary>A uuid's three bits in the Bloom filter, each chosen by a third of its bytes, which
+    /// are random.</summary>
     private static UInt128 BitsOf(Bytes uuid)
     {
         var first = 0;

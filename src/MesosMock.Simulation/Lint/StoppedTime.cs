@@ -6,7 +6,7 @@ namespace MesosMock.Simulation.Lint;
 /// </summary>
 internal sealed class StoppedTime
 {
-    // Beyond this number, the two oldest stops count as one.
+    // Beyond this number of stops of the cluster, the two oldest count as one.
     private const int StopsMax = 100;
 
     private readonly List<(TimeSpan From, TimeSpan To)> _stops = [];

@@ -14,8 +14,8 @@ internal sealed class WatchedFramework
     private readonly FrameworkRule[] _rules;
     private readonly List<SeenStream> _streams = [];
 
-    // Most rules have nothing to say of most messages. Asking each rule every time makes a task's
-    // life in the simulator 6 to 8 % slower (benchmark TaskLife).
+    // Most rules ignore most messages. Asking each rule every time makes a task's life in the
+    // simulator 6 to 8 % slower (benchmark TaskLife).
     private readonly (Traffic Watches, FrameworkRule Rule)[] _watchers;
 
     // Since when the framework has been free to act on events. This may be in the future.
@@ -74,10 +74,8 @@ internal sealed class WatchedFramework
 
     public TimeSpan? LastCallAt { get; private set; }
 
-    /// <summary>
-    /// How long it has had the chance to act on an event. Limits begin anew at each SUBSCRIBED, and
-    /// after anything that kept events from it.
-    /// </summary>
+    /// <summary>How long the framework has had the chance to act on an event. Limits restart at
+    /// each SUBSCRIBED, and after anything that kept events from the framework.</summary>
     public TimeSpan Since(TimeSpan sent)
     {
         if (Stream is not { } stream || stream.IsBlocked || Now <= _unblockedSince)
@@ -206,7 +204,7 @@ internal sealed class WatchedFramework
     }
 }
 
-/// <summary>What the linter knows of those who subscribe under one name.</summary>
+/// <summary>What the linter knows of the frameworks that subscribe under one name.</summary>
 internal sealed class WatchedName
 {
     private const int FrameworksMax = 16;
@@ -228,7 +226,7 @@ internal sealed class WatchedName
 
     public FindingTable Findings { get; }
 
-    /// <summary>The name's last frameworks, the newest last.</summary>
+    /// <summary>The last frameworks that subscribed under this name, the newest last.</summary>
     public IReadOnlyList<WatchedFramework> Frameworks => _frameworks;
 
     /// <summary>Whether two frameworks of this name were ever connected together.</summary>

@@ -16,10 +16,10 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// <summary>The agent's index in every table with a row per agent; never reused.</summary>
     public int Index { get; } = index;
 
-    /// <summary>How many tasks were ever launched on it.</summary>
+    /// <summary>How many tasks were ever launched on the agent.</summary>
     public long Launches { get; set; }
 
-    /// <summary>The last refused launch on it; null for none.</summary>
+    /// <summary>The last refused launch on the agent; null for none.</summary>
     public RefusedLaunch? RefusedLaunch { get; set; }
 
     /// <summary>The agent's slot in the list of all agents.</summary>
@@ -40,7 +40,7 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
 
     public int Port => Info.Port;
 
-    /// <summary>Where its process listens; null if nobody listens for it.</summary>
+    /// <summary>Where the agent's process listens; null if the agent has no listener.</summary>
     public AgentEndPoint? Listener { get; init; }
 
     /// <summary>The address of containers on the host network.</summary>
@@ -52,7 +52,8 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
         IpAddress = Ip,
     };
 
-    /// <summary>What updates say of a container without a network of its own.</summary>
+    /// <summary>The network that updates report for a container without a network of its
+    /// own.</summary>
     public Repeated<NetworkInfo> HostNetwork
     {
         get
@@ -69,7 +70,7 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// <summary>How many containers Docker put on the agent's bridge.</summary>
     public int BridgedContainers { get; set; }
 
-    /// <summary>The URL of its process, as in offers.</summary>
+    /// <summary>The URL of the agent's process, as in offers.</summary>
     public Url Url => field ??= new()
     {
         Scheme = "http",
@@ -77,7 +78,8 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
         Path = WireNames.OfferUrlPath,
     };
 
-    /// <summary>Told when its process starts or stops; null if it does not listen.</summary>
+    /// <summary>Notified when the agent's process starts or stops; null if the agent does not
+    /// listen.</summary>
     public AgentProcesses? Processes { get; init; }
 
     public AgentStatus Status
@@ -130,7 +132,7 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
         set => Set(ref field, value);
     }
 
-    /// <summary>All its resources, including reservations and volumes.</summary>
+    /// <summary>All of the agent's resources, including reservations and volumes.</summary>
     public ResourceSet Total
     {
         get;
@@ -142,7 +144,8 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
         }
     } = total;
 
-    /// <summary>What is missing from <see cref="Total"/> for a time; null for nothing.</summary>
+    /// <summary>The resources that are temporarily missing from <see cref="Total"/>; null for
+    /// none.</summary>
     public ResourceLoss? Loss
     {
         get;
@@ -167,7 +170,7 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// </summary>
     public (ResourceSet? Unallocated, ResourceSet Resources) FreeCache { get; set; }
 
-    /// <summary>Whether an operator deactivated it.</summary>
+    /// <summary>Whether an operator deactivated the agent.</summary>
     public bool IsDeactivated
     {
         get;
@@ -181,13 +184,11 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
         set => Set(ref field, value);
     }
 
-    /// <summary>
-    /// The drain that the agent's own process knows. It learns of it while it is connected; null
-    /// before and once it is drained.
-    /// </summary>
+    /// <summary>The drain that the agent's own process knows. The agent learns of a drain while it
+    /// is connected; null before that and once the agent is drained.</summary>
     public Drain? DrainKnownToAgent { get; set; }
 
-    /// <summary>The announced maintenance of its machine; null if none.</summary>
+    /// <summary>The announced maintenance of the agent's machine; null if none.</summary>
     public Unavailability? Unavailability
     {
         get;
@@ -198,7 +199,7 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     public LinkedDictionary<(FrameworkId Framework, TaskId Task), ClusterTask> Tasks =>
         field ??= new(this);
 
-    /// <summary>Snapshots of the tasks that the master tracks on it.</summary>
+    /// <summary>Snapshots of the tasks that the master tracks on the agent.</summary>
     public ViewList<TaskView> TrackedTasks => _tracked?.Views ?? default;
 
     /// <summary>
@@ -215,7 +216,7 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
 
     public LinkedDictionary<string, ClusterOperation> Operations => field ??= new(this);
 
-    /// <summary>The frameworks that it runs; some may be repeated.</summary>
+    /// <summary>The frameworks that the agent runs; some may be repeated.</summary>
     public IEnumerable<Framework> Frameworks =>
         Tasks.Concat(TasksLostByMaster).Select(task => task.Framework)
             .Concat(Executors.Select(executor => executor.Framework))
@@ -250,7 +251,7 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     public LinkedDictionary<(FrameworkId Framework, TaskId Task), ClusterTask> PendingKills =>
         field ??= new();
 
-    /// <summary>Whether the master lists it as registered, connected or not.</summary>
+    /// <summary>Whether the master lists the agent as registered, connected or not.</summary>
     public bool IsRegistered => Status is AgentStatus.Registered or AgentStatus.Disconnected;
 
     public bool IsConnected => Status == AgentStatus.Registered;
@@ -265,24 +266,27 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
         set => Set(ref field, value);
     }
 
-    /// <summary>
-    /// Whether another agent has replaced it on its host, so that it never re-registers.
-    /// </summary>
+    /// <summary>Whether another agent has replaced this agent on its host, so that it never
+    /// re-registers.</summary>
     public bool IsReplaced { get; set; }
 
-    /// <summary>The maintenance window that an action has given it; null for none.</summary>
+    /// <summary>The maintenance window that an action has given the agent; null for none.</summary>
     public Unavailability? WindowOfAction { get; set; }
 
-    /// <summary>Ends that window; null until it has begun.</summary>
+    /// <summary>Ends the maintenance window set by an action; null until the window has
+    /// begun.</summary>
     public Timer? WindowEnd { get; set; }
 
-    /// <summary>Whether its host has gone down, and the agent has not started since.</summary>
+    /// <summary>Whether the agent's host has gone down, and the agent has not started
+    /// since.</summary>
     public bool IsRebooting { get; set; }
 
-    /// <summary>What its <c>mesos-agent</c> process does; null unless it is a stand-in.</summary>
+    /// <summary>The state of the agent's <c>mesos-agent</c> process; null unless the agent is a
+    /// stand-in.</summary>
     public StandInState? StandIn { get; set; }
 
-    /// <summary>Whether only its own process can bring it back, and no action or fault.</summary>
+    /// <summary>Whether only the agent's own process, and no action or fault, can bring the agent
+    /// back.</summary>
     public bool AwaitsStandIn =>
         StandIn is { } state && (state != StandInState.Running || !IsPresent);
 

@@ -94,7 +94,8 @@ internal sealed class AgentRegistration(Simulator simulator)
             + "principal");
     }
 
-    /// <summary>If anything is reserved, Mesos asks about every role, even <c>*</c>.</summary>
+    /// <summary>If an agent has reserved resources, Mesos authorizes its registration for every
+    /// role, even <c>*</c>.</summary>
     private bool IsAuthorized(Agent agent)
     {
         var caller = Caller.Of(simulator.Authorizer?.AgentPrincipal, simulator);
@@ -207,7 +208,8 @@ internal sealed class AgentRegistration(Simulator simulator)
         }
     }
 
-    /// <summary>Checks all agents, because tasks on any of them may have been removed.</summary>
+    /// <summary>Checks whether the drain of any agent is complete, because tasks on any of them may
+    /// have been removed.</summary>
     public void CheckDrains()
     {
         foreach (var agent in simulator.AgentTable.All)
@@ -259,8 +261,8 @@ internal sealed class AgentRegistration(Simulator simulator)
     }
 
     /// <summary>
-    /// Re-registers before the master marked it unreachable: checkpointing frameworks get no event.
-    /// Kills that waited are sent, and so is every unacknowledged update.
+    /// The agent re-registers before the master marked it unreachable: checkpointing frameworks get
+    /// no event. Kills that waited are sent, and so is every unacknowledged update.
     /// </summary>
     private void Reconnect(Agent agent)
     {
@@ -303,9 +305,9 @@ internal sealed class AgentRegistration(Simulator simulator)
     }
 
     /// <summary>
-    /// Re-registers after the master marked it unreachable: its tasks are still running, and each
-    /// is reported in its current state. A new master learns of them and reports nothing. In both
-    /// cases the agent counts as newly registered (src/master/master.cpp,
+    /// The agent re-registers after the master marked it unreachable: its tasks are still running,
+    /// and each is reported in its current state. A new master learns of them and reports nothing.
+    /// In both cases the agent counts as newly registered (src/master/master.cpp,
     /// Master::__reregisterSlave).
     /// </summary>
     private void Readmit(Agent agent)

@@ -7,18 +7,18 @@ public enum AgentStatus
     /// <summary>Registered and connected.</summary>
     Registered,
 
-    /// <summary>Registered, but its connection broke and the master waits for it.</summary>
+    /// <summary>The agent is registered, but its connection broke and the master waits for
+    /// it.</summary>
     Disconnected,
 
-    /// <summary>
-    /// Recovered: a new master knows it from its registry; it has not re-registered yet.
-    /// </summary>
+    /// <summary>Recovered: a new master knows the agent from its registry, but the agent has not
+    /// re-registered yet.</summary>
     Awaited,
 
-    /// <summary>Marked unreachable by the master. It may re-register under its id.</summary>
+    /// <summary>Marked unreachable by the master. The agent may re-register under its id.</summary>
     Unreachable,
 
-    /// <summary>Marked gone by an operator. It may never re-register under its id.</summary>
+    /// <summary>Marked gone by an operator. The agent may never re-register under its id.</summary>
     Gone,
 
     /// <summary>Unregistered or replaced; in none of the master's lists.</summary>
@@ -29,10 +29,11 @@ public enum AgentStatus
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Drain
 {
-    /// <summary>When it was requested.</summary>
+    /// <summary>When the drain was requested.</summary>
     public required Instant StartedAt { get; init; }
 
-    /// <summary>Upper limit for the kill grace period of its tasks; null for no limit.</summary>
+    /// <summary>Upper limit for the kill grace period of the agent's tasks; null for no
+    /// limit.</summary>
     public required TimeSpan? MaxGracePeriod { get; init; }
 
     /// <summary>Whether the agent is marked gone once it is drained.</summary>

@@ -21,7 +21,7 @@ internal sealed class ClusterOperation
 
     public required OfferOperation Info { get; init; }
 
-    /// <summary>The status that its agent reports.</summary>
+    /// <summary>The status that the operation's agent reports.</summary>
     public required OperationStatus Result { get; init; }
 
     /// <summary>The status that the master has: OPERATION_PENDING until the agent has reported

@@ -32,7 +32,7 @@ internal sealed class ClusterTask
     /// <summary>The task's custom or default executor; null for a command task.</summary>
     public required Executor? Executor { get; init; }
 
-    /// <summary>All tasks of its task group, including itself; null for a single task.</summary>
+    /// <summary>All tasks of this task's group, including itself; null for a single task.</summary>
     public IReadOnlyList<ClusterTask>? Group { get; set; }
 
     public TaskId Id => Info.TaskId;
@@ -44,9 +44,8 @@ internal sealed class ClusterTask
     /// </summary>
     public PageSlot PageSlot { get; set; }
 
-    /// <summary>
-    /// The task's slot in its agent's list of tracked tasks; none if it is not tracked.
-    /// </summary>
+    /// <summary>The task's slot in its agent's list of the tasks that the master tracks; none if it
+    /// is not tracked.</summary>
     public PageSlot AgentSlot { get; set; }
 
     public TaskPlace Place
@@ -83,8 +82,8 @@ internal sealed class ClusterTask
     }
 
     /// <summary>
-    /// When each of the statuses first reported its state, in seconds since 1970. Null while their
-    /// own timestamps say so, because most tasks never repeat a state.
+    /// When each of the statuses first reported its state, in seconds since 1970. Null while these
+    /// times equal the statuses' own timestamps, because most tasks never repeat a state.
     /// </summary>
     public double[]? FirstTimes
     {
@@ -109,7 +108,7 @@ internal sealed class ClusterTask
         set => Set(ref field, value);
     }
 
-    /// <summary>Whether a random draw lost it while its agent stayed.</summary>
+    /// <summary>Whether the task was lost by a random draw while its agent stayed.</summary>
     public bool IsLostByDraw { get; set; }
 
     /// <summary>When the task first ended or was unreachable, even if it came back; null before.
@@ -119,7 +118,7 @@ internal sealed class ClusterTask
     /// <summary>Whether the task's framework has sent a KILL for it.</summary>
     public bool IsKillAsked { get; set; }
 
-    /// <summary>The user that its command names; null if none.</summary>
+    /// <summary>The user that the task's command names; null if none.</summary>
     public string? User => Info.Command?.User ?? Executor?.Info.Command?.User;
 
     /// <summary>The task's snapshot; the same object until the record changes.</summary>
@@ -127,12 +126,12 @@ internal sealed class ClusterTask
 
     // ---- the agent's side ----
 
-    /// <summary>
-    /// The latest status that its executor, or the agent for it, reported; null before.
-    /// </summary>
+    /// <summary>The latest status that the task's executor, or the agent on its behalf, reported;
+    /// null before.</summary>
     public TaskStatusInfo? LastReport { get; set; }
 
-    /// <summary>The latest state that its executor, or the agent for it, reported.</summary>
+    /// <summary>The latest state that the task's executor, or the agent on its behalf,
+    /// reported.</summary>
     public TaskState AgentState => LastReport?.State ?? TaskState.Staging;
 
     /// <summary>
@@ -152,7 +151,8 @@ internal sealed class ClusterTask
     /// </summary>
     public StatusUpdateStream? Updates { get; set; }
 
-    /// <summary>Whether its real executor has finished it after the mock had ended it.</summary>
+    /// <summary>Whether a real executor has finished the task after the mock had ended
+    /// it.</summary>
     public bool HasFinishedAnyway { get; set; }
 
     /// <summary>The process of the task or of its custom executor; null if it is simulated.
@@ -163,12 +163,12 @@ internal sealed class ClusterTask
         set => Set(ref field, value);
     }
 
-    // ---- its emulated lifecycle ----
+    // ---- the task's emulated lifecycle ----
 
-    /// <summary>The key of its random draws: framework name and task id.</summary>
+    /// <summary>The key of the task's random draws: framework name and task id.</summary>
     public required ulong Subject { get; init; }
 
-    /// <summary>How often its id was used before; each use gets new random draws.</summary>
+    /// <summary>How often the task's id was used before; each use gets new random draws.</summary>
     public required long IdUse { get; set; }
 
     /// <summary>How many updates were made; the next uuid is derived from it.</summary>
@@ -190,25 +190,26 @@ internal sealed class ClusterTask
     /// </summary>
     public bool IsUndelivered => Stage == TaskStage.Launched && !StageTimer.IsWaiting;
 
-    /// <summary>Whether a fault has dropped its launch between the master and the agent.</summary>
+    /// <summary>Whether a fault has dropped the task's launch between the master and the
+    /// agent.</summary>
     public bool IsLaunchLost { get; set; }
 
     public bool IsUnknownToAgent => IsUndelivered || (IsLaunchLost && Stage == TaskStage.Staging);
 
-    /// <summary>How long its process takes to exit after SIGTERM.</summary>
+    /// <summary>How long the task's process takes to exit after SIGTERM.</summary>
     public TimeSpan ExitAfterKill { get; set; }
 
     public IReadOnlyList<Timer> CheckTimers { get; set; } = [];
 
     public bool FailsHealthChecks { get; set; }
 
-    /// <summary>The result of its last health check; null before the first.</summary>
+    /// <summary>The result of the task's last health check; null before the first.</summary>
     public bool? Healthy { get; set; }
 
-    /// <summary>Whether its command executor will miss the registration timeout.</summary>
+    /// <summary>Whether the task's command executor will miss the registration timeout.</summary>
     public bool RegistersTooLate { get; set; }
 
-    /// <summary>The result of its last check; null before the first.</summary>
+    /// <summary>The result of the task's last check; null before the first.</summary>
     public CheckStatusInfo? CheckStatus { get; set; }
 
     public TaskKill? Kill { get; set; }
@@ -216,7 +217,8 @@ internal sealed class ClusterTask
     /// <summary>The executor id that the agent's and the executor's updates carry.</summary>
     public ExecutorId AgentExecutorId => Executor?.Id ?? new ExecutorId(Info.TaskId.Value);
 
-    /// <summary>Whether the mock lets it run until somebody ends it: for an hour or more.</summary>
+    /// <summary>Whether the mock lets the task run until somebody ends it: for an hour or
+    /// more.</summary>
     public bool IsService(Simulator simulator)
     {
         if (IsKnownAsService)
@@ -342,7 +344,7 @@ internal sealed class TaskCounts
 
     public int Tracked(TaskState state) => _tracked[(int)state];
 
-    /// <summary>Counts a task in or out in its current state.</summary>
+    /// <summary>Adds a task to the count of its current state, or removes it.</summary>
     /// <param name="task">The task.</param>
     /// <param name="sign">1 or -1.</param>
     public void Count(ClusterTask task, int sign)
@@ -385,7 +387,7 @@ internal sealed class TaskOutcomeCounts
 
     public void CountDraw(TaskState end) => _draws[end] = _draws.GetValueOrDefault(end) + 1;
 
-    /// <summary>A task changes its state. It may also leave a terminal one.</summary>
+    /// <summary>Counts a task's change of state. A task may also leave a terminal state.</summary>
     public void CountMove(TaskState from, TaskState into)
     {
         if (from != into)

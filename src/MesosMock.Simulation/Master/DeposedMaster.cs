@@ -3,10 +3,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Master;
 
-/// <summary>
-/// A master that goes on after another one was elected, because ZooKeeper has not notified it. Its
-/// agents have left, so nothing that it is asked for happens.
-/// </summary>
+/// <summary>A master that keeps acting as leader after another was elected, because ZooKeeper has
+/// not notified it. Its agents have left, so requests to it have no effect.</summary>
 internal sealed class DeposedMaster
 {
     private readonly Simulator _simulator;
@@ -32,7 +30,8 @@ internal sealed class DeposedMaster
         }
     }
 
-    /// <summary>What this master's readers see: the cluster when it was deposed.</summary>
+    /// <summary>What read-only requests to a deposed master see: the cluster when it was
+    /// deposed.</summary>
     public ReplyContent.Older Snapshot { get; }
 
     public CallReply Handle(Call call, string? streamId)

@@ -32,7 +32,7 @@ internal sealed class Executor
     /// </summary>
     public HashSet<ClusterTask> TasksOfAgent { get; } = [];
 
-    /// <summary>Whether the master still lists it and counts its resources.</summary>
+    /// <summary>Whether the master still lists the executor and counts its resources.</summary>
     public bool IsTracked
     {
         get;
@@ -72,20 +72,20 @@ internal sealed class Executor
     /// </summary>
     public ContainerStatus? Container { get; set; }
 
-    /// <summary>
-    /// Why its agent destroyed its container, as a status of one of its tasks; null if it did not.
-    /// </summary>
+    /// <summary>Why the agent destroyed the executor's container, as a status of one of its tasks;
+    /// null if the agent did not.</summary>
     public TaskStatusInfo? Termination { get; set; }
 
-    /// <summary>Kills it after its grace period; null until it is asked to shut down.</summary>
+    /// <summary>Kills the executor after its grace period; null until the executor is asked to shut
+    /// down.</summary>
     public ShutdownTimer? Shutdown { get; set; }
 
-    /// <summary>
-    /// The timer of the exit without tasks; null until the executor is first idle.
-    /// </summary>
+    /// <summary>The timer that makes an executor without tasks exit; null until the executor is
+    /// first idle.</summary>
     public IdleExit? Idle { get; set; }
 
-    /// <summary>The timer of the planned exit, whatever tasks run; null for none.</summary>
+    /// <summary>The timer of the executor's planned exit, whatever tasks run; null for
+    /// none.</summary>
     public PlannedExit? End { get; set; }
 
     /// <summary>
@@ -93,9 +93,8 @@ internal sealed class Executor
     /// </summary>
     public bool IsTerminating => Shutdown is not null;
 
-    /// <summary>
-    /// Whether the executor's process is over, which its agent has not noticed yet.
-    /// </summary>
+    /// <summary>Whether the executor's process has exited, which its agent has not noticed
+    /// yet.</summary>
     public bool HasExited => Idle is { HasExited: true };
 
     /// <summary>Whether the executor accepts no more tasks, kills or messages.</summary>

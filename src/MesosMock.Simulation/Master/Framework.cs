@@ -20,7 +20,7 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
 
     public LastLaunch LastLaunch { get; } = new();
 
-    /// <summary>The stream of its events; null while it is disconnected.</summary>
+    /// <summary>The framework's event stream; null while the framework is disconnected.</summary>
     public string? StreamId
     {
         get;
@@ -46,9 +46,8 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
         set => Set(ref field, value);
     } = registeredAt;
 
-    /// <summary>
-    /// Whether the master knows it only from its agents: it has not subscribed to this master yet.
-    /// </summary>
+    /// <summary>Whether the master knows the framework only from agents: it has not subscribed to
+    /// this master yet.</summary>
     public bool IsRecovered
     {
         get;
@@ -67,12 +66,12 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
         set => Set(ref field, value);
     }
 
-    /// <summary>Removes it if it stays disconnected for too long; null if it never was.</summary>
+    /// <summary>Removes the framework if it stays disconnected for too long; null if it was never
+    /// disconnected.</summary>
     public FailoverTimer? FailoverTimer { get; set; }
 
-    /// <summary>
-    /// Ends the time in which it gets no offers; null while it gets them as usual.
-    /// </summary>
+    /// <summary>Ends the pause in which the framework gets no offers; null while it gets them as
+    /// usual.</summary>
     public Timer? OfferPause
     {
         get;
@@ -84,13 +83,13 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
     /// <summary>Whether the framework has left by its own TEARDOWN call.</summary>
     public bool HasLeft { get; set; }
 
-    /// <summary>Whether its failover timeout has run out.</summary>
+    /// <summary>Whether the framework's failover timeout has run out.</summary>
     public bool HasTimedOut { get; set; }
 
-    /// <summary>How many tasks it has launched.</summary>
+    /// <summary>How many tasks the framework has launched.</summary>
     public long Launches { get; set; }
 
-    /// <summary>The last refused launch of its tasks; null for none.</summary>
+    /// <summary>The framework's last refused launch; null for none.</summary>
     public RefusedLaunch? RefusedLaunch { get; set; }
 
     public Instant? UnregisteredAt
@@ -161,7 +160,7 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
         Changed();
     }
 
-    /// <summary>Applies constraints; they must be valid.</summary>
+    /// <summary>Applies a framework's offer constraints; they must be valid.</summary>
     public void Constrain(OfferConstraints? constraints)
     {
         OfferConstraints = constraints;

@@ -9,7 +9,7 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal sealed class FrameworkRegistration(Simulator simulator)
 {
-    // Longer failover timeouts are cut to this, which no run reaches.
+    // Longer failover timeouts are cut to this, which no simulation reaches.
     private const double FailoverSecondsMax = 1e11;
 
     /// <summary>Handles a SUBSCRIBE that already got a 200: a refusal is an ERROR event.</summary>
@@ -102,7 +102,8 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     /// </summary>
     /// <returns>The framework; null if the master knew it, or if there is none.</returns>
     /// <param name="id">The framework's id.</param>
-    /// <param name="info">What the framework says of itself; null if an agent tells.</param>
+    /// <param name="info">The FrameworkInfo that the framework sent; null if an agent reports the
+    /// framework.</param>
     public Framework? Recover(FrameworkId id, FrameworkInfo? info = null)
     {
         if (simulator.FrameworkTable.Recover(id) is not { } framework)
@@ -337,7 +338,8 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         framework.Update(FrameworkUpdateValidation.PreserveImmutableFields(
             framework.Info, subscribe.FrameworkInfo));
 
-        // The update comes first, so that offers of a dropped role are rescinded on the old stream.
+        // The framework's roles are updated first, so that offers of a dropped role are rescinded
+        // on the old stream.
         RoleSubscriptions.Apply(
             simulator, framework, subscribe.SuppressedRoles, subscribe.OfferConstraints);
         if (framework.StreamId is { } oldStream)
@@ -432,8 +434,8 @@ internal sealed class FrameworkRegistration(Simulator simulator)
 
 /// <summary>
 /// Removes a framework that did not resubscribe (src/master/master.cpp,
-/// Master::frameworkFailoverTimeout). A framework has only one, set only while it is disconnected,
-/// so that endless reconnecting does not fill the memory.
+/// Master::frameworkFailoverTimeout). A framework has only one such timer, set only while it is
+/// disconnected, so that endless reconnecting does not fill the memory.
 /// </summary>
 internal sealed class FailoverTimer(Framework framework) : Timer
 {

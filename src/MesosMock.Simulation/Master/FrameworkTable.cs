@@ -29,7 +29,8 @@ internal sealed class FrameworkTable(int completedMax)
 
     public Framework? FindByStream(string streamId) => _byStream.GetValueOrDefault(streamId);
 
-    /// <summary>Whether this very record is listed, not a later one with the same id.</summary>
+    /// <summary>Whether the master lists this very framework object, not a later one with the same
+    /// id.</summary>
     public bool IsKnown(Framework framework) => Known.Find(framework.Id) == framework;
 
     public bool WasRemoved(FrameworkId id) => _completedIds.Contains(id);
@@ -72,7 +73,7 @@ internal sealed class FrameworkTable(int completedMax)
         _unrecovered.Add(framework.Id, framework);
     }
 
-    /// <summary>Recovers a framework; null unless it was waiting for that.</summary>
+    /// <summary>Recovers a framework; null unless it was awaiting recovery.</summary>
     public Framework? Recover(FrameworkId id)
     {
         if (_unrecovered.Remove(id, out var framework))

@@ -5,8 +5,9 @@ using MesosMock.Protocol.V1.Master;
 namespace MesosMock.Simulation.Master;
 
 /// <summary>
-/// What the first master learns of an earlier one's frameworks and tasks, as agents tell it when
-/// they register again (src/master/master.cpp, Master::__reregisterSlave and recoverFramework).
+/// The frameworks and tasks that the first master inherits from an earlier master, as agents report
+/// them when they re-register (src/master/master.cpp, Master::__reregisterSlave and
+/// recoverFramework).
 /// </summary>
 internal sealed class Inheritance(Simulator simulator)
 {
@@ -18,8 +19,8 @@ internal sealed class Inheritance(Simulator simulator)
     // The agents' dynamic reservations and volumes.
     private readonly Dictionary<AgentId, ResourceSet> _checkpointed = [];
 
-    /// <summary>Takes a part of a state. Agents and frameworks come no later than their tasks. The
-    /// resources of an agent are only its dynamic reservations and volumes.</summary>
+    /// <summary>Loads a part of a saved state. Agents and frameworks come no later than their
+    /// tasks. The resources of an agent are only its dynamic reservations and volumes.</summary>
     public void Take(GetStateResponse state)
     {
         foreach (var saved in state.GetAgents?.Agents ?? [])
@@ -138,7 +139,7 @@ internal sealed class Inheritance(Simulator simulator)
         if (executor is { IsDefault: true })
         {
             // A saved state does not record task groups. Most default executors run only one, so
-            // all tasks of the executor are taken for one group.
+            // all tasks of the executor are treated as one group.
             ClusterTask[] group = [.. executor.LiveTasks];
             foreach (var member in group)
             {
@@ -185,8 +186,8 @@ internal sealed class Inheritance(Simulator simulator)
     }
 
     /// <summary>
-    /// Finds resources that are free on the agent. Sums do not tell which part of them is reserved,
-    /// so what is not free unreserved is taken from what the role has there.
+    /// Finds resources that are free on the agent. Sums do not show which part is reserved, so any
+    /// amount that is not free as unreserved resources is taken from the role's reservations there.
     /// </summary>
     private ResourceSet? FindFree(Repeated<Resource> wanted, string role, Agent agent)
     {

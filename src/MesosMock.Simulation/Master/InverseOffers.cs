@@ -14,7 +14,8 @@ internal sealed class InverseOffers(Simulator simulator)
     private readonly Dictionary<Agent, List<InverseOfferStatus>> _answers = [];
     private readonly List<Agent> _unavailable = [];
 
-    /// <summary>An agent got or lost a maintenance window; earlier answers are forgotten.</summary>
+    /// <summary>An agent got or lost a maintenance window; earlier answers to its inverse offers
+    /// are forgotten.</summary>
     public void Track(Agent agent)
     {
         if (agent.Unavailability is null)
@@ -31,7 +32,8 @@ internal sealed class InverseOffers(Simulator simulator)
         _answers.Remove(agent);
     }
 
-    /// <summary>These filters have no timers. Null if none is active.</summary>
+    /// <summary>When the next inverse offer filter ends; null if none is active. These filters have
+    /// no timers.</summary>
     public Instant? FindNextFilterEnd() =>
         _refusedUntil.Values.Where(until => until > simulator.Now).Min(until => (Instant?)until);
 
@@ -69,7 +71,7 @@ internal sealed class InverseOffers(Simulator simulator)
         });
     }
 
-    /// <summary>The last answer of each framework, oldest first.</summary>
+    /// <summary>Each framework's last answer to an agent's inverse offers, oldest first.</summary>
     public IReadOnlyList<InverseOfferStatus> AnswersOf(Agent agent) =>
         _answers.TryGetValue(agent, out var answers) ? answers : [];
 

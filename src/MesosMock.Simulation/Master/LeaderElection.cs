@@ -23,7 +23,8 @@ internal sealed class LeaderElection(Simulator simulator)
     public static CallReply Refusal { get; } = new(
         503, "Master has not finished recovery", new ReplyContent.Spoilt(ReplySpoil.None));
 
-    /// <summary>The masters and their roles; call <see cref="Show"/> after a change.</summary>
+    /// <summary>The masters, and which of them leads; call <see cref="Show"/> after a
+    /// change.</summary>
     public MasterGroup Group { get; } = new(simulator);
 
     /// <summary>What faults do to the HTTP of all masters.</summary>
@@ -35,7 +36,7 @@ internal sealed class LeaderElection(Simulator simulator)
     /// <summary>Whether calls are refused with <see cref="Refusal"/>.</summary>
     public bool IsRecovering { get; private set; }
 
-    /// <summary>Whether a master leads, and takes calls.</summary>
+    /// <summary>Whether a master leads and accepts calls.</summary>
     public bool HasLeader => !IsRecovering && Group.OutagesOfElection == 0;
 
     public WaitingCalls WaitingCalls { get; } = new();
@@ -87,9 +88,8 @@ internal sealed class LeaderElection(Simulator simulator)
         Show();
     }
 
-    /// <summary>
-    /// Whether a fault makes the host refuse a framework's calls, which the cluster never sees.
-    /// </summary>
+    /// <summary>Whether a fault makes the HTTP server refuse a framework's calls, so that the
+    /// cluster never sees them.</summary>
     public bool RefusesCallsOf(Framework framework)
     {
         var hasBadCertificate = HttpFaults.Certificates is not [];
@@ -105,7 +105,7 @@ internal sealed class LeaderElection(Simulator simulator)
             && ExpiredCredential.Find(HttpFaults.Credentials, principal) is not null;
     }
 
-    /// <summary>Lets readers of the cluster see the masters as they are now.</summary>
+    /// <summary>Publishes the masters' current state to readers of the cluster.</summary>
     public void Show() => simulator.Master = Group.View(IsRecovering);
 
     /// <summary>A scheduler's call that has reached a deposed master.</summary>
@@ -117,7 +117,7 @@ internal sealed class LeaderElection(Simulator simulator)
             return deposed.Handle(command.Call, command.StreamId);
         }
 
-        // The master's process ended while the call travelled.
+        // The master's process ended while the call was in transit.
         if (command is { Call.Type: CallType.Subscribe, StreamId: { } stream })
         {
             simulator.EndStream(stream);

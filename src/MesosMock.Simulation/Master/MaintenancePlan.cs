@@ -43,7 +43,7 @@ internal sealed class MaintenancePlan(Simulator simulator)
     public static MachineId MachineOf(Agent agent) =>
         new() { Hostname = agent.Hostname, Ip = agent.Ip };
 
-    /// <summary>Replaces the schedule; it must be valid.</summary>
+    /// <summary>Replaces the maintenance schedule; it must be valid.</summary>
     public void Update(Schedule schedule)
     {
         var formerMachines = _machines.ToDictionary();
@@ -70,7 +70,8 @@ internal sealed class MaintenancePlan(Simulator simulator)
         Announce();
     }
 
-    /// <summary>The window of a machine; null if it is not part of the schedule.</summary>
+    /// <summary>The maintenance window of a machine; null if it is not part of the
+    /// schedule.</summary>
     public Unavailability? WindowOf(MachineId id) =>
         _machines.GetValueOrDefault(MachineKey.Of(id))?.Window;
 
@@ -154,7 +155,7 @@ internal sealed class MaintenancePlan(Simulator simulator)
     /// (src/master/master.cpp, Master::registerSlave and Master::reregisterSlave); otherwise it
     /// gets its maintenance window.
     /// </summary>
-    /// <returns>Whether it may register.</returns>
+    /// <returns>Whether the agent may register.</returns>
     public bool TryAdmit(Agent agent)
     {
         var machine = _machines.GetValueOrDefault(MachineKey.Of(agent));
@@ -189,7 +190,8 @@ internal sealed class MaintenancePlan(Simulator simulator)
         InverseOffers.Offer();
     }
 
-    /// <summary>An address has one agent: the last one that tried to register restarts.</summary>
+    /// <summary>After maintenance, only one agent restarts at each address: the last one that tried
+    /// to register.</summary>
     private void Restart(HashSet<MachineKey> up)
     {
         var newestAgentOfEachAddress = _shutDown.Where(agent => up.Contains(MachineKey.Of(agent)))

@@ -9,10 +9,10 @@ namespace MesosMock.Simulation.Views;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class MasterBuild
 {
-    /// <summary>When it was built, as text.</summary>
+    /// <summary>When the master was built, as text.</summary>
     public const string Date = "2024-03-01 10:00:00";
 
-    /// <summary>When it was built.</summary>
+    /// <summary>When the master was built.</summary>
     /// <value>Seconds since 1970.</value>
     public const double Time = 1709287200.0;
 

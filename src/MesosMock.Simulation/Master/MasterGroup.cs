@@ -2,10 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Master;
 
-/// <summary>
-/// The processes of the masters, and what each believes of the election. Candidates stand in a
-/// line, and the first one leads (src/zookeeper/contender.cpp and detector.cpp).
-/// </summary>
+/// <summary>The processes of the masters, and each master's view of the election. Candidates form a
+/// queue, and the first one leads (src/zookeeper/contender.cpp and detector.cpp).</summary>
 internal sealed class MasterGroup
 {
     private readonly Simulator _simulator;
@@ -40,7 +38,8 @@ internal sealed class MasterGroup
 
     /// <summary>The leader's process ends, and the next candidate will be elected.</summary>
     /// <param name="wanted">The number of the next leader, if that is a candidate.</param>
-    /// <param name="isUnnoticed">Whether followers redirect to the old leader until then.</param>
+    /// <param name="isUnnoticed">Whether followers redirect to the old leader until the
+    /// election.</param>
     public void Fail(int wanted, bool isUnnoticed)
     {
         var oldLeader = Leader;
@@ -71,8 +70,8 @@ internal sealed class MasterGroup
         }
     }
 
-    /// <summary>Starts a master that is down again, with a new id, at the end of the line.
-    /// </summary>
+    /// <summary>Restarts a master that is down, with a new id, at the end of the queue of
+    /// candidates.</summary>
     public void Restart(MasterProcess master)
     {
         if (!master.IsDown)
@@ -113,7 +112,8 @@ internal sealed class MasterGroup
         _succession.Insert(0, master);
     }
 
-    /// <summary>A master's state, and the master that it takes for the leader, if any.</summary>
+    /// <summary>A master's state, and the master that it believes to be the leader, if
+    /// any.</summary>
     private (MasterState State, MasterProcess? Leader) FindStateAndLeader(
         MasterProcess master, bool isRecovering)
     {
@@ -197,7 +197,8 @@ internal sealed class MasterProcess
     /// <summary>Whether the master no longer learns the results of elections.</summary>
     public bool IsLost { get; set; }
 
-    /// <summary>The last leader that a lost master knew; null for none.</summary>
+    /// <summary>The last leader that a master knew before it stopped learning of elections; null
+    /// for none.</summary>
     public MasterProcess? OldLeader { get; set; }
 
     public void Start()
@@ -210,7 +211,7 @@ internal sealed class MasterProcess
         Deposed = null;
     }
 
-    /// <summary>Logs what happens to it.</summary>
+    /// <summary>Logs what happens to this master.</summary>
     public void Note(string words)
     {
         var name = _simulator.Options.FollowerPorts.Count == 0

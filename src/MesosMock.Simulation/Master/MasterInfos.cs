@@ -10,9 +10,9 @@ public static class MasterInfos
 {
     /// <summary>The same master at another address.</summary>
     /// <param name="info">The master.</param>
-    /// <param name="hostname">Its host name.</param>
-    /// <param name="ip">The address of that name.</param>
-    /// <param name="port">Its port.</param>
+    /// <param name="hostname">The master's host name.</param>
+    /// <param name="ip">The IP address of the host name.</param>
+    /// <param name="port">The master's port.</param>
     public static MasterInfo At(MasterInfo info, string hostname, string ip, int port)
     {
         ArgumentNullException.ThrowIfNull(info);
@@ -49,7 +49,7 @@ public static class MasterInfos
         };
     }
 
-    /// <summary>Clients cannot connect to the address that means all addresses.</summary>
+    /// <summary>Clients cannot connect to the wildcard address.</summary>
     private static bool IsWildcard(string ip) => ip is "0.0.0.0" or "::";
 
     // A master resolves host names. The simulator must not, and knows only localhost. Host names

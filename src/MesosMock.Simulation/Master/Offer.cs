@@ -11,7 +11,8 @@ internal sealed class Offer(
 
     public required Time.Instant MadeAt { get; init; }
 
-    /// <summary>Created on every call, because few of the many offers need it twice.</summary>
+    /// <summary>The offer's id is created on every read, because few of the many offers need it
+    /// twice.</summary>
     public OfferId Id => ids.OfferIdOf(Number);
 
     public RoleSubscription Subscription { get; } = subscription;
@@ -34,7 +35,8 @@ internal sealed class Offer(
     /// <summary>The framework's executors on the agent when the offer was made.</summary>
     public Repeated<ExecutorId> ExecutorIds { get; } = ExecutorsOf(subscription.Framework, agent);
 
-    /// <summary>The maintenance that was announced then; null if none was.</summary>
+    /// <summary>The maintenance that was announced when the offer was made; null if none
+    /// was.</summary>
     public Unavailability? Unavailability { get; } = agent.Unavailability;
 
     public OfferView View => field ??= new(this);
@@ -45,7 +47,7 @@ internal sealed class Offer(
 
     public Offer? NextOnAgent { get; set; }
 
-    /// <summary>Rescinds it when it is too old; null without an offer timeout.</summary>
+    /// <summary>Rescinds the offer when it is too old; null without an offer timeout.</summary>
     public Timer? Timeout { get; set; }
 
     private static Repeated<ExecutorId> ExecutorsOf(Framework framework, Agent agent)

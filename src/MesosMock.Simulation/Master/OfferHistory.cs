@@ -5,17 +5,17 @@ namespace MesosMock.Simulation.Master;
 /// <summary>The offers that ended last. Only consoles read it; a master keeps none.</summary>
 internal sealed class OfferHistory
 {
-    /// <summary>How many offers are kept; a new one replaces the oldest.</summary>
+    /// <summary>How many ended offers the history keeps; a new one replaces the oldest.</summary>
     public const int OffersMax = 200;
 
     private readonly Entry[] _entries = new Entry[OffersMax];
     private long _count;
 
     /// <param name="offer">The offer, with its outcome.</param>
-    /// <param name="now">When it ended.</param>
-    /// <param name="filter">For how long its unused resources are refused; null for no answer.
-    /// </param>
-    /// <param name="use">What an ACCEPT did with it; null without one.</param>
+    /// <param name="now">When the offer ended.</param>
+    /// <param name="filter">For how long the offer's unused resources are refused; null for no
+    /// answer.</param>
+    /// <param name="use">What an ACCEPT did with the offer; null without an ACCEPT.</param>
     public void Add(Offer offer, Instant now, TimeSpan? filter, OfferUse? use)
     {
         _entries[_count % OffersMax] =
@@ -47,8 +47,8 @@ internal sealed class OfferHistory
     }
 }
 
-/// <summary>What became of an offer. Snapshots have the numbers, so a new value goes to the end.
-/// </summary>
+/// <summary>The outcome of an offer. Snapshots store these values by number, so add new values at
+/// the end.</summary>
 internal enum OfferOutcome
 {
     Outstanding,
@@ -56,10 +56,10 @@ internal enum OfferOutcome
     Declined,
     Rescinded,
 
-    /// <summary>Rescinded, because it was not answered in time.</summary>
+    /// <summary>Rescinded, because the offer was not answered in time.</summary>
     Expired,
 
-    /// <summary>Taken back without a RESCIND, as when its framework disconnects.</summary>
+    /// <summary>Taken back without a RESCIND, as when the offer's framework disconnects.</summary>
     Discarded,
 }
 
@@ -68,7 +68,7 @@ internal sealed class OfferUse
 {
     private const int TasksMax = 8;
 
-    /// <summary>The first tasks that it launched.</summary>
+    /// <summary>The first tasks that the ACCEPT launched.</summary>
     public List<TaskId> Tasks { get; } = [];
 
     public int TaskCount { get; private set; }
@@ -76,7 +76,7 @@ internal sealed class OfferUse
     /// <summary>The types of the other operations that were carried out.</summary>
     public IReadOnlyList<OfferOperationType> Operations { get; set; } = [];
 
-    /// <summary>Its last refused launch; null for none.</summary>
+    /// <summary>The ACCEPT's last refused launch; null for none.</summary>
     public RefusedLaunch? Refused { get; set; }
 
     public void Add(TaskId task)
@@ -93,15 +93,16 @@ internal sealed class OfferUse
 /// <param name="Task">The task, which never existed.</param>
 /// <param name="Message">The message of the update.</param>
 /// <param name="Framework">The framework.</param>
-/// <param name="At">When it was refused.</param>
+/// <param name="At">When the launch was refused.</param>
 internal sealed record RefusedLaunch(TaskId Task, string Message, FrameworkId Framework, Instant At)
 {
     private static readonly TimeSpan ShownAtLeast = TimeSpan.FromSeconds(10);
 
-    /// <summary>How many tasks the framework had launched by then.</summary>
+    /// <summary>How many tasks the framework had launched before the refusal.</summary>
     public required long LaunchesBefore { get; init; }
 
-    /// <summary>Whether it is recent, or its framework has launched nothing since.</summary>
+    /// <summary>Whether the refusal is recent, or the framework has launched nothing
+    /// since.</summary>
     public bool IsCurrent(Simulator simulator) =>
         simulator.Now - At < ShownAtLeast * simulator.Clock.Speed
         || (simulator.FrameworkTable.Known.Find(Framework) is { IsConnected: true } framework

@@ -21,7 +21,8 @@ internal sealed class OfferOperations(Simulator simulator)
         simulator.Metrics.CountOperation(type, OperationState.Finished);
         if (info.Id is not { } id)
         {
-            // Without an id the master acknowledges for the framework: it is complete at once.
+            // Without an id the master acknowledges for the framework: the operation is complete at
+            // once.
             return;
         }
 

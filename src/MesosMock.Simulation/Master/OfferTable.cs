@@ -111,10 +111,9 @@ internal sealed class OfferTable(Simulator simulator)
     /// The master rescinds an offer and sends RESCIND (src/master/master.cpp, rescindOffer).
     /// </summary>
     /// <param name="offer">The offer.</param>
-    /// <param name="refusal">
-    /// How long the framework does not get it again; null for no filter.
-    /// </param>
-    /// <param name="outcome">What the history says of it.</param>
+    /// <param name="refusal">How long the framework is not offered these resources again; null for
+    /// no filter.</param>
+    /// <param name="outcome">The outcome that the offer history records.</param>
     public void Rescind(
         Offer offer, TimeSpan? refusal = null, OfferOutcome outcome = OfferOutcome.Rescinded)
     {

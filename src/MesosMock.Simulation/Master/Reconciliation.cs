@@ -10,7 +10,7 @@ internal sealed class Reconciliation(Simulator simulator)
 {
     public const string UnknownTask = "Task is unknown";
 
-    /// <summary>Answers about a task by its id, known or not.</summary>
+    /// <summary>Answers a RECONCILE about one task by its id, known or not.</summary>
     public void Answer(Framework framework, TaskId taskId, AgentId? agentId)
     {
         if (framework.Tasks.TryGet(taskId, out var task))
@@ -35,7 +35,8 @@ internal sealed class Reconciliation(Simulator simulator)
         simulator.SendUpdate(framework, status);
     }
 
-    /// <summary>The answer for a task that is in no list, by the status of its agent.</summary>
+    /// <summary>The answer to RECONCILE for a task that the master does not know, by the status of
+    /// its agent.</summary>
     public static (TaskState State, string Text) AnswerFor(AgentStatus agent) => agent switch
     {
         AgentStatus.Registered or AgentStatus.Disconnected =>
@@ -60,7 +61,8 @@ internal sealed class Reconciliation(Simulator simulator)
             && agent.Status == AgentStatus.Awaited;
     }
 
-    /// <summary>Answers with the state of the last forwarded update.</summary>
+    /// <summary>Answers a RECONCILE of a known task with the state of its last forwarded
+    /// update.</summary>
     public void AnswerKnown(Framework framework, ClusterTask task)
     {
         var lastStatus = task.Statuses.Count > 0 ? task.Statuses[^1] : null;

@@ -63,7 +63,7 @@ internal sealed class ResourceLimits
 
     public bool IsEmpty => _items.Length == 0;
 
-    /// <summary>Creates limits; each name must occur only once.</summary>
+    /// <summary>Creates quota limits; each resource name must occur only once.</summary>
     public static ResourceLimits Of(IEnumerable<ResourceQuantity> limits) =>
         new([.. limits.OrderBy(limit => limit.Name, StringComparer.Ordinal)]);
 
@@ -72,7 +72,8 @@ internal sealed class ResourceLimits
     public bool Contains(ResourceQuantities amounts) =>
         amounts.Items.All(amount => amount.Thousandths <= (Find(amount.Name) ?? long.MaxValue));
 
-    /// <summary>What the limits still allow besides some amounts; never below 0.</summary>
+    /// <summary>What is left of the quota limits after subtracting some amounts; never below
+    /// 0.</summary>
     public ResourceLimits Subtract(ResourceQuantities amounts)
     {
         return new ResourceLimits([.. _items.Select(Reduce)]);
@@ -91,7 +92,7 @@ internal sealed class ResourceLimits
             "; ", _items.Select(item => $"{item.Name}:{FixedPoint.Print(item.Thousandths)}"));
 }
 
-/// <summary>What operators set for roles: weights and quotas, by role. Immutable.</summary>
+/// <summary>The weights and quotas that operators have set, by role. Immutable.</summary>
 internal sealed record RoleSettings
 {
     public const double DefaultWeight = 1;
@@ -121,15 +122,14 @@ internal sealed record RoleSettings
     public RoleSettings WithoutQuota(string role) => this with { Quotas = Quotas.Remove(role) };
 }
 
-/// <summary>
-/// What a role and its sub-roles use (src/master/master.cpp, Master::RoleResourceBreakdown).
-/// </summary>
+/// <summary>The resources that a role and its sub-roles use (src/master/master.cpp,
+/// Master::RoleResourceBreakdown).</summary>
 internal sealed class RoleUsage(Simulator simulator, string role)
 {
     private IEnumerable<Agent> Agents =>
         simulator.AgentTable.All.Where(agent => agent.IsRegistered);
 
-    /// <summary>What tasks and executors use, plus unused reservations.</summary>
+    /// <summary>The resources that tasks and executors use, plus unused reservations.</summary>
     public ResourceQuantities ConsumedQuota => Sum(Agents.SelectMany(Consumed));
 
     public ResourceQuantities Offered => Sum(

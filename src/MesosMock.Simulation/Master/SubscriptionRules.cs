@@ -4,10 +4,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Master;
 
-/// <summary>
-/// Why a master refuses a subscription or an update, checked in its order (src/master/master.cpp,
-/// Master::validateFramework and Master::subscribe).
-/// </summary>
+/// <summary>Why a master refuses a SUBSCRIBE or an UPDATE_FRAMEWORK, checked in its order
+/// (src/master/master.cpp, Master::validateFramework and Master::subscribe).</summary>
 internal static class SubscriptionRules
 {
     /// <summary>The ERROR for an id that the master has removed.</summary>

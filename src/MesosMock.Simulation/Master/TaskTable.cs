@@ -75,7 +75,7 @@ internal sealed class TaskTable(Simulator simulator)
     /// </summary>
     /// <param name="task">The task.</param>
     /// <param name="status">The status that the master reports.</param>
-    /// <param name="place">The list that it moves to: unreachable or completed.</param>
+    /// <param name="place">The list that the task moves to: unreachable or completed.</param>
     public void Lose(ClusterTask task, TaskStatusInfo status, TaskPlace place)
     {
         Update(task, status, status.State);
@@ -260,9 +260,8 @@ internal sealed class TaskTable(Simulator simulator)
     public static TaskStatusInfo WithExecutor(ClusterTask task, TaskStatusInfo status) =>
         task.Executor is { } executor ? status with { ExecutorId = executor.Id } : status;
 
-    /// <summary>
-    /// What is kept of a status: its data may be large (src/master/master.cpp, Master::updateTask).
-    /// </summary>
+    /// <summary>A status as the master stores it: without its data, which may be large
+    /// (src/master/master.cpp, Master::updateTask).</summary>
     public static TaskStatusInfo WithoutData(TaskStatusInfo status) =>
         status.Data is null ? status : status with { Data = null };
 

@@ -1,9 +1,7 @@
 namespace MesosMock.Simulation.Master;
 
-/// <summary>
-/// Actions that stand for calls of an operator. Without a leader such a call gets 503
-/// (src/master/http.cpp, Master::Http::api), so it is retried until a master takes it.
-/// </summary>
+/// <summary>Actions that stand for calls of an operator. Without a leader such a call gets 503
+/// (src/master/http.cpp, Master::Http::api), so it is retried until a master accepts it.</summary>
 internal sealed class WaitingCalls : Timer
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
@@ -13,7 +11,8 @@ internal sealed class WaitingCalls : Timer
 
     public bool Concern(Agent agent) => _agents.Contains(agent);
 
-    /// <summary>Makes a call about agents as soon as possible, after all earlier ones.</summary>
+    /// <summary>Makes an operator's call about agents as soon as a master accepts it, after all
+    /// earlier ones.</summary>
     public void Make(IEnumerable<Agent> agents, Action call, Simulator simulator)
     {
         _calls.Add(call);

@@ -4,12 +4,12 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Master;
 
 /// <summary>
-/// What the tasks of a piece of work share: their name, or, if tasks of that name ran in parallel,
-/// the stem of their ids. Waits, scenarios, the linter and faults all go by this.
+/// The key that the tasks of a piece of work share: their name, or, if tasks of that name ran in
+/// parallel, the stem of their ids. Waits, scenarios, the linter and faults all use this key.
 /// </summary>
-/// <param name="Framework">The name of their framework.</param>
-/// <param name="Text">Their name, or the stem of their ids.</param>
-/// <param name="IsName">Whether the text is their name.</param>
+/// <param name="Framework">The name of the tasks' framework.</param>
+/// <param name="Text">The tasks' name, or the stem of their ids.</param>
+/// <param name="IsName">Whether the text is the tasks' name.</param>
 internal sealed partial record WorkKey(string Framework, string Text, bool IsName)
 {
     private const string Uuid = "[0-9a-fA-F]{8}(-[0-9a-fA-F]{4,12}){4}";
@@ -45,14 +45,13 @@ internal sealed partial record WorkKey(string Framework, string Text, bool IsNam
         return prefixes.MoveNext() ? id.AsSpan(prefixes.Current.Length) : id;
     }
 
-    /// <summary>
-    /// The same for all launches of a piece of work, without a look at other tasks: the name, and
-    /// the stem of the id.
-    /// </summary>
+    /// <summary>A key that all launches of a piece of work share, computed without other tasks: the
+    /// name, and the stem of the id.</summary>
     /// <param name="name">The task's name.</param>
     /// <param name="id">The task's id.</param>
-    /// <param name="countsAnyId">Whether an id without a known form tells work apart, too. Such an
-    /// id may be new at each launch, so a rule chooses what spares a correct framework.</param>
+    /// <param name="countsAnyId">Whether an id without a known form distinguishes work, too. Such
+    /// an id may be new at each launch, so each rule chooses the value that avoids blaming a
+    /// correct framework.</param>
     public static string OfLaunch(string name, TaskId id, bool countsAnyId = false)
     {
         var stem = StemOf(id.Value);

@@ -3,12 +3,12 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Resources;
 
 /// <summary>
-/// What an agent keeps on its disk, apart from its id: dynamic reservations and persistent volumes
-/// (src/common/resources_utils.cpp, needCheckpointing and applyCheckpointedResources).
+/// The state that an agent checkpoints, apart from its id: dynamic reservations and persistent
+/// volumes (src/common/resources_utils.cpp, needCheckpointing and applyCheckpointedResources).
 /// </summary>
 internal static class CheckpointedResources
 {
-    /// <summary>The part of an agent's resources that it keeps.</summary>
+    /// <summary>The part of an agent's resources that it checkpoints.</summary>
     public static ResourceSet Of(ResourceSet total)
     {
         var kept = new List<ResourceItem>();
@@ -25,11 +25,11 @@ internal static class CheckpointedResources
 
     /// <summary>Replaces plain resources with the reservations and volumes made of them.</summary>
     /// <param name="resources">The resources with which the agent was started.</param>
-    /// <param name="kept">What it finds on its disk.</param>
-    /// <param name="ownedOf">
-    /// The part that it has only once: with infinite capacity a reservation takes nothing away.
-    /// </param>
-    /// <returns>All its resources and null, or the same ones and the error.</returns>
+    /// <param name="kept">The checkpointed resources that the agent finds on its disk.</param>
+    /// <param name="ownedOf">Returns the resources that the agent has only once: with infinite
+    /// capacity a reservation takes nothing away.</param>
+    /// <returns>All of the agent's resources and null, or the unchanged resources and the
+    /// error.</returns>
     public static (ResourceSet Total, string? Error) Apply(
         ResourceSet resources, ResourceSet kept, Func<ResourceSet, ResourceSet> ownedOf)
     {
@@ -48,7 +48,7 @@ internal static class CheckpointedResources
         return (total, null);
     }
 
-    /// <summary>What the kept resources were made from.</summary>
+    /// <summary>The resources that the checkpointed resources were made from.</summary>
     public static ResourceSet SourceOf(ResourceSet kept) =>
         ResourceSet.Sum(kept.Items.ToArray().Select(item => SourceOfItem(item)));
 

@@ -11,8 +11,8 @@ internal sealed class FlagRules
 {
     private readonly Dictionary<string, ValueKind> types = new(StringComparer.Ordinal);
 
-    /// <summary>Looks at the next resource of the flag.</summary>
-    /// <returns>What is wrong, in Mesos's words; null if nothing is.</returns>
+    /// <summary>Validates the next resource of an agent's flag <c>--resources</c>.</summary>
+    /// <returns>Mesos's error text; null if the resource is valid.</returns>
     public string? Validate(Resource resource)
     {
         var key = WireResources.Read(resource).Key;

@@ -8,7 +8,7 @@ namespace MesosMock.Simulation.Resources;
 /// <remarks>Semantics of src/common/values.cpp (the operators on Value::Set).</remarks>
 internal sealed class NameSet : IEquatable<NameSet>
 {
-    // Above this, looking names up one by one takes longer than a table.
+    // Above this number of names, a linear search takes longer than a hash table.
     private const int FewNames = 8;
 
     private static readonly NameSet Empty = new([]);
@@ -24,10 +24,10 @@ internal sealed class NameSet : IEquatable<NameSet>
 
     public bool IsEmpty => Items.IsEmpty;
 
-    /// <summary>Takes names as they are; the same one twice must have been refused.</summary>
+    /// <summary>Takes names as they are; duplicates must have been refused before.</summary>
     public static NameSet Of(Repeated<string> names) => names.IsEmpty ? Empty : new(names);
 
-    /// <summary>New names follow those that are there.</summary>
+    /// <summary>New names follow the existing names.</summary>
     public NameSet Add(NameSet other)
     {
         var added = other.Items.Where(name => !Has(name)).ToArray();
@@ -42,7 +42,7 @@ internal sealed class NameSet : IEquatable<NameSet>
 
     public bool Contains(NameSet other) => other.Count <= Count && other.Items.All(Has);
 
-    /// <summary>Whether both have the same names, in any order.</summary>
+    /// <summary>Whether both sets have the same names, in any order.</summary>
     public bool Equals(NameSet? other)
     {
         if (ReferenceEquals(this, other))
@@ -55,7 +55,8 @@ internal sealed class NameSet : IEquatable<NameSet>
 
     public override bool Equals(object? obj) => Equals(obj as NameSet);
 
-    /// <summary>A hash that is the same in every run and for every order.</summary>
+    /// <summary>A hash that is the same in every process and for every order of the
+    /// names.</summary>
     public override int GetHashCode()
     {
         var sum = Count;

@@ -16,8 +16,8 @@ internal sealed class RangeSet : IEquatable<RangeSet>
     // Begin and end alternate: one array keeps a port list of an offer in one allocation.
     private readonly ulong[] bounds;
 
-    // The same numbers, sorted and joined; null until somebody asks. A second computation gives
-    // the same result, so concurrent readers do no harm.
+    // The same numbers, sorted and joined; null until first use. A second computation gives the
+    // same result, so concurrent readers do no harm.
     private RangeSet? joined;
 
     private RangeSet(ulong[] bounds, bool isJoined)
@@ -33,7 +33,7 @@ internal sealed class RangeSet : IEquatable<RangeSet>
 
     public bool IsEmpty => bounds.Length == 0;
 
-    /// <summary>How many numbers are in it; wraps only for the full 64-bit range.</summary>
+    /// <summary>How many numbers are in the set; wraps only for the full 64-bit range.</summary>
     public ulong Count
     {
         get
@@ -139,7 +139,7 @@ internal sealed class RangeSet : IEquatable<RangeSet>
             return mine;
         }
 
-        // Only the ranges between the first cut and the last one can change.
+        // Only the ranges between the first subtracted range and the last one can change.
         var firstAffected = mine.FindFirstRangeReaching(cuts.BeginOf(0));
         var endOfCuts = cuts.bounds[^1];
         var kept = new List<ulong>();
@@ -176,7 +176,7 @@ internal sealed class RangeSet : IEquatable<RangeSet>
         return true;
     }
 
-    /// <summary>Whether both have the same numbers.</summary>
+    /// <summary>Whether both sets have the same numbers.</summary>
     public bool Equals(RangeSet? other) =>
         ReferenceEquals(this, other)
         || (other is not null && Joined.bounds.AsSpan().SequenceEqual(other.Joined.bounds));

@@ -10,7 +10,7 @@ namespace MesosMock.Simulation.Resources;
 /// </summary>
 internal static class ResourceConversions
 {
-    /// <summary>The steps of an operation, in order.</summary>
+    /// <summary>The resource conversions that an offer operation consists of, in order.</summary>
     /// <returns>Nothing for operations that convert no resources, such as launches.</returns>
     public static IReadOnlyList<ResourceConversion> Of(OfferOperation operation) =>
         operation.Type switch
@@ -28,7 +28,7 @@ internal static class ResourceConversions
             _ => [],
         };
 
-    /// <summary>Applies all steps of an operation, or none of them.</summary>
+    /// <summary>Applies all resource conversions of an offer operation, or none of them.</summary>
     /// <param name="resources">The available resources.</param>
     /// <param name="operation">The validated operation.</param>
     /// <param name="allocatedRole">The role to print as allocated, or null for none.</param>
@@ -51,29 +51,29 @@ internal static class ResourceConversions
         return (result, null);
     }
 
-    /// <summary>All at once: adds the innermost reservation.</summary>
+    /// <summary>Adds the innermost reservation to all resources in one step.</summary>
     public static IReadOnlyList<ResourceConversion> Reserve(Repeated<Resource> resources)
     {
         var reserved = ResourceSet.FromWire(resources);
         return [new(reserved.PopReservation(), reserved)];
     }
 
-    /// <summary>All at once: replaces some reservations with others.</summary>
+    /// <summary>Replaces some reservations with others in one step.</summary>
     public static ResourceConversion Move(Repeated<Resource> source, Repeated<Resource> target) =>
         new(ResourceSet.FromWire(source), ResourceSet.FromWire(target));
 
-    /// <summary>One by one: removes the innermost reservation.</summary>
+    /// <summary>Removes the innermost reservation, in one step for each resource.</summary>
     public static IReadOnlyList<ResourceConversion> Unreserve(Repeated<Resource> resources)
     {
         var sets = OneSetEach(resources);
         return [.. sets.Select(set => new ResourceConversion(set, set.PopReservation()))];
     }
 
-    /// <summary>One by one: disk space becomes a volume.</summary>
+    /// <summary>Turns disk space into volumes, in one step for each volume.</summary>
     public static IReadOnlyList<ResourceConversion> Create(Repeated<Resource> volumes) =>
         [.. OneSetEach(volumes).Select(set => new ResourceConversion(set.WithoutVolumes(), set))];
 
-    /// <summary>One by one: a volume becomes disk space.</summary>
+    /// <summary>Turns volumes into disk space, in one step for each volume.</summary>
     public static IReadOnlyList<ResourceConversion> Destroy(Repeated<Resource> volumes)
     {
         var steps = OneSetEach(volumes).Select(
@@ -109,14 +109,14 @@ internal static class ResourceConversions
 /// (include/mesos/resources.hpp, <c>ResourceConversion</c>).
 /// </summary>
 /// <param name="Consumed">The resources that are required and removed.</param>
-/// <param name="Converted">The resources that replace them.</param>
+/// <param name="Converted">The resources that replace the consumed resources.</param>
 /// <param name="DestroysVolume">
 /// True if the consumed volume must be gone afterwards: no other copy of a shared one may stay.
 /// </param>
 internal sealed record ResourceConversion(
     ResourceSet Consumed, ResourceSet Converted, bool DestroysVolume = false)
 {
-    /// <summary>Applies the step.</summary>
+    /// <summary>Applies the conversion to some resources.</summary>
     /// <param name="resources">The available resources.</param>
     /// <param name="allocatedRole">The role to print as allocated, or null for none.</param>
     /// <returns>

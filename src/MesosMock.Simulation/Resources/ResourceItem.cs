@@ -30,7 +30,8 @@ internal readonly record struct ResourceItem(
         _ => Names!.IsEmpty,
     };
 
-    /// <summary>The amount in thousandths; each number or name counts a thousand.</summary>
+    /// <summary>The amount in thousandths; each number of a range or name of a set counts a
+    /// thousand.</summary>
     public long Quantity => Key.Kind switch
     {
         ValueKind.Scalar => Amount,
@@ -48,13 +49,13 @@ internal readonly record struct ResourceItem(
         new(key, Amount: 0, Ranges: null, names, Copies: 1);
 
     /// <summary>
-    /// Whether one can be taken from the other: both are the same kind, and exclusive ones have the
-    /// same amount, too (src/common/resources.cpp, <c>subtractable</c>).
+    /// Whether one item can be subtracted from the other: both are the same kind, and exclusive
+    /// items have the same amount, too (src/common/resources.cpp, <c>subtractable</c>).
     /// </summary>
     public bool IsLike(in ResourceItem other) =>
         Key.Equals(other.Key) && (!Key.IsExclusive || HasSameValue(other));
 
-    /// <summary>The sum with a like item.</summary>
+    /// <summary>The sum with an item of the same kind.</summary>
     public ResourceItem Add(in ResourceItem other)
     {
         if (Key.Details.IsShared)
@@ -70,7 +71,7 @@ internal readonly record struct ResourceItem(
         };
     }
 
-    /// <summary>What is left without a like item; may be empty.</summary>
+    /// <summary>The remainder after subtracting an item of the same kind; may be empty.</summary>
     public ResourceItem Subtract(in ResourceItem other)
     {
         if (Key.IsExclusive)
@@ -87,7 +88,7 @@ internal readonly record struct ResourceItem(
         };
     }
 
-    /// <summary>True if there is enough for a like item.</summary>
+    /// <summary>True if this item contains another item of the same kind.</summary>
     public bool Contains(in ResourceItem other)
     {
         if (Key.IsExclusive)
@@ -235,8 +236,8 @@ internal sealed class ResourceKey : IEquatable<ResourceKey>
 
     public ResourceKey With(ResourceDetails details) => Of(Name, Kind, Reservations, details);
 
-    /// <summary>True if a framework in the role may be given it: unreserved, or reserved to the
-    /// role or to one of its ancestors.</summary>
+    /// <summary>True if a framework in the role may be given the resource: it is unreserved, or
+    /// reserved to the role or to one of its ancestors.</summary>
     public bool IsAllocatableTo(string role)
     {
         if (ReservationRole is not { } reserved)
@@ -282,8 +283,8 @@ internal sealed class ResourceKey : IEquatable<ResourceKey>
 /// <summary>Properties that few resources have: a disk, a provider, a flag.</summary>
 /// <param name="Disk">The disk, or null when the resource names none.</param>
 /// <param name="ProviderId">The resource provider, or null for the agent's own resources.</param>
-/// <param name="IsRevocable">True if the agent may take it back at any time.</param>
-/// <param name="IsShared">True if several tasks may use it at once.</param>
+/// <param name="IsRevocable">True if the agent may revoke the resource at any time.</param>
+/// <param name="IsShared">True if several tasks may use the resource at once.</param>
 internal sealed record ResourceDetails(
     ResourceDiskInfo? Disk, ResourceProviderId? ProviderId, bool IsRevocable, bool IsShared)
 {
@@ -323,7 +324,8 @@ internal sealed record ResourceDetails(
 /// </summary>
 internal static class ResourceIdentity
 {
-    /// <summary>The text; empty for an unreserved resource without details.</summary>
+    /// <summary>The text by which resource keys are compared; empty for an unreserved resource
+    /// without details.</summary>
     public static string Of(
         Repeated<ResourceReservationInfo> reservations, ResourceDetails details)
     {
@@ -383,7 +385,7 @@ internal static class ResourceIdentity
 
         text.Append('T').Append((int)source.Type);
 
-        // The letter tells a missing path or mount from one without a root.
+        // The letter distinguishes a missing path or mount from one without a root.
         text.Append(source.Path is null ? 'a' : 'b');
         Append(text, source.Path?.Root);
         text.Append(source.Mount is null ? 'a' : 'b');

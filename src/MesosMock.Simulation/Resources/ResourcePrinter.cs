@@ -29,7 +29,8 @@ internal static class ResourcePrinter
             AppendKey(text, item.Key, allocatedRole);
             AppendValue(text, item);
 
-            // A set counts shared resources; a single resource does not.
+            // A printed set of resources shows the number of copies of a shared resource; a single
+            // resource does not.
             if (item.Key.Details.IsShared)
             {
                 text.Append($"<{item.Copies}>");
@@ -49,7 +50,7 @@ internal static class ResourcePrinter
         return Print(item, resource.AllocationInfo);
     }
 
-    /// <summary>One resource without the count that sets print.</summary>
+    /// <summary>Prints one resource without the number of shared copies that sets print.</summary>
     public static string Print(in ResourceItem item, ResourceAllocationInfo? allocation)
     {
         var text = new StringBuilder();

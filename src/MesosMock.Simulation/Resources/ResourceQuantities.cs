@@ -10,7 +10,7 @@ internal sealed class ResourceQuantities : IEquatable<ResourceQuantities>
 {
     public static readonly ResourceQuantities None = new([]);
 
-    // More names than this are searched by halves.
+    // With more names than this, binary search is used.
     private const int FewNames = 8;
 
     private readonly ResourceQuantity[] items;

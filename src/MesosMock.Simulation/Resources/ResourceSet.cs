@@ -34,7 +34,7 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
 
     public bool IsEmpty => items.Length == 0;
 
-    /// <summary>The items in their order, in place.</summary>
+    /// <summary>The items in their order, without a copy.</summary>
     public ReadOnlySpan<ResourceItem> Items => items;
 
     public ResourceSet Unreserved => Where(static (key, _) => key.IsUnreserved);
@@ -60,7 +60,7 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     /// </summary>
     public ResourceSet Limited => field ??= Where(static (key, _) => IsLimited(key));
 
-    /// <summary>The rest: unreserved amounts.</summary>
+    /// <summary>The resources that are not limited: unreserved amounts.</summary>
     public ResourceSet Unlimited => Where(static (key, _) => !IsLimited(key));
 
     /// <summary>
@@ -139,7 +139,7 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
 
     public Repeated<Resource> ToWire(ResourceFormat format) => WireResources.Write(items, format);
 
-    /// <summary>What a framework in the role may be given.</summary>
+    /// <summary>The resources that a framework in the role may be given.</summary>
     public ResourceSet AllocatableTo(string role) =>
         Where(static (key, name) => key.IsAllocatableTo(name), role);
 
@@ -164,7 +164,7 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
         return total;
     }
 
-    /// <summary>What is new in the other set follows what is here.</summary>
+    /// <summary>The other set's new items follow the items of this set.</summary>
     public ResourceSet Add(ResourceSet other)
     {
         if (IsEmpty)
@@ -184,8 +184,8 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     }
 
     /// <summary>
-    /// What is left without the other set. Ignores what this set does not have, and drops items
-    /// that would become negative. As in Mesos, the last item moves to the place of one that is
+    /// Subtracts the other set. Ignores resources that this set does not have, and drops items that
+    /// would become negative. As in Mesos, the last item moves to the position of an item that is
     /// used up.
     /// </summary>
     public ResourceSet Subtract(ResourceSet other)
@@ -236,7 +236,7 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
             && Covers(other, static (in mine, in wanted) => mine.Contains(wanted));
     }
 
-    /// <summary>Whether something is in both.</summary>
+    /// <summary>Whether the two sets have any resource in common.</summary>
     public bool Overlaps(ResourceSet other) => !Subtract(other).Equals(this);
 
     /// <summary>The items in the order that another set has for them; new ones are last.</summary>
@@ -295,7 +295,7 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     public ResourceSet ToUnreserved() =>
         Reserved.IsEmpty ? this : MapKeys(key => key.With([]));
 
-    /// <summary>All as resources that the agent may take back at any time.</summary>
+    /// <summary>All items as revocable resources.</summary>
     public ResourceSet ToRevocable() =>
         MapKeys(key => key.With(key.Details with { IsRevocable = true }));
 
@@ -352,7 +352,7 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     public string Print(string? allocatedRole = null) =>
         ResourcePrinter.Print(items, allocatedRole);
 
-    /// <summary>Whether both have the same resources, in any order.</summary>
+    /// <summary>Whether both sets have the same resources, in any order.</summary>
     public bool Equals(ResourceSet? other)
     {
         if (ReferenceEquals(this, other))
@@ -367,7 +367,8 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
 
     public override bool Equals(object? obj) => Equals(obj as ResourceSet);
 
-    /// <summary>A hash that is the same in every run and for every order.</summary>
+    /// <summary>A hash that is the same in every process and for every order of the
+    /// resources.</summary>
     public override int GetHashCode()
     {
         if (hash == 0)
@@ -409,7 +410,7 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     /// Merges items into a buffer that holds <paramref name="count"/> items so far
     /// (src/common/resources.cpp, <c>Resources::add</c>).
     /// </summary>
-    /// <returns>How many there are afterwards.</returns>
+    /// <returns>The number of items in the buffer afterwards.</returns>
     private static int Append(ReadOnlySpan<ResourceItem> added, ResourceItem[] merged, int count)
     {
         // For many items, an index of the keys saves the searches that cannot find anything.
@@ -445,10 +446,8 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
         return count;
     }
 
-    /// <summary>
-    /// The place of a like item, or NotFound. The search begins where it is expected, since most
-    /// sets have the same order.
-    /// </summary>
+    /// <summary>The index of an item of the same kind, or NotFound. The search begins at the
+    /// expected index, since most sets have the same order.</summary>
     private static int Find(ReadOnlySpan<ResourceItem> among, in ResourceItem wanted, int start)
     {
         for (var i = start; i < among.Length; i++)
@@ -471,7 +470,7 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
         return NotFound;
     }
 
-    // Whether each item of the other set has one of its own here that satisfies it.
+    // Whether each item of the other set is satisfied by a separate item of this set.
     private bool Covers(ResourceSet other, ItemTest isEnough)
     {
         // Equal whole disks or volumes may occur several times, and each needs its own match.

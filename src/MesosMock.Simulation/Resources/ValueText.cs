@@ -218,7 +218,7 @@ internal static class ResourceSetText
         }
         catch (JsonException error)
         {
-            // The rest of the library's message is about its own options.
+            // The rest of the JSON parser's error message is about its own options.
             var place = $"line {error.LineNumber + 1}, byte {error.BytePositionInLine + 1}";
             return [(null, $"is not JSON at {place}")];
         }

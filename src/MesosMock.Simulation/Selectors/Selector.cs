@@ -14,7 +14,8 @@ namespace MesosMock.Simulation.Targets;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Selector
 {
-    // With many names, such as marked rows, this avoids comparing each with every target.
+    // With many names in a selector, as from rows marked in the console, this avoids comparing each
+    // with every target.
     private readonly HashSet<string>? _exactNames;
 
     internal Selector(
@@ -71,14 +72,14 @@ public sealed class Selector
 
     /// <summary>Whether the selector is for agents and matches this one.</summary>
     /// <param name="agent">The agent.</param>
-    /// <param name="view">The snapshot that contains it.</param>
+    /// <param name="view">The snapshot that contains the agent.</param>
     public bool IsFor(AgentView agent, ClusterView view) => Kind == TargetKind.Agent
         && MatchesName(agent.Hostname, SelectorMatcher.Suffix(agent.Id.Value), agent.Id.Value)
         && Fields.All(field => SelectorMatcher.Matches(agent, field, view));
 
     /// <summary>Whether the selector is for tasks and matches this one.</summary>
     /// <param name="task">The task.</param>
-    /// <param name="view">The snapshot that contains it.</param>
+    /// <param name="view">The snapshot that contains the task.</param>
     public bool IsFor(TaskView task, ClusterView view) => Kind == TargetKind.Task
         && MatchesName(task.Info.Name, task.Id.Value)
         && Fields.All(field => SelectorMatcher.Matches(task, field, view));
@@ -91,18 +92,17 @@ public sealed class Selector
 
     /// <summary>Whether the selector is for frameworks and matches this one.</summary>
     /// <param name="framework">The framework.</param>
-    /// <param name="view">
-    /// The snapshot that contains it; null to ignore hostnames of agents.
-    /// </param>
+    /// <param name="view">The snapshot that contains the framework; null to ignore hostnames of
+    /// agents.</param>
     public bool IsFor(FrameworkView framework, ClusterView? view) => Kind == TargetKind.Framework
         && MatchesName(
             framework.Info.Name, SelectorMatcher.Suffix(framework.Id.Value), framework.Id.Value)
         && Fields.All(field => SelectorMatcher.Matches(framework, field, view));
 
-    /// <summary>The form with a colon, which needs no quotes in a shell.</summary>
+    /// <summary>The selector written with a colon, which needs no quotes in a shell.</summary>
     public override string ToString() => SelectorWriter.Write(this);
 
-    /// <summary>The form with parentheses, which needs no quotes in a file.</summary>
+    /// <summary>The selector written with parentheses, which needs no quotes in a file.</summary>
     internal string ToStringWithParentheses() => SelectorWriter.WriteWithParentheses(this);
 
     /// <summary>Parses a selector that was checked before.</summary>

@@ -80,7 +80,7 @@ internal static class TargetFields
         return false;
     }
 
-    /// <summary>The names of a kind's fields, as messages list them.</summary>
+    /// <summary>The selector fields of a kind of target, as error messages list them.</summary>
     public static IReadOnlyList<string> NamesOf(TargetKind kind) =>
     [
         .. Named.Where(named => Has(kind, named.Field))

@@ -7,7 +7,7 @@ internal static class SelectorMatcher
 {
     private const string RackAttribute = "rack";
 
-    /// <summary>The part after the master's id, such as <c>S2</c>.</summary>
+    /// <summary>The part of an agent's id after the master's id, such as <c>S2</c>.</summary>
     public static string ShortIdOf(Agent agent) => Suffix(agent.Id.Value);
 
     public static string ShortIdOf(Framework framework) => Suffix(framework.Id.Value);

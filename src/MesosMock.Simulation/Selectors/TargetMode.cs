@@ -8,7 +8,7 @@ namespace MesosMock.Simulation.Targets;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct TargetMode(int? Count, int? Percent)
 {
-    /// <summary>The allowed text forms, for messages.</summary>
+    /// <summary>The allowed text forms of a target mode, for error messages.</summary>
     public const string Allowed = "one, all, a count such as 3, or a share such as 30%";
 
     /// <summary>Every selected target.</summary>

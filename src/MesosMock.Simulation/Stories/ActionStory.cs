@@ -1,8 +1,8 @@
 namespace MesosMock.Simulation.Stories;
 
 /// <summary>
-/// What followed an action: what frameworks were told, what they did, and how it ended. Immutable.
-/// The console, the web page, the control API and the export all show this record.
+/// The consequences of an action: the events that frameworks got, their calls, and the outcome.
+/// Immutable. The console, the web page, the control API and the export all show this record.
 /// </summary>
 /// <param name="Sequence">The number of the action in the journal.</param>
 /// <param name="Time">When the action ran.</param>
@@ -10,7 +10,7 @@ namespace MesosMock.Simulation.Stories;
 /// <param name="Effect">What the action did, in the words of its answer.</param>
 internal sealed record ActionStory(long Sequence, Instant Time, string Line, string Effect)
 {
-    /// <summary>What followed, the oldest first.</summary>
+    /// <summary>The steps that followed the action, the oldest first.</summary>
     public IReadOnlyList<StoryStep> Steps { get; init; } = [];
 
     public StoryOutcome Outcome { get; init; }
@@ -37,14 +37,15 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// <summary>A mistake that counts even after a recovery; null for none.</summary>
     public Lapse? Lapse { get; init; }
 
-    /// <summary>What the outcome and the end are made from; null from an older mock.</summary>
+    /// <summary>The judgement from which the outcome and the end are derived; null from an older
+    /// mock.</summary>
     public Judgement? Judgement { get; init; }
 
-    /// <summary>The other actions that a test of it needs; see <see cref="RelatedActions"/>.
-    /// </summary>
+    /// <summary>The other actions that a test exported from this story needs; see
+    /// <see cref="RelatedActions"/>.</summary>
     public IReadOnlyList<long> Related { get; init; } = [];
 
-    /// <summary>What the linter has found in it.</summary>
+    /// <summary>The linter's findings during the story.</summary>
     public IReadOnlyList<StoryFinding> Findings { get; init; } = [];
 
     /// <summary>The headline: what the user did. An older mock sends none, so the effect stands
@@ -58,7 +59,8 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// <summary>The <c>undo</c> or <c>heal</c> that has ended the action; null for none.</summary>
     public StoryRepair? Repair { get; init; }
 
-    /// <summary>The number of its repair, or else of its own action.</summary>
+    /// <summary>The number of the <c>undo</c> or <c>heal</c> that ended the story, or else of the
+    /// story's own action.</summary>
     public long LastAction => Repair?.Sequence ?? Sequence;
 
     /// <summary>The end of the story, as if its repair had begun it; null without one.</summary>
@@ -79,10 +81,11 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     }
 }
 
-/// <summary>An action that is a step of the story that it ends.</summary>
-/// <param name="Sequence">Its number in the journal.</param>
-/// <param name="Time">When it ran.</param>
-/// <param name="Unmended">A problem that lasted after it, timed from it; null for none.</param>
+/// <summary>An action that ends a story, and is shown as one of its steps.</summary>
+/// <param name="Sequence">The repair's number in the journal.</param>
+/// <param name="Time">When the repair ran.</param>
+/// <param name="Unmended">A problem that lasted after the repair, timed from the repair; null for
+/// none.</param>
 internal sealed record StoryRepair(long Sequence, Instant Time, LastingProblem? Unmended);
 
 /// <summary>A rule of the linter, and when it was broken.</summary>
@@ -92,15 +95,15 @@ internal sealed record StoryFinding(string Rule, Instant Time);
 /// <param name="After">Simulated time since the action.</param>
 /// <param name="Kind">Who acted.</param>
 /// <param name="Text">What happened.</param>
-/// <param name="IsCaused">Whether the journal names the action as its cause. Other steps only came
-/// after the action.</param>
+/// <param name="IsCaused">Whether the journal names the action as this step's cause. Other steps
+/// only came after the action.</param>
 internal sealed record StoryStep(TimeSpan After, StoryStepKind Kind, string Text, bool IsCaused)
 {
-    /// <summary>Whether the step is left out first where there is little room.</summary>
+    /// <summary>Whether the step is left out first when screen space is short.</summary>
     public bool IsMinor { get; init; }
 }
 
-/// <summary>The control API shows these names.</summary>
+/// <summary>The kinds of a story's steps; the control API shows these names.</summary>
 internal enum StoryStepKind
 {
     /// <summary>Something happened to an agent, a master or a fault.</summary>
@@ -131,7 +134,7 @@ internal enum StoryOutcome
     /// <summary>A framework is not steady.</summary>
     Disturbed,
 
-    /// <summary>All that is left is tasks that start or end, or the calm time.</summary>
+    /// <summary>The recovery only waits for tasks to start or end, or for the calm time.</summary>
     Recovering,
 
     Recovered,
@@ -143,15 +146,15 @@ internal enum StoryOutcome
     Failed,
 }
 
-/// <summary>An action that would have an effect.</summary>
+/// <summary>An action that is suggested because the user's action hits nothing.</summary>
 /// <param name="Reason">Why the first action hits nothing.</param>
-/// <param name="Text">What this one does, such as <c>fails 30% of them now</c>.</param>
-/// <param name="Line">Its line.</param>
+/// <param name="Text">What the suggested action does, such as <c>fails 30% of them now</c>.</param>
+/// <param name="Line">The suggested action's line.</param>
 internal sealed record Suggestion(string Reason, string Text, string Line);
 
 /// <summary>A problem that a framework has not recovered from.</summary>
-/// <param name="From">Its start, as the time since the action.</param>
-/// <param name="Length">How long it was seen.</param>
+/// <param name="From">The problem's start, as the time since the action.</param>
+/// <param name="Length">How long the problem was seen.</param>
 /// <param name="Text">What was wrong.</param>
 internal sealed record LastingProblem(TimeSpan From, TimeSpan Length, string Text)
 {

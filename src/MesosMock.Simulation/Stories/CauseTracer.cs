@@ -9,7 +9,7 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
     // Entries whose effects can still be traced to an action; older ones are forgotten.
     private const int CausesMax = 100_000;
 
-    // The numbers of actions by the entries that they caused.
+    // Maps each journal entry to the number of the action that caused it.
     private readonly Dictionary<long, long> _actionsByEntry = [];
     private readonly Queue<long> _causeOrder = new();
     private readonly Dictionary<int, StoryDraft> _storiesByRule = [];
@@ -58,8 +58,8 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
         }
     }
 
-    /// <summary>Takes a new entry.</summary>
-    /// <returns>The story of its cause; null for none.</returns>
+    /// <summary>Traces a new journal entry.</summary>
+    /// <returns>The story of the entry's cause; null for none.</returns>
     public StoryDraft? Trace(in JournalEntry entry)
     {
         var cause = TakeStoryOfFailedLaunch(entry) ?? FindCause(entry);
@@ -73,11 +73,13 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
 
     public StoryDraft? FindByRule(int number) => _storiesByRule.GetValueOrDefault(number);
 
-    /// <summary>The action that caused an entry, else the newest that was followed then.</summary>
+    /// <summary>The action that caused an entry, or else the newest action that was followed at
+    /// that time.</summary>
     public StoryDraft? FindByEntry(long entry) => FindRememberedCause(entry)
         ?? stories.FindLast(story => story.Head.Sequence <= entry && entry <= story.LastEntry);
 
-    /// <summary>If a doomed task has failed, forgets it and returns the story behind it.</summary>
+    /// <summary>If a task that a fault was going to fail has failed, forgets the task and returns
+    /// the fault's story.</summary>
     private StoryDraft? TakeStoryOfFailedLaunch(in JournalEntry entry)
     {
         var isFailure = entry.TaskState is TaskState.Failed or TaskState.Gone or TaskState.Lost;

@@ -4,10 +4,11 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Stories;
 
-/// <summary>Counts the failures of a cause that lasts, and how fast they were mended.</summary>
+/// <summary>Counts the failures from an ongoing cause, and how fast the framework recovered from
+/// them.</summary>
 internal sealed class FailureCount
 {
-    // Beyond this, the oldest failure counts as never mended.
+    // Beyond this number of open failures, the oldest counts as never repaired.
     private const int OpenMax = 1000;
 
     private readonly List<Failure> _open = [];
@@ -35,7 +36,7 @@ internal sealed class FailureCount
         }
     }
 
-    /// <summary>Takes an entry that the cause has led to.</summary>
+    /// <summary>Handles a journal entry that the cause has led to.</summary>
     public void OnEffect(in JournalEntry entry)
     {
         var isOfStream = entry.Kind == JournalKind.End;
@@ -63,7 +64,7 @@ internal sealed class FailureCount
         }
     }
 
-    /// <summary>Takes any entry: a stream or a lost task may be back.</summary>
+    /// <summary>Handles any journal entry: a stream or a lost task may be back.</summary>
     public void Observe(in JournalEntry entry)
     {
         var isBack =
@@ -75,8 +76,8 @@ internal sealed class FailureCount
         }
     }
 
-    /// <summary>A launch mends a failure of its piece of work. A service whose id does not show its
-    /// work mends the oldest failure of a task of its framework.</summary>
+    /// <summary>A launch repairs a failure of its piece of work. A service whose id does not show
+    /// its work repairs the oldest task failure of its framework.</summary>
     public void OnLaunch(ClusterTask task, bool isService)
     {
         if (_open.Count == 0)
@@ -120,9 +121,9 @@ internal sealed class FailureCount
         }
     }
 
-    /// <param name="Framework">The name of its framework.</param>
+    /// <param name="Framework">The name of the affected framework.</param>
     /// <param name="Task">The id of the task; null for the end of a stream.</param>
-    /// <param name="Time">When it happened.</param>
+    /// <param name="Time">When the failure happened.</param>
     private sealed record Failure(string? Framework, string? Task, Instant Time)
     {
         public string? Stem { get; } = Task is null ? null : WorkKey.StemOf(Task).ToString();

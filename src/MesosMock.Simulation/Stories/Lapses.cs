@@ -2,8 +2,8 @@ namespace MesosMock.Simulation.Stories;
 
 /// <summary>A mistake of a framework that counts although it recovers afterwards.</summary>
 /// <param name="After">The time since the action.</param>
-/// <param name="Text">What it did.</param>
-/// <param name="Never">An expression of scenarios that holds at that moment.</param>
+/// <param name="Text">What the framework did.</param>
+/// <param name="Never">A scenario expression that is true at the moment of the mistake.</param>
 internal sealed record Lapse(TimeSpan After, string Text, string Never);
 
 /// <summary>Knows the faults that give a framework no reason to give up its stream.</summary>

@@ -1,10 +1,10 @@
 namespace MesosMock.Simulation.Stories;
 
-/// <summary>Tells each story which other actions a test of it needs: those that were active at
-/// its start, those that ended them, and jumps in time.</summary>
+/// <summary>Records for each story which other actions a test of the story needs: the actions that
+/// were active at its start, the actions that ended those, and jumps in time.</summary>
 internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDraft> stories)
 {
-    // Each action checks all of these again. Beyond this number, the oldest is forgotten.
+    // Each action checks all lasting actions again. Beyond this number, the oldest is forgotten.
     private const int LastingMax = 64;
 
     private readonly List<PastAction> _lasting = [];
@@ -38,7 +38,7 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
 
         if (simulator.Actions.History.Newest is not { } done || done.Result != result)
         {
-            // The history has no questions, which change nothing.
+            // The history of actions has no read-only actions, since they change nothing.
             return;
         }
 
@@ -71,7 +71,7 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
             var isItsRepair = story.End.Repair?.Sequence == done.Result.Sequence;
             if (isItsRepair)
             {
-                // The story goes on under all that has come into force since its start.
+                // The story continues under all actions that have taken effect since its start.
                 RelateLastingTo(story);
             }
 
@@ -95,7 +95,8 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
         }
     }
 
-    /// <summary>A test would arm such a fault anew, and it would hit what it had spared.</summary>
+    /// <summary>A test exported from the story would arm a spent fault again, which would then hit
+    /// targets that it had spared.</summary>
     private bool IsSpentFault(PastAction past)
     {
         if (past.Result.Facts.RuleAdded is not { } number)

@@ -1,39 +1,39 @@
 namespace MesosMock.Simulation.Stories;
 
-/// <summary>What an action has set going, and how far that has come.</summary>
+/// <summary>The effects that an action has started, and their progress.</summary>
 internal sealed class StoryCause(Simulator simulator)
 {
     /// <summary>The fault rules that the action has added.</summary>
     public required IReadOnlyList<FaultRule> Rules { get; init; }
 
-    /// <summary>The ratios that it has set, with their values.</summary>
+    /// <summary>The ratios that the action has set, with their values.</summary>
     public required IReadOnlyList<SettingValue> Ratios { get; init; }
 
-    /// <summary>The outages that it has begun.</summary>
+    /// <summary>The outages that the action has begun.</summary>
     public required IReadOnlyList<(Agent Agent, AgentOutage Outage)> Outages { get; init; }
 
-    /// <summary>The resource shortage that it has begun; null for none.</summary>
+    /// <summary>The resource shortage that the action has begun; null for none.</summary>
     public Shortage? Shortage { get; init; }
 
-    /// <summary>Whether it is a partition for which the user gave no time.</summary>
+    /// <summary>Whether the action is a partition for which the user gave no time.</summary>
     public bool HasDefaultReturn { get; init; }
 
-    /// <summary>When the time that its parameters give is over; null without one, and after a
-    /// repair.</summary>
+    /// <summary>When the duration in the action's parameters ends; null without a duration, and
+    /// after a repair.</summary>
     public Instant? EndsAt { get; set; }
 
-    /// <summary>The agents that it has scheduled for maintenance.</summary>
+    /// <summary>The agents that the action has scheduled for maintenance.</summary>
     public required IReadOnlyList<Agent> Scheduled { get; init; }
 
-    /// <summary>Whether it mends or adds something, and breaks nothing.</summary>
+    /// <summary>Whether the action repairs or adds something, and breaks nothing.</summary>
     public required bool IsRepair { get; init; }
 
-    /// <summary>Whether it matters only through the tasks that it reaches.</summary>
+    /// <summary>Whether the action matters only through the tasks that it affects.</summary>
     public required bool NeedsTask { get; init; }
 
     public bool HasReachedTask { get; set; }
 
-    /// <summary>Whether it can fail something more than once.</summary>
+    /// <summary>Whether the action can cause more than one failure.</summary>
     public bool MayRepeat => Ratios.Count > 0 || Rules.Any(MayHitAgain);
 
     /// <summary>Whether a hit may be the last one, after which the framework must work again.
@@ -74,8 +74,8 @@ internal sealed class StoryCause(Simulator simulator)
         return earlier.Ratios.Count > 0 && earlier.Ratios.All(ratio => keys.Contains(ratio.Key));
     }
 
-    /// <summary>Whether it ends a task that has just been launched. The journal gives the launch
-    /// as the cause of that.</summary>
+    /// <summary>Whether the action ends a task that has just been launched. The journal gives the
+    /// launch as the cause of that end.</summary>
     public bool WillFail(ClusterTask task) =>
         Rules.Any(rule => rule.Fault is AgentBlackHole hole && hole.FailsLaunchesAt(task.Agent));
 

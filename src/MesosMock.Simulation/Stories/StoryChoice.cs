@@ -1,12 +1,13 @@
 namespace MesosMock.Simulation.Stories;
 
-/// <summary>The story that an export or a replay takes.</summary>
-/// <param name="Sequence">The number of its action.</param>
-/// <param name="Title">A few words that name it.</param>
+/// <summary>The story that is chosen to be exported as a scenario, or to be played again.</summary>
+/// <param name="Sequence">The number of the story's action.</param>
+/// <param name="Title">A few words that name the story.</param>
 internal sealed record StoryChoice(long Sequence, string Title)
 {
     /// <summary>The newest story that went wrong, or else the one that was played again.</summary>
-    /// <returns>Null if there is neither, or if only the whole run can explain a crash.</returns>
+    /// <returns>Null if no story went wrong or was played again, or if only the whole run can
+    /// explain a crash.</returns>
     public static StoryChoice? FindFailed(ClusterView view)
     {
         if (HasCrashedOutsideStories(view))

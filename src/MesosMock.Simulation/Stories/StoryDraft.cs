@@ -3,16 +3,17 @@ namespace MesosMock.Simulation.Stories;
 /// <summary>The story of one action while it is recorded.</summary>
 internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator simulator)
 {
-    // Beyond this, an update that is sent again may be listed again.
+    // Beyond this number of tasks, an update that is sent again may be listed again.
     private const int TasksMax = 20_000;
 
     // Only this many known tasks are compared with a new job.
     private const int ReplacedMax = 20;
 
-    // A snapshot has no more names of a problem's tasks.
+    // A snapshot has at most this many names of a problem's tasks.
     private const int NamesMax = 20;
 
-    // Further actions, such as each step through a long pause, are left out of its test.
+    // Further related actions, such as each time step during a long pause, are left out of the test
+    // exported from the story.
     private const int RelatedMax = 1_000;
 
     // While a story is followed, every later entry may belong to it.
@@ -38,13 +39,13 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     public StoryEnd End { get; } = new(head.Time, cause, simulator);
 
-    /// <summary>Whether what the frameworks do now belongs to it.</summary>
+    /// <summary>Whether the frameworks' current activity belongs to this story.</summary>
     public bool IsFollowed { get; private set; }
 
     /// <summary>The real time of the action's newest effect.</summary>
     public TimeSpan LastEffect { get; private set; }
 
-    /// <summary>The newest entry of the journal while it was followed.</summary>
+    /// <summary>The newest entry of the journal while the story was followed.</summary>
     public long LastEntry { get; private set; }
 
     /// <summary>The action has an effect, at once or much later.</summary>
@@ -137,7 +138,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// <summary>Makes a task known without a state, so that its next update is a change.</summary>
     public void AwaitUpdateOf(string task) => TryChange(task, state: null);
 
-    /// <summary>Remembers the state of a task; false if that is the one it had.</summary>
+    /// <summary>Remembers the state of a task; false if the state is unchanged.</summary>
     public bool TryChange(string task, string? state)
     {
         if (_states.TryGetValue(task, out var known) && known == state)
@@ -154,7 +155,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         return true;
     }
 
-    /// <param name="judgement">The judgement of a look.</param>
+    /// <param name="judgement">The judgement of a poll.</param>
     /// <param name="changedAt">When tasks or streams last changed.</param>
     /// <param name="running">The end of a sentence that counts the tasks.</param>
     /// <param name="followed">The newest stories that see this judgement.</param>
@@ -259,7 +260,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         ? judgement with { Problem = problem with { Tasks = [.. problem.Tasks.Take(NamesMax)] } }
         : judgement;
 
-    /// <summary>A story stays open while the linter waits for something.</summary>
+    /// <summary>A story stays open while the linter waits for a call that the framework
+    /// owes.</summary>
     private static LastLine WithOwed(LastLine line, string? owed)
     {
         if (owed is null)
@@ -278,7 +280,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     }
 
     /// <summary>Neither a recovery nor a doubt hides a finding or a lapse.</summary>
-    /// <returns>Null if there is neither.</returns>
+    /// <returns>Null if there is neither a finding nor a lapse.</returns>
     private LastLine? WithMistake(LastLine line)
     {
         if (DescribeMistake() is not { } mistake)

@@ -5,15 +5,16 @@ namespace MesosMock.Simulation.Stories;
 /// <summary>The last line of a story.</summary>
 internal sealed record LastLine(StoryOutcome Outcome, string Text, Judgement Judgement);
 
-/// <summary>Follows the judgements after an action, and words the last line of its story.</summary>
+/// <summary>Follows the judgements after an action, and writes the last line of its
+/// story.</summary>
 /// <param name="start">When the action ran.</param>
-/// <param name="cause">What it has set going.</param>
+/// <param name="cause">The effects that the action has started.</param>
 /// <param name="simulator">The cluster.</param>
 internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simulator)
 {
     private const int UnverifiedMax = 3;
 
-    // A problem of this age is the framework's usual delay.
+    // A problem up to this age is only the framework's usual delay in reacting.
     private static readonly TimeSpan UsualDelay = TimeSpan.FromSeconds(3);
 
     private bool _isHarmed;
@@ -33,19 +34,20 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     public Judgement Judgement { get; private set; } = new(Verdict.Open);
 
-    /// <summary>The time of the last look that found a problem.</summary>
+    /// <summary>The time of the last poll that found a problem.</summary>
     public Instant ProblemSeenAt { get; private set; }
 
     public FailureCount Failures { get; } = new();
 
-    /// <summary>What was wrong at the last look; null if at most the calm time was lacking.
-    /// </summary>
+    /// <summary>The problem at the last poll; null if there was none, or if only the calm time had
+    /// yet to pass.</summary>
     public Problem? Problem =>
         Judgement is { Problem.Kind: ProblemKind.RecentChange, Verdict: not Verdict.Fail }
             ? null
             : Judgement.Problem;
 
-    /// <summary>The end of a sentence that counts the tasks; null without a framework.</summary>
+    /// <summary>The count of running tasks that ends a story's last line; null without a
+    /// framework.</summary>
     public string? Running { get; private set; }
 
     /// <summary>When the frameworks recovered, if they then stayed steady for the calm time.
@@ -89,7 +91,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         _isRepairNewest = false;
     }
 
-    /// <summary>An action has ended the cause, so the framework's time begins anew.</summary>
+    /// <summary>An action has ended the cause, so the framework's time limit restarts.</summary>
     public void OnRepair(long action)
     {
         _repair = new StoryRepair(action, simulator.Now, Unmended: null);
@@ -97,7 +99,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         _blamedSince = null;
     }
 
-    /// <param name="judgement">The judgement of a look.</param>
+    /// <param name="judgement">The judgement of a poll.</param>
     /// <param name="changedAt">When tasks or streams last changed.</param>
     /// <param name="running">The end of a sentence that counts the tasks.</param>
     public void OnJudgement(Judgement judgement, Instant changedAt, string? running)
@@ -132,7 +134,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         Running = running;
     }
 
-    /// <param name="isFollowed">Whether more looks will come.</param>
+    /// <param name="isFollowed">Whether more polls will follow.</param>
     /// <param name="planned">The next step of the failure; null for none.</param>
     public LastLine Conclude(bool isFollowed, PlannedStep? planned)
     {
@@ -212,7 +214,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
         if (problem.Kind == ProblemKind.AgentAway)
         {
-            // The agent may be back before a task has suffered.
+            // The agent may be back before any task is affected.
             if (cause.Rules.Count > 0 && !cause.IsUnfired)
             {
                 cause.HasReachedTask = true;
@@ -239,7 +241,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         return new(since.At - from, length * simulator.Clock.Speed, JudgementText.Still(problem));
     }
 
-    /// <summary>While a cause lasts, one look says little, so the outcome stays open.</summary>
+    /// <summary>While a fault or a ratio keeps hitting, one poll says little, so the story's
+    /// outcome stays open.</summary>
     private LastLine DescribeFailures(Doubt lasting, bool isProblemLasting)
     {
         if (Problem is { } problem && isProblemLasting)
@@ -248,7 +251,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             return new(StoryOutcome.Open, $"{Failures.Text}; {still}", Judgement);
         }
 
-        // A lack of room or offers explains more than the lasting cause does.
+        // A lack of free resources or offers explains more than the lasting cause does.
         var doubt = Judgement.Doubt is { Kind: DoubtKind.NoRoom or DoubtKind.NoOffers } other
             ? other
             : lasting;

@@ -14,7 +14,8 @@ internal static class StoryEntries
         _ => false,
     };
 
-    /// <summary>Whether the effects of an entry count as effects of its own cause.</summary>
+    /// <summary>Whether the effects of a journal entry count as effects of that entry's own
+    /// cause.</summary>
     public static bool PassesCauseOn(in JournalEntry entry) => entry.Kind switch
     {
         JournalKind.Timer or JournalKind.Fault or JournalKind.Draw => true,
@@ -22,7 +23,8 @@ internal static class StoryEntries
         _ => false,
     };
 
-    /// <summary>Whether an update without a known cause is more than a task's usual life.</summary>
+    /// <summary>Whether an update without a known cause is outside a task's normal
+    /// lifecycle.</summary>
     public static bool IsRelevant(in JournalEntry update, bool isKnown) => update.TaskState switch
     {
         TaskState.Staging or TaskState.Starting or TaskState.Killing => false,

@@ -9,13 +9,13 @@ namespace MesosMock.Simulation.Stories;
 /// </summary>
 internal sealed class StoryRecorder(Simulator simulator, Judges judges)
 {
-    /// <summary>Stories that are kept; older ones are dropped.</summary>
+    /// <summary>The most stories that are kept; older ones are dropped.</summary>
     public const int StoriesMax = 200;
 
     // At most so many stories get steps. Older ones only get their verdicts.
     private const int FollowedMax = 8;
 
-    // The pause between two looks while no task and no stream changes.
+    // The pause between two polls while no task and no stream changes.
     private static readonly TimeSpan IdlePause = TimeSpan.FromMilliseconds(500);
 
     private readonly List<StoryDraft> _stories = [];
@@ -56,7 +56,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
                 return [];
             }
 
-            // While the clock is paused, the interval between two looks never ends.
+            // While the clock is paused, the interval between two polls never ends.
             if (IsFollowing && _hasChanged && simulator.Clock.IsPaused)
             {
                 Look();
@@ -89,7 +89,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
             && failures.TrueForAll(story => story.Cause.HasHitNothing);
     }
 
-    /// <summary>An action is about to run, and may change what it is compared with.</summary>
+    /// <summary>An action is about to run, and may change the state that serves as its
+    /// baseline.</summary>
     public void BeforeAction(ActionInfo info)
     {
         if (!simulator.Journal.IsKept || !info.HasStory)
@@ -116,8 +117,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     }
 
     /// <param name="action">The action that has run.</param>
-    /// <param name="result">What it did; null if it was refused.</param>
-    /// <param name="repaired">The stories of which it is a step.</param>
+    /// <param name="result">The action's result; null if it was refused.</param>
+    /// <param name="repaired">The stories of which the action is a step.</param>
     public void AfterAction(ParsedAction action, ActionResult? result, List<StoryDraft> repaired)
     {
         var entries = _entriesOfRunningAction;
@@ -201,7 +202,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     }
 
     /// <param name="finding">A finding that is new, or has happened again.</param>
-    /// <param name="entry">The newest entry of its evidence; 0 for none.</param>
+    /// <param name="entry">The newest entry of the finding's evidence; 0 for none.</param>
     public void OnFinding(Finding finding, long entry)
     {
         if (!finding.IsIgnored)
@@ -226,7 +227,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
             return;
         }
 
-        // A job has only recovered if it does not give up soon afterwards.
+        // A batch framework has only recovered if it does not give up soon afterwards.
         if (!IsFollowing && _hasChanged && _lastFollowed is not null && HasJobGivenUp())
         {
             Follow(_lastFollowed);
@@ -238,7 +239,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         }
         else if (_hasChanged)
         {
-            // An action may take effect much later, so what it is compared with stays current.
+            // An action may take effect much later, so the baselines are kept current.
             judges.AssumeBaselines(learnsWork: false);
             _hasChanged = false;
         }
@@ -282,7 +283,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
 
     private void Add(StoryDraft story)
     {
-        // Each step of a slider is an action, and only the last one matters.
+        // Each move of a slider in the console is an action, and only the last one matters.
         var last = _stories.LastOrDefault();
         if (last is not null && last.Steps.Count == 0 && story.Cause.OverwritesRatiosOf(last.Cause))
         {
@@ -358,8 +359,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         }
     }
 
-    /// <summary>Rules out the usual life of tasks early, since that is most of the journal.
-    /// </summary>
+    /// <summary>Rules out entries about the normal lifecycle of tasks early, since they are most of
+    /// the journal.</summary>
     private bool MayBeRelevant(in JournalEntry entry)
     {
         if (entry is not { Kind: JournalKind.Event, Task: { } task })
@@ -412,7 +413,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
 
         if (story.Cause.MayRepeat ? story.Cause.MayBeLastHit : text.Kind == StoryStepKind.Told)
         {
-            // What the framework did before it heard of this says nothing about its recovery.
+            // What the framework did before it learned of this effect says nothing about its
+            // recovery.
             simulator.Observers.Health?.RestartCounts();
         }
 
@@ -485,7 +487,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         _changedAt = time;
     }
 
-    /// <summary>Tells the followed stories what the judges say.</summary>
+    /// <summary>Passes the judges' judgement to the followed stories.</summary>
     private void Look()
     {
         var judgement = judges.Look();

@@ -8,8 +8,10 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
 {
     private ActionRole Role => action.Action.Info.Role;
 
-    /// <summary>An <c>undo</c> that ends no story needs one only if it has reached the cluster. A
-    /// <c>heal</c> always does, since programs ask for its story by its number.</summary>
+    /// <summary>
+    /// An <c>undo</c> that ends no story needs its own story only if it has affected the cluster. A
+    /// <c>heal</c> always needs one, since programs ask for its story by its number.
+    /// </summary>
     public static bool NeedsOwnStory(
         ParsedAction action, ActionResult result, List<JournalEntry> entries) =>
         action.Action is not UndoAction

@@ -19,7 +19,7 @@ internal sealed class StorySteps(Instant start)
 
     private static readonly TimeSpan SameLineGapMax = TimeSpan.FromSeconds(3);
 
-    // A line whose steps lie further apart says so.
+    // A line of a story whose steps span at least this time shows that duration.
     private static readonly TimeSpan LengthMin = TimeSpan.FromSeconds(1);
 
     private readonly List<Line> _lines = [];
@@ -127,7 +127,8 @@ internal sealed class StorySteps(Instant start)
     }
 }
 
-/// <summary>The words of a step. Steps that differ only in their name share a line.</summary>
+/// <summary>The words of a story's step. Steps that differ only in the name of their subject share
+/// a line.</summary>
 /// <param name="Kind">Who acted.</param>
 /// <param name="Before">The words before the name.</param>
 /// <param name="Name">A task, an agent or an offer; may be empty.</param>
@@ -135,7 +136,7 @@ internal sealed class StorySteps(Instant start)
 internal sealed partial record StepText(
     StoryStepKind Kind, string Before, string Name = "", string After = "")
 {
-    // The notes of the masters say more than this fault's own entries.
+    // In a story, the masters' log lines say more than the failover fault's own journal entries.
     private const string Failover = "master.failover";
 
     /// <summary>
@@ -148,10 +149,10 @@ internal sealed partial record StepText(
         _ => IsReconciliation,
     };
 
-    /// <summary>The words after several names.</summary>
+    /// <summary>The words that follow the names in a story's line if there are several.</summary>
     public string PluralAfter { get; private init; } = After;
 
-    /// <summary>What its names are counted as.</summary>
+    /// <summary>The noun with which the step's names are counted.</summary>
     public string Noun { get; private init; } = "task";
 
     public bool NamesTaskState { get; private init; }
@@ -160,9 +161,9 @@ internal sealed partial record StepText(
 
     private bool IsReconciliation { get; init; }
 
-    /// <summary>The step for an entry of the journal; null for routine.</summary>
+    /// <summary>The story step for an entry of the journal; null for a routine entry.</summary>
     /// <param name="entry">The entry.</param>
-    /// <param name="arrives">Whether events reach its framework now.</param>
+    /// <param name="arrives">Whether events reach the entry's framework now.</param>
     public static StepText? Of(in JournalEntry entry, bool arrives)
     {
         var who = entry.Framework ?? "a framework";

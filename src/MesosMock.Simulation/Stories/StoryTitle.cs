@@ -1,6 +1,6 @@
 namespace MesosMock.Simulation.Stories;
 
-/// <summary>Words what the user did, such as <c>partition 500 agents</c>.</summary>
+/// <summary>Describes what the user did, such as <c>partition 500 agents</c>.</summary>
 internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simulator simulator)
 {
     private ActionInfo Info => action.Action.Info;
@@ -22,8 +22,8 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
         return StorySteps.Clip(string.Join(", ", parts));
     }
 
-    /// <summary>The title already names a state, JSON is too long, and the console adds --if-last
-    /// by itself.</summary>
+    /// <summary>A story's title omits some parameters: it already names a state, JSON is too long,
+    /// and the console adds --if-last by itself.</summary>
     private static bool IsListed(ActionParameter parameter) =>
         parameter.Type is not (ParameterType.State or ParameterType.Json)
         && parameter.Name != UndoAction.IfLast;

@@ -6,7 +6,7 @@ namespace MesosMock.Simulation.Transfer;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClusterSnapshot
 {
-    // The same object each time, so that it is sent once.
+    // The list of actions is the same object in each snapshot, so that it is sent once.
     private static readonly string[] KnownActions =
         [.. ActionCatalogue.InfosWithAliases.Select(info => info.Name)];
 
@@ -19,7 +19,7 @@ public sealed record ClusterSnapshot
     /// <summary>How many calls and events there have been.</summary>
     public TrafficTotals Totals { get; init; }
 
-    /// <summary>How many of them were only counted.</summary>
+    /// <summary>How many calls and events were counted but not kept.</summary>
     public long TrafficMissed { get; init; }
 
     /// <summary>New calls and events, oldest first; some may be left out.</summary>
@@ -39,11 +39,11 @@ public sealed record ClusterSnapshot
     };
 }
 
-/// <summary>The headers of an answer with snapshots.</summary>
+/// <summary>The HTTP headers of a response with snapshots for a remote console.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class SnapshotHeaders
 {
-    /// <summary>The media type of its body.</summary>
+    /// <summary>The media type of the answer's body.</summary>
     public const string MediaType = "application/vnd.mesosmock.snapshots";
 
     /// <summary>The version of the program: <see cref="ProgramVersion"/>.</summary>
@@ -52,7 +52,8 @@ public static class SnapshotHeaders
     /// <summary>The version of the format: <see cref="SnapshotWriter.Format"/>.</summary>
     public const string Format = "MesosMock-Format";
 
-    /// <summary>The run of the mock, which numbers its entries, calls and events.</summary>
+    /// <summary>The header that identifies the mock's run, within which journal entries, calls and
+    /// events are numbered.</summary>
     public const string Run = "MesosMock-Run";
 
     /// <summary>

@@ -1,6 +1,6 @@
 namespace MesosMock.Simulation.Transfer;
 
-/// <summary>Copies a console's report on offers, property by property.</summary>
+/// <summary>Serializes the report on offers for a remote console, property by property.</summary>
 internal static class OfferCopies
 {
     public static OfferReport CopyReport(ViewCodec codec, OfferReport? source) => new()

@@ -32,7 +32,7 @@ internal sealed partial class OptionsJson : JsonSerializerContext
         const string Property = "source.NewerOptions";
         if (source is not null)
         {
-            // With a source, the codec writes.
+            // Given a source object, the codec serializes it; without one it deserializes.
             codec.TextOrNull(JsonSerializer.Serialize(source, type), Property);
             return released;
         }

@@ -3,7 +3,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Transfer;
 
-/// <summary>Copies small records of snapshots, property by property.</summary>
+/// <summary>Serializes the small records of snapshots for a remote console, property by
+/// property.</summary>
 internal static class RecordCopies
 {
     public static MasterView Of(ViewCodec codec, MasterView? source) => new(
@@ -121,7 +122,8 @@ internal static class RecordCopies
             _ => Share,
         });
 
-        // A reader has no source, so only the copied kind says what follows.
+        // When deserializing there is no source object, so only the transferred kind says what
+        // follows.
         return kind switch
         {
             Share => new RatioValue.Share(codec.Real((source as RatioValue.Share)?.Value)),
@@ -215,7 +217,7 @@ internal static class RecordCopies
         Content = CopyNoteContent(codec, source.Content),
     };
 
-    /// <summary>Each type of content has its own place, and at most one place is filled.</summary>
+    /// <summary>Each type of content has its own slot, and at most one slot is filled.</summary>
     private static NoteContent? CopyNoteContent(ViewCodec codec, NoteContent? source)
     {
         NoteContent? action =

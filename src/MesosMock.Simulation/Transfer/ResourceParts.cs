@@ -20,7 +20,7 @@ internal static class ResourceParts
         var parts = new List<ResourceItem>(items.Length);
         foreach (ref readonly var item in items)
         {
-            // A message has no field for how often a shared volume is held.
+            // A Resource message has no field for how often a shared volume is held.
             for (var copy = 0; copy < item.Copies; copy++)
             {
                 parts.Add(item);

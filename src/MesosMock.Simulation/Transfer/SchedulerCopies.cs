@@ -1,6 +1,7 @@
 namespace MesosMock.Simulation.Transfer;
 
-/// <summary>Copies the framework's process, property by property.</summary>
+/// <summary>Serializes the state of the framework's process for a remote console, property by
+/// property.</summary>
 internal static class SchedulerCopies
 {
     public static SchedulerView Of(ViewCodec codec, SchedulerView? source) =>

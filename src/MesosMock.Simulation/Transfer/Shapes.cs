@@ -6,12 +6,12 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Transfer;
 
-/// <summary>All types of shared objects. A new one needs a new number.</summary>
+/// <summary>All types of objects that snapshots share and send only once. A new type needs a new
+/// number.</summary>
 internal static class Shapes
 {
-    /// <summary>
-    /// The shapes by number; null for unused numbers. Each adds itself, so this comes first.
-    /// </summary>
+    /// <summary>The shapes by number; null for unused numbers. Each shape adds itself, so this
+    /// field comes first.</summary>
     public static readonly Shape?[] ByNumber = new Shape?[byte.MaxValue + 1];
 
     public static readonly Shape<ClusterSnapshot> Snapshot = new(1, ClusterSnapshot.Copy);
@@ -116,7 +116,8 @@ internal abstract class Shape
         Number = number;
     }
 
-    /// <summary>Its number in the format; never reused for another type.</summary>
+    /// <summary>The object type's number in the snapshot format; never reused for another
+    /// type.</summary>
     public byte Number { get; }
 
     /// <summary>Visits the properties of an object; creates one when reading.</summary>
@@ -124,8 +125,8 @@ internal abstract class Shape
 }
 
 /// <summary>How one type of shared object is transferred.</summary>
-/// <param name="number">Its number in the format; never reused for another type.</param>
-/// <param name="copy">Visits its properties.</param>
+/// <param name="number">The shape's number in the format; never reused for another type.</param>
+/// <param name="copy">Visits the object's properties.</param>
 internal sealed class Shape<T>(byte number, Copy<T> copy) : Shape(number)
     where T : class
 {

@@ -12,7 +12,7 @@ public sealed class SnapshotReader
     /// <summary>What this reader knows and the writer does not send, in words.</summary>
     public IReadOnlyCollection<string> Untold => _reader.Untold;
 
-    /// <summary>Reads all complete records.</summary>
+    /// <summary>Reads all complete records of the snapshot format.</summary>
     /// <param name="input">The next bytes; they may end anywhere.</param>
     /// <param name="snapshots">Receives the snapshots that are now complete.</param>
     /// <returns>The number of bytes read; pass the others again, with more after them.</returns>

@@ -8,7 +8,7 @@ namespace MesosMock.Simulation.Transfer;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SnapshotWriter
 {
-    /// <summary>The version of the format; other versions cannot be read at all.</summary>
+    /// <summary>The version of the snapshot format; other versions cannot be read at all.</summary>
     public const int Format = 1;
 
     private const int PieceSize = 64 * 1024;
@@ -21,7 +21,7 @@ public sealed class SnapshotWriter
     /// <summary>Creates a writer for a reader that has nothing yet.</summary>
     public SnapshotWriter() => _writer = new(_objects, _output);
 
-    /// <summary>The number of objects that the reader has.</summary>
+    /// <summary>The number of shared snapshot objects that the remote reader has.</summary>
     internal int ObjectCount => _objects.Count;
 
     /// <summary>Writes a snapshot in pieces; a large one is never in memory as a whole.</summary>

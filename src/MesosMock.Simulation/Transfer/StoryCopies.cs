@@ -1,6 +1,6 @@
 namespace MesosMock.Simulation.Transfer;
 
-/// <summary>Copies the stories of actions, property by property.</summary>
+/// <summary>Serializes the stories of actions for a remote console, property by property.</summary>
 internal static class StoryCopies
 {
     public static ActionStory Of(ViewCodec codec, ActionStory? source) => new(

@@ -2,7 +2,8 @@ using System.Buffers.Binary;
 
 namespace MesosMock.Simulation.Transfer;
 
-/// <summary>Copies calls and events of the traffic, property by property.</summary>
+/// <summary>Serializes calls and events of the traffic for a remote console, property by
+/// property.</summary>
 internal static class TrafficCopies
 {
     public static TrafficTotals Of(ViewCodec codec, TrafficTotals source) => new(
@@ -81,7 +82,8 @@ internal static class TrafficCopies
             _ => Snapshot,
         });
 
-        // A reader has no source, so only the copied kind says what follows.
+        // When deserializing there is no source object, so only the transferred kind says what
+        // follows.
         return kind switch
         {
             OfScheduler => new TrafficMessage.OfScheduler(
@@ -103,23 +105,26 @@ internal static class TrafficCopies
 /// The head of a record. All data is sent as records: an object comes before the first one that
 /// refers to it, a snapshot after all its objects.
 /// </summary>
-/// <param name="Kind">The number of a shape, or one of those below.</param>
+/// <param name="Kind">The number of a shape, or one of the constants below.</param>
 /// <param name="Number">The number of the object, by which later ones refer to it.</param>
 /// <param name="Length">Bytes that follow.</param>
 internal readonly record struct TransferRecord(byte Kind, int Number, int Length)
 {
     public const int HeadSize = LengthOffset + sizeof(int);
 
-    /// <summary>The names of a shape's properties in order; the number is the shape's.</summary>
+    /// <summary>The kind of snapshot record that lists a shape's property names in order; its
+    /// number is the shape's.</summary>
     public const byte Names = 254;
 
-    /// <summary>Numbers that are no longer in use.</summary>
+    /// <summary>The kind of snapshot record that lists the object numbers that are no longer in
+    /// use.</summary>
     public const byte Forgotten = 255;
 
     private const int NumberOffset = sizeof(byte);
     private const int LengthOffset = NumberOffset + sizeof(int);
 
-    // A task or a page is much smaller; a snapshot with many large messages is not.
+    // The record of a task or of a list's page is much smaller than this limit; a snapshot with
+    // many large messages is not.
     private const int LengthMax = 1 << 28;
 
     public static void Write(

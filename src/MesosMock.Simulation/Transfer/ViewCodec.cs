@@ -27,7 +27,8 @@ internal abstract class ViewCodec
 
     protected virtual bool IsReading => false;
 
-    /// <summary>Whether values are written; if neither, they are only visited.</summary>
+    /// <summary>Whether values are written. A codec that neither writes nor reads only visits
+    /// them.</summary>
     protected virtual bool IsWriting => false;
 
     public bool Flag(bool? value, [CallerArgumentExpression(nameof(value))] string name = "")
@@ -36,7 +37,7 @@ internal abstract class ViewCodec
         return CopyFlag(value ?? false);
     }
 
-    /// <summary>A whole number, a word of an enum, a moment or a span; 0 without one.</summary>
+    /// <summary>An integer, an enum value, an instant or a duration; 0 if missing.</summary>
     public T Number<T>(T? value, [CallerArgumentExpression(nameof(value))] string name = "")
         where T : struct
     {
@@ -44,7 +45,7 @@ internal abstract class ViewCodec
         return CopyNumber(value ?? default);
     }
 
-    /// <summary>The same; null without one.</summary>
+    /// <summary>An integer, an enum value, an instant or a duration; null if missing.</summary>
     public T? NumberOrNull<T>(
         T? value, [CallerArgumentExpression(nameof(value))] string name = "")
         where T : struct
@@ -78,7 +79,8 @@ internal abstract class ViewCodec
     public string Name(string? value, [CallerArgumentExpression(nameof(value))] string name = "") =>
         SharedOrNull(Shapes.Name, value, name) ?? "";
 
-    /// <summary>A text that occurs often; null without one.</summary>
+    /// <summary>Transfers a text that occurs often, and so is sent once; null without
+    /// one.</summary>
     public string? NameOrNull(
         string? value, [CallerArgumentExpression(nameof(value))] string name = "") =>
         SharedOrNull(Shapes.Name, value, name);
@@ -208,7 +210,7 @@ internal abstract class ViewCodec
         where T : class =>
         SharedOrNull(shape, value, name) ?? (T)Default(shape);
 
-    /// <summary>The same; null without one.</summary>
+    /// <summary>A shared object, which is sent only once; null if missing.</summary>
     public T? SharedOrNull<T>(
         Shape<T> shape, T? value, [CallerArgumentExpression(nameof(value))] string name = "")
         where T : class
@@ -250,7 +252,7 @@ internal abstract class ViewCodec
         return new ViewList<T>(pages);
     }
 
-    /// <summary>A page of a list; its shape contains nothing else.</summary>
+    /// <summary>Transfers one page of a paged list; its shape contains nothing else.</summary>
     public T[] Page<T>(Shape<T> shape, T[]? page)
         where T : class
     {
@@ -301,7 +303,8 @@ internal abstract class ViewCodec
     }
 
     /// <summary>Begins a property.</summary>
-    /// <param name="expression">The code that gives its value, such as <c>source?.Now</c>.</param>
+    /// <param name="expression">The expression for the property's value, such as
+    /// <c>source?.Now</c>.</param>
     protected virtual void Begin(string expression)
     {
     }
@@ -384,13 +387,11 @@ internal abstract class ViewCodec
     }
 }
 
-/// <summary>
-/// The objects that a reader has already, by reference. Each is kept as long as another object
-/// refers to it that the reader keeps, too.
-/// </summary>
+/// <summary>The objects that a reader already has, by reference. Each is kept as long as another
+/// kept object refers to it.</summary>
 internal sealed class SharedObjects
 {
-    /// <summary>The number that stands for no object. Those of objects begin with 1.</summary>
+    /// <summary>The number that stands for no object. Object numbers start at 1.</summary>
     public const int NoObject = 0;
 
     private readonly Dictionary<object, (int Number, int References)> _objects =
@@ -401,11 +402,12 @@ internal sealed class SharedObjects
 
     public int Count => _objects.Count;
 
-    /// <summary>Whether the reader has an object.</summary>
+    /// <summary>Whether the reader of the snapshots already has a shared object.</summary>
     public bool Has(object value) => _objects.ContainsKey(value);
 
     /// <summary>Adds a reference to an object.</summary>
-    /// <returns>Its number; <see cref="NoObject"/> if the reader does not have it.</returns>
+    /// <returns>The object's number; <see cref="NoObject"/> if the reader does not have
+    /// it.</returns>
     public int AddReference(object value)
     {
         ref var found = ref CollectionsMarshal.GetValueRefOrNullRef(_objects, value);
@@ -419,7 +421,7 @@ internal sealed class SharedObjects
     }
 
     /// <summary>Adds an object that is being sent and has no references yet.</summary>
-    /// <returns>Its number.</returns>
+    /// <returns>The object's number.</returns>
     public int Add(object value)
     {
         if (!_freeNumbers.TryPop(out var number))
@@ -433,7 +435,8 @@ internal sealed class SharedObjects
     }
 
     /// <summary>Removes a reference to an object.</summary>
-    /// <returns>Its number, which is free now, if no reference is left; null otherwise.</returns>
+    /// <returns>The object's number, now free for reuse, if no reference is left; null
+    /// otherwise.</returns>
     public int? Release(object value)
     {
         ref var found = ref CollectionsMarshal.GetValueRefOrNullRef(_objects, value);
@@ -452,10 +455,10 @@ internal sealed class SharedObjects
 }
 
 /// <summary>Releases objects that the reader no longer needs, if no others refer to them.</summary>
-/// <param name="objects">What the reader has.</param>
+/// <param name="objects">The objects that the reader already has.</param>
 internal sealed class ViewReleaser(SharedObjects objects) : ViewCodec
 {
-    /// <summary>Numbers that are no longer in use.</summary>
+    /// <summary>The numbers of shared objects that are no longer in use.</summary>
     public List<int> Forgotten { get; } = [];
 
     protected override object? Refer(Shape shape, object? value)

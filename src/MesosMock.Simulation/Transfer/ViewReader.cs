@@ -23,7 +23,7 @@ internal sealed class ViewReader : ViewCodec
 
     protected override bool IsReading => true;
 
-    /// <summary>Reads a record.</summary>
+    /// <summary>Reads one record of the snapshot format.</summary>
     /// <returns>The snapshot, if the record is one; null otherwise.</returns>
     public ClusterSnapshot? Read(TransferRecord record, ReadOnlySpan<byte> content)
     {

@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Transfer;
 
 /// <summary>Writes objects as records, and references to those that the reader has.</summary>
-/// <param name="objects">What the reader has.</param>
+/// <param name="objects">The objects that the reader already has.</param>
 /// <param name="output">Where the records go.</param>
 internal sealed class ViewWriter(SharedObjects objects, ByteBuffer output) : ViewCodec
 {
@@ -15,7 +15,8 @@ internal sealed class ViewWriter(SharedObjects objects, ByteBuffer output) : Vie
 
     private ByteBuffer Content => _levels[_depth].Content;
 
-    /// <summary>Writes an object without references yet, unless the reader has it.</summary>
+    /// <summary>Writes an object that has no references yet, unless the reader already has
+    /// it.</summary>
     public void Prepare(Shape shape, object value)
     {
         if (!objects.Has(value))
@@ -110,7 +111,7 @@ internal sealed class ViewWriter(SharedObjects objects, ByteBuffer output) : Vie
         var level = _levels[_depth];
         if (!_hasSentNames[shape.Number])
         {
-            // Begin collects the names during the walk.
+            // The method Begin collects the property names while the object is walked.
             level.Names = [];
         }
 

@@ -3,29 +3,29 @@ using System.Globalization;
 namespace MesosMock.Simulation.Views;
 
 /// <summary>A failure or a setting that lasts until it is ended.</summary>
-/// <param name="Kind">What it is.</param>
-/// <param name="Text">A few words that name it, such as <c>S2 cut off</c>.</param>
-/// <param name="EndLine">The action that ends it.</param>
+/// <param name="Kind">The kind of change.</param>
+/// <param name="Text">A short label, such as <c>S2 cut off</c>.</param>
+/// <param name="EndLine">The action that ends the change.</param>
 internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string EndLine)
 {
     private const int NamesMax = 3;
 
-    /// <summary>When it ends by itself; null for never.</summary>
+    /// <summary>When the change ends by itself; null for never.</summary>
     public Instant? Until { get; init; }
 
-    /// <summary>More about it; may be empty.</summary>
+    /// <summary>Details of the active failure or setting; may be empty.</summary>
     public string Note { get; init; } = "";
 
-    /// <summary>What is the matter with its agents, if it is about agents.</summary>
+    /// <summary>The condition of the affected agents, if the change is about agents.</summary>
     public AgentCondition Condition { get; init; }
 
-    /// <summary>Whether it is the pause of simulated time.</summary>
+    /// <summary>Whether the change is the pause of simulated time.</summary>
     public bool IsPause { get; init; }
 
-    /// <summary>The number of its fault rule; 0 for none.</summary>
+    /// <summary>The number of the change's fault rule; 0 for none.</summary>
     public int Rule { get; init; }
 
-    /// <summary>Lists all that is active. Agents that are alike share an entry.</summary>
+    /// <summary>Lists all active changes. Agents that are alike share an entry.</summary>
     public static IReadOnlyList<ActiveChange> FindAll(ClusterView view) =>
     [
         .. FindAgents(view),
@@ -196,7 +196,7 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
         return setting?.Read(configured) ?? current;
     }
 
-    /// <summary><c>FAILED</c> for <c>task_failed</c>.</summary>
+    /// <summary>A ratio's name for display: <c>FAILED</c> for <c>task_failed</c>.</summary>
     private static string NameOf(string ratio) =>
         ratio.StartsWith("task_", StringComparison.Ordinal)
             ? ratio["task_".Length..].ToUpperInvariant()

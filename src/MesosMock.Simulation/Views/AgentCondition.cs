@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Views;
 
-/// <summary>What is really the matter with an agent, the worst last. The master knows less: to it
-/// a dead agent and one that is cut off are both unreachable.</summary>
+/// <summary>An agent's actual condition, the worst last. The master knows less: it sees both a dead
+/// agent and a partitioned one as unreachable.</summary>
 internal enum AgentCondition
 {
     Well,

@@ -44,7 +44,7 @@ public sealed class AgentProcessView
     /// <summary>The agent as the master knows it.</summary>
     public AgentView Agent { get; }
 
-    /// <summary>Where its process listens; null if nobody listens for it.</summary>
+    /// <summary>Where the agent's process listens; null if it has no listener.</summary>
     public AgentEndPoint? Listener { get; }
 
     internal bool HasHttpCommandExecutor { get; }
@@ -56,10 +56,10 @@ public sealed class AgentProcessView
     /// <summary>The simulated time of the snapshot.</summary>
     public Instant Now { get; }
 
-    /// <summary>The options of the run.</summary>
+    /// <summary>The options of the simulated cluster.</summary>
     public ClusterOptions Options { get; }
 
-    /// <summary>How verbose its log is.</summary>
+    /// <summary>The verbosity of the agent's log.</summary>
     public uint LoggingLevel { get; }
 
     /// <summary>When the agent's process started.</summary>
@@ -68,19 +68,19 @@ public sealed class AgentProcessView
     /// <summary>Whether the agent is registered and reaches the master.</summary>
     public bool IsConnected { get; }
 
-    /// <summary>The drain that it carries out; null without one.</summary>
+    /// <summary>The drain in progress on the agent; null if there is none.</summary>
     public Drain? Drain { get; }
 
-    /// <summary>How many status updates its executors sent.</summary>
+    /// <summary>How many status updates the agent's executors sent.</summary>
     public long Updates { get; }
 
-    /// <summary>How many of its executors ended.</summary>
+    /// <summary>How many of the agent's executors ended.</summary>
     public long ExecutorsEnded { get; }
 
-    /// <summary>How many of them lost their revocable resources.</summary>
+    /// <summary>How many of the ended executors lost their revocable resources.</summary>
     public long ExecutorsPreempted { get; }
 
-    /// <summary>How many of its tasks ended, by state.</summary>
+    /// <summary>How many of the agent's tasks ended, by state.</summary>
     public IReadOnlyDictionary<TaskState, long> Ends { get; }
 
     /// <summary>The frameworks that have executors here, or had some.</summary>
@@ -89,12 +89,12 @@ public sealed class AgentProcessView
     /// <summary>For how many containers the agent's fetcher succeeded.</summary>
     internal long Fetches { get; }
 
-    /// <summary>For how many it failed.</summary>
+    /// <summary>For how many containers the agent's fetcher failed.</summary>
     internal long FetchesFailed { get; }
 
     /// <summary>
-    /// What the agent's executors and tasks hold. Unlike the master, the agent counts what it gives
-    /// to command executors (src/slave/slave.cpp, Slave::_resources_used).
+    /// The resources that the agent's executors and tasks hold. Unlike the master, the agent counts
+    /// the resources of command executors (src/slave/slave.cpp, Slave::_resources_used).
     /// </summary>
     internal ResourcesView Used
     {
@@ -136,16 +136,16 @@ public sealed class AgentProcessView
 }
 
 /// <summary>A framework as an agent knows it.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="Executors">Its executors, those that ended included.</param>
+/// <param name="Id">The framework's id.</param>
+/// <param name="Executors">The framework's executors, including those that ended.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AgentFrameworkView(
     FrameworkId Id, IReadOnlyList<AgentExecutorView> Executors)
 {
-    /// <summary>What the framework subscribed with.</summary>
+    /// <summary>The FrameworkInfo that the framework subscribed with.</summary>
     public FrameworkInfo Info => Executors[0].Framework; // a framework has at least one
 
-    /// <summary>Whether none of its executors is left.</summary>
+    /// <summary>Whether all of the framework's executors have completed.</summary>
     public bool IsCompleted => Executors.All(executor => executor.IsCompleted);
 }
 
@@ -191,28 +191,28 @@ public sealed class AgentExecutorView
     /// <summary>The executor's id; that of the task for a command task.</summary>
     public ExecutorId Id => Info.ExecutorId;
 
-    /// <summary>What the executor was launched with.</summary>
+    /// <summary>The ExecutorInfo that the executor was launched with.</summary>
     public ExecutorInfo Info { get; }
 
-    /// <summary>What its framework subscribed with.</summary>
+    /// <summary>The FrameworkInfo that the executor's framework subscribed with.</summary>
     public FrameworkInfo Framework { get; }
 
     /// <summary>The executor's framework.</summary>
     public FrameworkId FrameworkId { get; }
 
-    /// <summary>The agent that it runs on.</summary>
+    /// <summary>The agent that the executor runs on.</summary>
     public AgentId AgentId { get; }
 
-    /// <summary>The role that its resources are allocated to.</summary>
+    /// <summary>The role that the executor's resources are allocated to.</summary>
     public string Role { get; }
 
-    /// <summary>The id of its container.</summary>
+    /// <summary>The id of the executor's container.</summary>
     public string ContainerId { get; }
 
     /// <summary>The executor's container; null until it has its first task.</summary>
     public ContainerStatus? Container { get; }
 
-    /// <summary>Whether the agent made it for a command task.</summary>
+    /// <summary>Whether the agent created the executor for a command task.</summary>
     public bool IsCommand { get; }
 
     /// <summary>The executor's tasks, those that ended included, oldest first.</summary>
@@ -222,11 +222,11 @@ public sealed class AgentExecutorView
     public bool IsRunning =>
         _isAlive || Tasks.Any(task => task.IsLive);
 
-    /// <summary>Whether the agent keeps it for its history only.</summary>
+    /// <summary>Whether the agent keeps the executor only as history.</summary>
     public bool IsCompleted => !_isAlive && !Tasks.Any(task => task.IsKept);
 
-    /// <summary>The directory of the executor's newest real run; null if it is simulated.
-    /// </summary>
+    /// <summary>The sandbox of the executor's newest real process; null if it is
+    /// simulated.</summary>
     internal string? Sandbox { get; }
 
     /// <summary>The executor's description as the master passed it on.</summary>
@@ -265,13 +265,13 @@ public sealed class AgentTaskView
     /// <summary>The task as the master knows it.</summary>
     public TaskView Task { get; }
 
-    /// <summary>What its framework subscribed with.</summary>
+    /// <summary>The FrameworkInfo that the task's framework subscribed with.</summary>
     public FrameworkInfo Framework { get; }
 
     /// <summary>The task's custom or default executor; null for a command task.</summary>
     public ExecutorView? Executor { get; }
 
-    /// <summary>The id of its executor, which a command task has, too.</summary>
+    /// <summary>The id of the task's executor. A command task also has one.</summary>
     public ExecutorId ExecutorId { get; }
 
     /// <summary>Whether the task runs, or its last update is not acknowledged yet.</summary>
@@ -280,10 +280,11 @@ public sealed class AgentTaskView
     /// <summary>Whether the task's executor does not have it yet.</summary>
     public bool IsQueued { get; }
 
-    /// <summary>Which part of its processors it keeps busy: 0 to 1, drawn from the seed.</summary>
+    /// <summary>The fraction of its CPUs that the task uses: 0 to 1, drawn from the seed.</summary>
     public double CpuShare { get; }
 
-    /// <summary>Which part of its memory it needs: 0 to 1, drawn from the seed.</summary>
+    /// <summary>The fraction of its memory that the task uses: 0 to 1, drawn from the
+    /// seed.</summary>
     public double MemoryShare { get; }
 
     /// <summary>The task's newest state.</summary>
@@ -300,10 +301,10 @@ public sealed class AgentTaskView
         }
     }
 
-    /// <summary>Whether that state is terminal.</summary>
+    /// <summary>Whether the task's newest state is terminal.</summary>
     public bool HasEnded => State.IsTerminal();
 
-    /// <summary>The updates of its executor, one per state, oldest first.</summary>
+    /// <summary>The updates from the task's executor, one per state, oldest first.</summary>
     public Repeated<TaskStatusInfo> Statuses
     {
         get
@@ -323,7 +324,7 @@ public sealed class AgentTaskView
     /// <summary>The task's executor's container; null until the executor has a task.</summary>
     public ContainerStatus? ExecutorContainer { get; }
 
-    /// <summary>The id that its executor's container gets if this is the first task.</summary>
+    /// <summary>The id that the executor's container gets if this is its first task.</summary>
     public string NextContainerId { get; }
 
     /// <summary>The task as a v1 message (src/common/protobuf_utils.cpp, createTask).</summary>

@@ -60,7 +60,8 @@ public sealed partial class AgentView : HolderView
     /// <summary>How many tasks run on although no master knows them, as after a failover.</summary>
     internal int UnknownTaskCount { get; }
 
-    /// <summary>The first of those tasks, as a master last knew them.</summary>
+    /// <summary>The first of the running tasks that no master knows, as a master last saw
+    /// them.</summary>
     internal ViewList<TaskView> UnknownTasks { get; }
 
     /// <summary>What the agent registered with: hostname, port, resources, and so on.</summary>
@@ -75,7 +76,7 @@ public sealed partial class AgentView : HolderView
     /// <summary>The agent's own address.</summary>
     public string Ip { get; }
 
-    /// <summary>The port of its process.</summary>
+    /// <summary>The port of the agent's process.</summary>
     public int Port => Info.Port;
 
     /// <summary>The agent's process as <c>pid</c> in a master's answers.</summary>
@@ -89,7 +90,7 @@ public sealed partial class AgentView : HolderView
 
     internal AgentCondition Condition => AgentConditions.Of(this, _outage);
 
-    /// <summary>Whether the master lists it, connected or not.</summary>
+    /// <summary>Whether the master lists the agent, connected or not.</summary>
     public bool IsRegistered => Status is AgentStatus.Registered or AgentStatus.Disconnected;
 
     /// <summary>Whether the agent is registered and connected.</summary>
@@ -100,19 +101,18 @@ public sealed partial class AgentView : HolderView
     /// </summary>
     public bool IsActive => IsConnected && !IsDeactivated;
 
-    /// <summary>Whether an operator deactivated it, also by a drain.</summary>
+    /// <summary>Whether an operator deactivated the agent, directly or by draining it.</summary>
     public bool IsDeactivated { get; }
 
-    /// <summary>
-    /// Whether a partition drops its traffic; the master does not know until pings are missing.
-    /// </summary>
+    /// <summary>Whether a partition drops the agent's traffic; the master does not know until pings
+    /// are missed.</summary>
     public bool IsPartitioned { get; }
 
-    /// <summary>The released name of <see cref="IsPartitioned"/>.</summary>
+    /// <summary>The old, released name of <see cref="IsPartitioned"/>.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public bool IsCutOff => IsPartitioned;
 
-    /// <summary>Whether a user withholds it from offers; Mesos has no such state.</summary>
+    /// <summary>Whether a user withholds the agent from offers; Mesos has no such state.</summary>
     public bool IsWithheld { get; }
 
     /// <summary>
@@ -137,18 +137,19 @@ public sealed partial class AgentView : HolderView
     /// <summary>When the agent became unreachable; null unless it is unreachable.</summary>
     public Instant? UnreachableAt { get; }
 
-    /// <summary>The scheduled maintenance of its machine; null without one.</summary>
+    /// <summary>The scheduled maintenance of the agent's machine; null if there is none.</summary>
     public Unavailability? Unavailability { get; }
 
-    /// <summary>Everything it has, reservations and volumes included.</summary>
+    /// <summary>All of the agent's resources, including reservations and volumes.</summary>
     public ResourcesView Total { get; }
 
-    /// <summary>What is missing from <see cref="Total"/> for a time; null for nothing.</summary>
+    /// <summary>The resources temporarily missing from <see cref="Total"/>; null if none
+    /// are.</summary>
     internal ResourceLoss? Loss { get; }
 
     /// <summary>
-    /// Resources that are neither offered nor used. With infinite capacity only what exists once,
-    /// such as reserved resources and ports: the rest is offered to each framework in full.
+    /// Resources that are neither offered nor used. With infinite capacity, only resources that
+    /// exist once, such as reservations and ports: the rest is offered to each framework in full.
     /// </summary>
     public ResourcesView Unallocated { get; }
 }

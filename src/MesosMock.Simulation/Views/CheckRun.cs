@@ -15,29 +15,32 @@ internal sealed record CheckEntry(string Id, string Description)
 
     public bool IsReplay => Id == ReplayId;
 
-    /// <summary>Why it does not apply; null if it does.</summary>
+    /// <summary>Why the check of <c>grade</c> does not apply to the framework; null if it
+    /// does.</summary>
     public string? Obstacle { get; init; }
 
-    /// <summary>Whether a correct framework may be gone afterwards.</summary>
+    /// <summary>Whether a correct framework may be gone after this check of <c>grade</c>.</summary>
     public bool MayEndFramework { get; init; }
 }
 
-/// <summary>One play of a check.</summary>
+/// <summary>One run of a check of <c>grade</c>.</summary>
 /// <param name="Entry">The check.</param>
 /// <param name="Framework">The name of the framework that is judged.</param>
 internal sealed record CheckRun(CheckEntry Entry, string Framework)
 {
-    /// <summary>The most runs that are kept; the oldest one is dropped.</summary>
+    /// <summary>The most runs of <c>grade</c> checks that are kept; the oldest one is
+    /// dropped.</summary>
     public const int KeptMax = 200;
 
-    /// <summary>Counts the runs on one mock, from 1.</summary>
+    /// <summary>This run's number among the runs of <c>grade</c> checks on one mock, from
+    /// 1.</summary>
     public long Number { get; init; }
 
     public FrameworkId FrameworkId { get; init; }
 
     public CheckState State { get; init; }
 
-    /// <summary>The explanation of the verdict; empty while it plays.</summary>
+    /// <summary>The explanation of the verdict; empty while the check runs.</summary>
     public string Sentence { get; init; } = "";
 
     /// <summary>The story of the action that injects the failure; null without one.</summary>
@@ -49,16 +52,19 @@ internal sealed record CheckRun(CheckEntry Entry, string Framework)
     /// <summary>The journal's newest entry when the check ended.</summary>
     public long LastEntry { get; init; } = long.MaxValue;
 
-    /// <summary>The actions that users ran while it played.</summary>
+    /// <summary>The actions that users ran during the check.</summary>
     public IReadOnlyList<long> OtherActions { get; init; } = [];
 
-    /// <summary>Whether <c>--console</c> has opened it, so that a replay plays it again.</summary>
+    /// <summary>Whether this check or scenario was started with <c>--console</c>, so that a replay
+    /// plays it again.</summary>
     public bool IsOfCommand { get; init; }
 
-    /// <summary>Its steps; empty unless <see cref="IsOfCommand"/>.</summary>
+    /// <summary>The steps of the scenario that plays; empty unless
+    /// <see cref="IsOfCommand"/>.</summary>
     public IReadOnlyList<StepView> Steps { get; init; } = [];
 
-    /// <summary>What must happen before its failure comes; null if it does not say.</summary>
+    /// <summary>What must happen before the check injects its failure; null if the check does not
+    /// say.</summary>
     public string? Note { get; init; }
 
     public bool IsOver => State is not (CheckState.Learning or CheckState.Playing);
@@ -70,7 +76,7 @@ internal sealed record CheckRun(CheckEntry Entry, string Framework)
 
 internal enum CheckState
 {
-    /// <summary>It waits until the framework is steady.</summary>
+    /// <summary>The check waits until the framework is steady.</summary>
     Learning,
     Playing,
     Cancelled,
@@ -82,13 +88,15 @@ internal enum CheckState
 }
 
 /// <summary>A step of a scenario that plays in the console.</summary>
-/// <param name="Number">Its place, such as <c>3</c>, or <c>3.1</c> within a repeat.</param>
-/// <param name="Text">Its verb and what follows.</param>
-/// <param name="State">How far it is.</param>
-/// <param name="Detail">What it waits for, or the reason for its verdict; may be empty.</param>
+/// <param name="Number">The step's position, such as <c>3</c>, or <c>3.1</c> within a
+/// repeat.</param>
+/// <param name="Text">The step's verb and arguments.</param>
+/// <param name="State">The step's progress.</param>
+/// <param name="Detail">What the step waits for, or the reason for its verdict; may be
+/// empty.</param>
 internal sealed record StepView(string Number, string Text, StepState State, string Detail);
 
-/// <summary>The control API shows these names.</summary>
+/// <summary>The states of a scenario's step; the control API shows these names.</summary>
 internal enum StepState
 {
     Pending,
@@ -103,8 +111,8 @@ internal enum StepState
     Skipped,
 }
 
-/// <summary>One check has another id than it was released with. Every input takes both, and
-/// output for programs keeps the released one.</summary>
+/// <summary>One check's id changed after its release. Every input accepts both ids, and
+/// machine-readable output keeps the released one.</summary>
 internal static class CheckIds
 {
     public const string Baseline = "baseline";

@@ -63,7 +63,7 @@ public sealed partial class ClusterView
         Breaks = simulator.Breakpoints.View;
     }
 
-    /// <summary>Null if the mock is too old to have breakpoints.</summary>
+    /// <summary>The breakpoints; null if the mock is too old to have them.</summary>
     internal BreakView? Breaks { get; }
 
     /// <summary>The ratios that can apply to services; none from an older mock.</summary>
@@ -96,7 +96,8 @@ public sealed partial class ClusterView
     /// <summary>The framework's process; null unless the mock runs it.</summary>
     internal SchedulerView? Scheduler { get; }
 
-    /// <summary>The flags that an export repeats; null if none is given.</summary>
+    /// <summary>The flags for running the framework, which the export of a scenario repeats; null
+    /// if none is given.</summary>
     internal FrameworkFlags? FrameworkFlags { get; }
 
     /// <summary>What followed the last actions, the oldest first.</summary>
@@ -107,10 +108,11 @@ public sealed partial class ClusterView
     /// </summary>
     internal IReadOnlyList<ActiveChange> ActiveChanges => field ??= ActiveChange.FindAll(this);
 
-    /// <summary>Null unless the snapshot is for a console, and from an older mock.</summary>
+    /// <summary>The report on offers; null if the snapshot is not for a console, or comes from an
+    /// older mock.</summary>
     internal OfferReport? OfferReport { get; init; }
 
-    /// <summary>When the run began; a failover does not change it.</summary>
+    /// <summary>When the simulation began; a master failover does not change it.</summary>
     internal Instant StartedAt { get; }
 
     /// <summary>What the linter has found.</summary>
@@ -177,17 +179,17 @@ public sealed partial class ClusterView
     /// <summary>The speed of simulated time, and whether it is paused.</summary>
     public ClockState Clock { get; }
 
-    /// <summary>The active settings, by their names in lines, such as task_failed.</summary>
+    /// <summary>The active settings, by their names in actions, such as task_failed.</summary>
     public IReadOnlyList<KeyValuePair<string, RatioValue>> RatioValues { get; }
 
     /// <summary>The temporary settings, with the values that they return to.</summary>
     public IReadOnlyList<TemporaryRatio> TemporaryRatios { get; }
 
-    /// <summary>The settings of competitors. They stand apart from <see cref="RatioValues"/>,
-    /// because released consoles cannot read their type.</summary>
+    /// <summary>The settings of background frameworks. They are separate from
+    /// <see cref="RatioValues"/>, because released consoles cannot read their type.</summary>
     internal IReadOnlyList<KeyValuePair<string, RatioValue>> Amounts { get; }
 
-    /// <summary>Those of <see cref="Amounts"/> that are temporary.</summary>
+    /// <summary>The temporary settings among <see cref="Amounts"/>.</summary>
     internal IReadOnlyList<TemporaryRatio> TemporaryAmounts { get; }
 
     /// <summary>The resource shortage; null without one.</summary>
@@ -208,7 +210,7 @@ public sealed partial class ClusterView
     /// </summary>
     public ViewList<FrameworkWait> Unacknowledged { get; }
 
-    /// <summary>The events and calls that are held on their way, the oldest first.</summary>
+    /// <summary>The events and calls that are held in transit, the oldest first.</summary>
     public ViewList<HeldMessageView> HeldMessages { get; }
 
     /// <summary>
@@ -218,7 +220,8 @@ public sealed partial class ClusterView
     /// </summary>
     public IReadOnlyList<FrameworkWait> Waits => LongWaits.Longest;
 
-    /// <summary>How many such waits there are, listed or not.</summary>
+    /// <summary>The number of unusually long waits of the cluster for frameworks, listed or
+    /// not.</summary>
     public int WaitCount => LongWaits.Count;
 
     private FrameworkWaits LongWaits => field ??= new(this);
@@ -229,10 +232,11 @@ public sealed partial class ClusterView
     /// <summary>How many operators' event streams are open.</summary>
     public int OperatorStreams { get; }
 
-    /// <summary>What answers may show of it. The snapshot itself always has everything.</summary>
+    /// <summary>Which parts of the snapshot responses may show. The snapshot itself is always
+    /// complete.</summary>
     public ViewRights Rights { get; private set; } = ViewRights.All;
 
-    /// <summary>The same snapshot, with a master that describes itself otherwise.</summary>
+    /// <summary>The same snapshot, with a different MasterInfo.</summary>
     public ClusterView With(MasterInfo master)
     {
         var copy = (ClusterView)MemberwiseClone();
@@ -276,7 +280,8 @@ public sealed partial class ClusterView
         return null;
     }
 
-    /// <summary>Whether a wait is longer than usual, so that users should know.</summary>
+    /// <summary>Whether the cluster has waited longer than usual for a framework, so that users
+    /// should know.</summary>
     /// <remarks>
     /// The faster simulated time runs, the more of it passes until a framework can have answered.
     /// </remarks>
@@ -337,13 +342,14 @@ public interface IClusterConsole
 
     /// <summary>Reports which lines of the action language would be refused now.</summary>
     /// <param name="lines">The lines; none of them is run.</param>
-    /// <param name="take">Receives a reason for each, in order; null if it is possible.</param>
+    /// <param name="take">Receives the reason for refusing each line, in order; null for a line
+    /// that can run.</param>
     void Check(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take);
 
     /// <summary>Reports what lines of the action language would do now.</summary>
     /// <param name="lines">The lines; none of them is run.</param>
-    /// <param name="take">Receives a few words for each, in order, such as <c>restarts S2: 4 tasks
-    /// run on</c>; null if that is uncertain, or if the line would be refused.</param>
+    /// <param name="take">Receives a few words for each line, in order, such as <c>restarts S2: 4
+    /// tasks run on</c>; null if the effect is uncertain, or if the line would be refused.</param>
     void Foretell(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take)
     {
         ArgumentNullException.ThrowIfNull(take);
@@ -365,13 +371,13 @@ public interface IClusterJournal
     /// <summary>The number of the newest entry; 0 before the first.</summary>
     long Last { get; }
 
-    /// <summary>Copies kept entries, oldest first.</summary>
+    /// <summary>Copies the journal's kept entries, oldest first.</summary>
     /// <param name="after">Only entries with a higher number.</param>
-    /// <param name="entries">Receives as many as it has room for.</param>
-    /// <returns>How many were copied.</returns>
+    /// <param name="entries">Receives as many entries as fit.</param>
+    /// <returns>The number of entries copied.</returns>
     int Read(long after, Span<JournalEntry> entries);
 
-    /// <summary>Reads kept entries, oldest first.</summary>
+    /// <summary>Reads the journal's kept entries, oldest first.</summary>
     /// <param name="after">Only entries with a higher number.</param>
     /// <param name="limit">The most entries to read.</param>
     IReadOnlyList<JournalEntry> Read(long after, int limit)
@@ -386,22 +392,20 @@ public interface IClusterJournal
 [EditorBrowsable(EditorBrowsableState.Never)]
 public interface IClusterTraffic
 {
-    /// <summary>
-    /// Starts to keep messages; before that none is kept. If there are very many in a second, some
-    /// are only counted.
-    /// </summary>
+    /// <summary>Starts to capture calls and events; before that none is kept. If there are very
+    /// many in a second, some are only counted.</summary>
     void Watch();
 
-    /// <summary>The number of messages since then.</summary>
+    /// <summary>The number of calls and events since the capture of traffic began.</summary>
     TrafficTotals Totals { get; }
 
-    /// <summary>How many of them were only counted.</summary>
+    /// <summary>How many messages were counted but not kept.</summary>
     long Missed { get; }
 
     /// <summary>The number of the oldest message that is kept; the next one if none is.</summary>
     long First { get; }
 
-    /// <summary>Reads kept messages, oldest first.</summary>
+    /// <summary>Reads the captured calls and events, oldest first.</summary>
     /// <param name="after">Only messages with a higher number.</param>
     IReadOnlyList<TrafficRecord> Read(long after);
 }

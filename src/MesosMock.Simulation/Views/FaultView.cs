@@ -28,7 +28,8 @@ public sealed partial class FaultView
     /// <inheritdoc cref="FaultRule.HasRunOut"/>
     internal bool HasRunOut { get; }
 
-    /// <summary>Whether the rule applies to a task, as its target or a replacement task.</summary>
+    /// <summary>Whether the fault rule applies to a task, as its target or a replacement
+    /// task.</summary>
     /// <param name="task">The task.</param>
     /// <param name="view">The snapshot that contains the task.</param>
     public bool IsFor(TaskView task, ClusterView view)
@@ -41,22 +42,22 @@ public sealed partial class FaultView
         return !_successors.IsEmpty && _successors.Contains((task.FrameworkId, task.Info.Name));
     }
 
-    /// <summary>The rule's number.</summary>
+    /// <summary>The fault rule's number.</summary>
     public int Number { get; }
 
-    /// <summary>The id of its fault in the catalogue.</summary>
+    /// <summary>The catalogue id of the rule's fault.</summary>
     public string FaultId { get; }
 
     /// <summary>The rule's target; null for everything that its fault applies to.</summary>
     public Selector? Selector { get; }
 
-    /// <summary>The target as text.</summary>
+    /// <summary>The fault rule's target selector as text.</summary>
     public string? Target { get; }
 
     /// <summary>Whether the rule is armed, spent, healed and so on.</summary>
     public FaultState State { get; }
 
-    /// <summary>Probability that an opportunity fires.</summary>
+    /// <summary>Probability that the fault rule fires at each opportunity.</summary>
     public double Probability { get; }
 
     /// <summary>How often the rule could have fired since it was armed.</summary>

@@ -47,7 +47,8 @@ public sealed partial class FrameworkView : HolderView
     /// <summary>What the framework subscribed with: name, user, roles, and so on.</summary>
     public FrameworkInfo Info { get; }
 
-    /// <summary>The <c>Mesos-Stream-Id</c> of its stream; null while it has none.</summary>
+    /// <summary>The <c>Mesos-Stream-Id</c> of the framework's stream; null while it has
+    /// none.</summary>
     public string? StreamId { get; }
 
     /// <summary>Whether the framework's scheduler is connected.</summary>
@@ -58,16 +59,18 @@ public sealed partial class FrameworkView : HolderView
     /// </summary>
     public bool IsActive => IsConnected;
 
-    /// <summary>Whether offers to it were stopped on purpose.</summary>
+    /// <summary>Whether offers to the framework were stopped on purpose.</summary>
     public bool IsStarved { get; }
 
-    /// <summary>Whether a new master knows it from its agents only.</summary>
+    /// <summary>Whether a new master knows the framework only from the agents.</summary>
     public bool IsRecovered { get; }
 
-    /// <summary>The first subscription with this master; the epoch before that.</summary>
+    /// <summary>When the framework first subscribed with this master; the Unix epoch until
+    /// then.</summary>
     public Instant RegisteredAt { get; }
 
-    /// <summary>The newest subscription; the first one if there was no other.</summary>
+    /// <summary>When the framework last subscribed; the time of its first subscription if there was
+    /// no other.</summary>
     public Instant ReregisteredAt { get; }
 
     /// <summary>When the framework was removed; null while it is known.</summary>
@@ -90,13 +93,13 @@ public sealed partial class FrameworkView : HolderView
     /// </summary>
     public OfferConstraints? OfferConstraints { get; }
 
-    /// <summary>The roles that it is subscribed to, in its own order.</summary>
+    /// <summary>The roles that the framework is subscribed to, in its own order.</summary>
     public IReadOnlyList<FrameworkRoleView> Roles { get; }
 
     /// <summary>How many of <see cref="HolderView.Tasks"/> have not ended.</summary>
     public int LivingTasks { get; }
 
-    /// <summary>How many of them are in TASK_RUNNING.</summary>
+    /// <summary>How many of the framework's tasks are in TASK_RUNNING.</summary>
     internal int RunningTasks { get; }
 
     /// <summary>When <see cref="IsStarved"/> ends by itself; null for never.</summary>

@@ -24,10 +24,11 @@ internal sealed class FrameworkWaits
         Longest = [.. oldestFirst.Take(FrameworkWait.ListedMax)];
     }
 
-    /// <summary>The longest waits, in order.</summary>
+    /// <summary>The cluster's longest waits for frameworks, in order.</summary>
     public IReadOnlyList<FrameworkWait> Longest { get; } = [];
 
-    /// <summary>The number of all such waits.</summary>
+    /// <summary>The number of unusually long waits of the cluster for frameworks, listed or
+    /// not.</summary>
     public int Count { get; }
 
     /// <summary>Uses a binary search, since the statuses are in order of their waits.</summary>
@@ -96,11 +97,11 @@ internal sealed class FrameworkWaits
 /// Something that the cluster waits for a framework to do; <see cref="WaitWords"/> describes it.
 /// Immutable.
 /// </summary>
-/// <param name="Kind">The calls that would end it.</param>
+/// <param name="Kind">The calls that would end the wait.</param>
 /// <param name="FrameworkId">The framework.</param>
 /// <param name="FrameworkName">The framework's name.</param>
-/// <param name="Since">When it began. For a status: when it was first sent, not counting the time
-/// in which the framework or the agent was disconnected.</param>
+/// <param name="Since">When the wait began. For a status: when it was first sent, not counting the
+/// time in which the framework or the agent was disconnected.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FrameworkWait(
     WaitKind Kind, FrameworkId FrameworkId, string FrameworkName, Instant Since)
@@ -154,7 +155,8 @@ public sealed record FrameworkWait(
     /// </summary>
     public Instant? Until { get; init; }
 
-    /// <summary>How long a wait may take before it is reported, in real time.</summary>
+    /// <summary>How long the cluster may wait for a framework's call before that is reported, in
+    /// real time.</summary>
     public static TimeSpan UsualFor(WaitKind kind) =>
         kind is WaitKind.AnswerOffers or WaitKind.AnswerInverseOffers
             ? UsualForOffers
@@ -177,7 +179,7 @@ public enum WaitKind
     /// <summary>ACCEPT_INVERSE_OFFERS or DECLINE_INVERSE_OFFERS.</summary>
     AnswerInverseOffers,
 
-    /// <summary>SUBSCRIBE of a disconnected framework.</summary>
+    /// <summary>The cluster waits for the SUBSCRIBE of a disconnected framework.</summary>
     Subscribe,
 }
 

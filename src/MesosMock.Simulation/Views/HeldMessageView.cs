@@ -3,12 +3,12 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Views;
 
-/// <summary>A message that is held on its way. Immutable.</summary>
-/// <param name="Number">Its number, by which it is sent on or dropped.</param>
-/// <param name="FrameworkId">The framework that receives or sent it.</param>
+/// <summary>A message that is held in transit. Immutable.</summary>
+/// <param name="Number">The number used to forward or drop the message.</param>
+/// <param name="FrameworkId">The framework that receives or sent the message.</param>
 /// <param name="FrameworkName">The framework's name.</param>
-/// <param name="Rule">The number of the rule that holds it; 0 at a breakpoint.</param>
-/// <param name="Since">When it was first held.</param>
+/// <param name="Rule">The number of the rule that holds the message; 0 at a breakpoint.</param>
+/// <param name="Since">When the message was first held.</param>
 /// <param name="Message">The original message.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record HeldMessageView(
@@ -19,7 +19,7 @@ public sealed record HeldMessageView(
     Instant Since,
     TrafficMessage Message)
 {
-    /// <summary>The most messages that are held; further ones pass.</summary>
+    /// <summary>The most calls and events that are held in transit; further ones pass.</summary>
     public const int CountMax = 1000;
 
     internal const int NoRule = 0;

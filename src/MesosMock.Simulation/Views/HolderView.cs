@@ -14,12 +14,11 @@ public abstract class HolderView
     /// </summary>
     public ViewList<TaskView> Tasks { get; private protected init; }
 
-    /// <summary>Its custom and default executors that the master lists.</summary>
+    /// <summary>The custom and default executors that the master lists.</summary>
     public ViewList<ExecutorView> Executors { get; private protected init; }
 
-    /// <summary>
-    /// Its operations that are not acknowledged yet; the master lists those of registered agents.
-    /// </summary>
+    /// <summary>The operations that are not acknowledged yet; the master lists those of registered
+    /// agents.</summary>
     public ViewList<OperationView> Operations { get; private protected init; }
 
     /// <summary>The outstanding offers to a framework, or of an agent's resources.</summary>

@@ -9,25 +9,29 @@ internal interface ICheckRunner
     /// <summary>The answer to the last <see cref="Survey"/>; null before the first.</summary>
     CheckList? List { get; }
 
-    /// <summary>The runs of all consoles, the oldest first. Only the last one may play.</summary>
+    /// <summary>The runs of <c>grade</c> checks started from any console, the oldest first. Only
+    /// the last one can be in progress.</summary>
     IReadOnlyList<CheckRun> Runs { get; }
 
-    /// <summary>Why this mock plays no checks; null if it does.</summary>
+    /// <summary>Why this mock cannot play the checks of <c>grade</c>; null if it can.</summary>
     string? Unavailable => null;
 
     /// <summary>Finds out which checks apply to a framework now.</summary>
     void Survey(FrameworkId framework);
 
-    /// <summary>Begins a check, unless one plays.</summary>
+    /// <summary>Starts a check of <c>grade</c>, unless one is already running.</summary>
     void Play(CheckEntry check, FrameworkView framework);
 
-    /// <summary>Cancels the run with this number, if it still plays.</summary>
+    /// <summary>Cancels the run of a <c>grade</c> check by its number, if it is still in
+    /// progress.</summary>
     void Cancel(long number);
 
-    /// <summary>Returns once why a check was not begun or cancelled; else null.</summary>
+    /// <summary>Returns, only once, why a check could not be started or cancelled; otherwise
+    /// null.</summary>
     string? TakeRefusal();
 
-    /// <summary>Says that the user ran this action, so that it is no part of a check.</summary>
+    /// <summary>Records that the user ran this action, so that it does not count as part of a
+    /// check.</summary>
     void NoteUserAction(long sequence);
 }
 

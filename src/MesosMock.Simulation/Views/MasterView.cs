@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Views;
 
-/// <summary>The master that has the cluster. Immutable; a failover creates another one.</summary>
+/// <summary>The master in charge of the cluster. Immutable; a failover creates another
+/// one.</summary>
 /// <param name="Info">Id, address, hostname, port, version and capabilities.</param>
 /// <param name="StartedAt">When the master started.</param>
 /// <param name="ElectedAt">When the master became the leader.</param>
@@ -14,17 +15,18 @@ public sealed record MasterView(MasterInfo Info, Instant StartedAt, Instant Elec
 }
 
 /// <summary>One of the masters of a cluster.</summary>
-/// <param name="Number">Its number, from 1; it stays after a restart.</param>
-/// <param name="Info">Its id, which a restart changes, and its address.</param>
-/// <param name="State">What it does.</param>
-/// <param name="Leader">The number of the master that it takes for the leader; null for none.
-/// </param>
-/// <param name="Place">Its place in the election, from 0; null if it is no candidate.</param>
+/// <param name="Number">The master's number, from 1; unchanged by a restart.</param>
+/// <param name="Info">The master's id, which a restart changes, and its address.</param>
+/// <param name="State">The master's state.</param>
+/// <param name="Leader">The number of the master that this master considers the leader; null for
+/// none.</param>
+/// <param name="Place">The master's position in the election, from 0; null if it is not a
+/// candidate.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record MasterStatus(
     int Number, MasterInfo Info, MasterState State, int? Leader, int? Place);
 
-/// <summary>What a master does.</summary>
+/// <summary>The state of a master.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum MasterState
 {

@@ -30,7 +30,7 @@ public sealed partial class OfferView
     /// <summary>When the offer was made.</summary>
     public Instant MadeAt { get; }
 
-    /// <summary>The framework that it was made to.</summary>
+    /// <summary>The framework that the offer was made to.</summary>
     public FrameworkId FrameworkId { get; }
 
     /// <summary>The agent whose resources are offered.</summary>
@@ -93,7 +93,8 @@ public sealed partial class InverseOfferView
     /// <summary>When the inverse offer was made.</summary>
     public Instant MadeAt { get; }
 
-    /// <summary>The framework that received it; a master always sets it.</summary>
+    /// <summary>The framework that received the inverse offer; a master always sets this
+    /// field.</summary>
     public FrameworkId? FrameworkId => Record.FrameworkId;
 
     /// <summary>The agent to leave; a master always sets it.</summary>

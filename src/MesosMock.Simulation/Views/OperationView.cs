@@ -19,10 +19,10 @@ public sealed partial class OperationView
     /// <summary>The master's own key of the operation: a UUID in text form.</summary>
     public string Key { get; }
 
-    /// <summary>The framework that requested it; null for an operator's.</summary>
+    /// <summary>The framework that requested the operation; null if an operator did.</summary>
     public FrameworkId? FrameworkId { get; }
 
-    /// <summary>The agent that carries it out.</summary>
+    /// <summary>The agent that carries out the operation.</summary>
     public AgentId AgentId { get; }
 
     /// <summary>The operation itself, with the id that the framework gave it.</summary>

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace MesosMock.Simulation.Views;
 
-/// <summary>The value of a setting; its text is the one that lines use.</summary>
+/// <summary>The value of a setting; its text form is the one used in actions.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record RatioValue
 {
@@ -27,7 +27,7 @@ public abstract record RatioValue
     }
 
     /// <summary>On or off.</summary>
-    /// <param name="IsOn">Whether it is on.</param>
+    /// <param name="IsOn">Whether the setting is on.</param>
     public sealed record Switch(bool IsOn) : RatioValue
     {
         /// <inheritdoc/>
@@ -36,7 +36,7 @@ public abstract record RatioValue
 
     /// <summary>A count, or an amount of a resource.</summary>
     /// <param name="Value">The number.</param>
-    /// <param name="IsWhole">Whether its setting takes only whole numbers.</param>
+    /// <param name="IsWhole">Whether the setting takes only whole numbers.</param>
     internal sealed record Amount(double Value, bool IsWhole) : RatioValue
     {
         /// <inheritdoc/>
@@ -45,24 +45,27 @@ public abstract record RatioValue
 }
 
 /// <summary>A value to save in the configuration file.</summary>
-/// <param name="Key">Its full key, such as <c>emulation.task_state.ratio_task_failed</c>.</param>
+/// <param name="Key">The setting's full key, such as
+/// <c>emulation.task_state.ratio_task_failed</c>.</param>
 /// <param name="Value">The value.</param>
 /// <param name="Default">The value if the file does not have the key.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SavedRatio(string Key, RatioValue Value, RatioValue Default);
 
 /// <summary>A temporary setting.</summary>
-/// <param name="Name">Its name in lines, such as <c>task_failed</c>.</param>
-/// <param name="Lasting">The permanent value that it returns to.</param>
-/// <param name="Until">When it returns to it.</param>
+/// <param name="Name">The setting's name in actions, such as <c>task_failed</c>.</param>
+/// <param name="Lasting">The permanent value that the setting returns to.</param>
+/// <param name="Until">When the setting returns to its permanent value.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct TemporaryRatio(string Name, RatioValue Lasting, Instant Until);
 
 /// <summary>A ratio that can end running services.</summary>
-/// <param name="Name">Its name in lines, such as <c>task_failed</c>.</param>
-/// <param name="Every">How often it does so; null if it leaves them alone.</param>
+/// <param name="Name">The ratio's name in actions, such as <c>task_failed</c>.</param>
+/// <param name="Every">How often the ratio applies to running services; null if it does
+/// not.</param>
 internal sealed record ServiceRatio(string Name, TimeSpan? Every)
 {
-    /// <summary>The interval that the console proposes.</summary>
+    /// <summary>The interval that the console proposes for a ratio that ends running
+    /// services.</summary>
     public const string UsualInterval = "10s";
 }

@@ -34,19 +34,21 @@ public sealed class ResourcesView
     /// <summary>The part that roles have reserved.</summary>
     public ResourcesView Reserved => new(Set.Reserved);
 
-    /// <summary>The part that the agent may take back from tasks.</summary>
+    /// <summary>The revocable resources, which the agent may take back from tasks.</summary>
     public ResourcesView Revocable => new(Set.Revocable);
 
-    /// <summary>The part that tasks keep.</summary>
+    /// <summary>The non-revocable resources.</summary>
     public ResourcesView NonRevocable => new(Set.NonRevocable);
 
-    /// <summary>As a master writes them: <c>cpus:2; mem:1024; ports:[31000-32000]</c>.</summary>
+    /// <summary>The resources as a master prints them: <c>cpus:2; mem:1024;
+    /// ports:[31000-32000]</c>.</summary>
     public string Text => field ??= Set.Print();
 
-    /// <summary>The simulator's own form.</summary>
+    /// <summary>The resources in the simulator's own form.</summary>
     internal ResourceSet Set { get; }
 
-    /// <summary>Whether several tasks have it, so that it pays to keep its wire form.</summary>
+    /// <summary>Whether several tasks share this object, so that its wire form is worth
+    /// caching.</summary>
     internal bool IsShared { get; set; }
 
     /// <summary>The amount of a scalar of that name; 0 without one.</summary>
@@ -58,7 +60,7 @@ public sealed class ResourcesView
     /// </summary>
     public Repeated<Resource> ToWire()
     {
-        // An entry with a role belongs to AsSent.
+        // A cache entry with a role belongs to the method AsSent.
         if (_cache is { Role: null } cached)
         {
             return cached.Resources;
@@ -85,7 +87,7 @@ public sealed class ResourcesView
     /// (src/common/protobuf_utils.cpp, createTask).
     /// </summary>
     /// <param name="sent">The resources in the task's description; this is their sum.</param>
-    /// <param name="role">The role that they are allocated to.</param>
+    /// <param name="role">The role that the resources are allocated to.</param>
     internal Repeated<Resource> AsSent(Repeated<Resource> sent, string role)
     {
         if (_cache is { } cached && cached.Role == role && cached.Sent == sent)

@@ -11,7 +11,8 @@ public sealed record RoleView
     /// <summary>The role's name; <c>a/b</c> is below <c>a</c>.</summary>
     public required string Name { get; init; }
 
-    /// <summary>The frameworks that are subscribed to it or still use it, oldest first.</summary>
+    /// <summary>The frameworks that are subscribed to the role or still use it, oldest
+    /// first.</summary>
     public required IReadOnlyList<FrameworkId> FrameworkIds { get; init; }
 
     /// <summary>The role's frameworks that suppress offers for it.</summary>
@@ -24,16 +25,17 @@ public sealed record RoleView
     /// <summary>The role's quota: guarantees and limits.</summary>
     public required QuotaConfig Quota { get; init; }
 
-    /// <summary>Resources used in it and in the roles below it.</summary>
+    /// <summary>Resources used by the role and the roles below it.</summary>
     public required ResourcesView Used { get; init; }
 
-    /// <summary>Resources offered to it and to the roles below it.</summary>
+    /// <summary>Resources offered to the role and the roles below it.</summary>
     public required ResourcesView Offered { get; init; }
 
-    /// <summary>Resources reserved for it and the roles below it, on registered agents.</summary>
+    /// <summary>Resources reserved for the role and the roles below it, on registered
+    /// agents.</summary>
     public required ResourcesView Reserved { get; init; }
 
-    /// <summary>The part of those that no task and no executor uses.</summary>
+    /// <summary>The reserved resources that no task or executor uses.</summary>
     public required ResourcesView ReservedIdle { get; init; }
 }
 
@@ -210,7 +212,8 @@ internal sealed class RoleViews
 /// <summary>Sums resources by the role that they are allocated to.</summary>
 internal static class RoleSums
 {
-    /// <summary>What tasks and executors use; roles that use none are missing.</summary>
+    /// <summary>The resources that tasks and executors use; roles that use none are
+    /// omitted.</summary>
     public static IReadOnlyList<RoleResourcesView> Used(
         ViewList<TaskView> tasks, ViewList<ExecutorView> executors)
     {

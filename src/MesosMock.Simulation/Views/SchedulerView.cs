@@ -1,28 +1,30 @@
 namespace MesosMock.Simulation.Views;
 
 /// <summary>The process of the framework that the mock runs. Immutable.</summary>
-/// <param name="Command">The command as a line of a shell, with its placeholders.</param>
+/// <param name="Command">The shell command line, with its placeholders.</param>
 internal sealed record SchedulerView(string Command)
 {
     public SchedulerState State { get; init; }
 
-    /// <summary>Null unless it has exited by itself.</summary>
+    /// <summary>The exit code of the framework's process; null unless it has exited by
+    /// itself.</summary>
     public int? ExitCode { get; init; }
 
-    /// <summary>The newest lines of all its starts, safe for a terminal.</summary>
+    /// <summary>The newest output lines from all runs of the process, safe for a
+    /// terminal.</summary>
     public IReadOnlyList<OutputLine> Output { get; init; } = [];
 
-    /// <summary>What it wrote last; empty unless it has exited by itself.</summary>
+    /// <summary>The last output of the process; empty unless it has exited by itself.</summary>
     public IReadOnlyList<string> LastLines { get; init; } = [];
 
     /// <summary>The replay or the failed check that came last on this cluster; null for none.
     /// </summary>
     public PlayedScenario? Played { get; init; }
 
-    /// <summary>The debugger's prompt at which it waits for input; null for none.</summary>
+    /// <summary>The debugger prompt at which the process waits for input; null for none.</summary>
     public string? Prompt { get; init; }
 
-    /// <summary>Whether it stays away until somebody brings it back.</summary>
+    /// <summary>Whether the process stays stopped until somebody resumes or restarts it.</summary>
     public bool IsStopped => State is SchedulerState.Paused or SchedulerState.Killed;
 }
 
@@ -53,7 +55,7 @@ internal sealed record FrameworkFlags(
     }
 }
 
-/// <summary>Snapshots have these numbers, so a new value goes to the end.</summary>
+/// <summary>Snapshots store these values by number, so add new values at the end.</summary>
 internal enum SchedulerState
 {
     Starting,
@@ -64,7 +66,7 @@ internal enum SchedulerState
 }
 
 /// <param name="Number">Counts the lines, from 1.</param>
-/// <param name="Source">Who wrote it.</param>
+/// <param name="Source">Who wrote the line.</param>
 /// <param name="Text">The line.</param>
 internal sealed record OutputLine(long Number, OutputSource Source, string Text);
 
@@ -73,13 +75,14 @@ internal enum OutputSource
     Stdout,
     Stderr,
 
-    /// <summary>The mock says that the process has started or ended.</summary>
+    /// <summary>An output line from the mock itself, which says that the framework's process has
+    /// started or ended.</summary>
     Mock,
 }
 
-/// <summary>A scenario that stands for the stories which it has made. It still looks for the bug
-/// when they no longer show it.</summary>
-/// <param name="Title">A few words that name it.</param>
+/// <summary>A scenario that represents the stories it produced. It still tests for the bug when
+/// those stories no longer show the bug.</summary>
+/// <param name="Title">A short title for the scenario.</param>
 /// <param name="Body">The file without its first comment, which says how to run it.</param>
 internal sealed record PlayedScenario(string Title, string Body)
 {
@@ -87,7 +90,7 @@ internal sealed record PlayedScenario(string Title, string Body)
 
     public long LastEntry { get; init; } = long.MaxValue;
 
-    /// <summary>Whether the process had exited when it ended.</summary>
+    /// <summary>Whether the framework's process had exited when the scenario ended.</summary>
     public bool HasSeenExit { get; init; }
 
     public bool HasMade(long story) => story >= FirstEntry && story <= LastEntry;

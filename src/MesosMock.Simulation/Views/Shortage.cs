@@ -3,17 +3,17 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Views;
 
-/// <summary>A share of each agent's unreserved resources is not offered. Tasks keep what they use,
-/// and the shortage takes that when they end.</summary>
+/// <summary>A share of each agent's unreserved resources is not offered. Tasks keep their
+/// resources, which the shortage takes when the tasks end.</summary>
 /// <param name="Share">Above 0, and at most 1.</param>
-/// <param name="Until">When it ends by itself.</param>
+/// <param name="Until">When the shortage ends by itself.</param>
 internal sealed record Shortage(double Share, Instant Until)
 {
-    /// <summary>Such as <c>90%</c>.</summary>
+    /// <summary>The shortage's share of the resources as text, such as <c>90%</c>.</summary>
     public string Percent => string.Create(CultureInfo.InvariantCulture, $"{Share * 100:0.###}%");
 
-    /// <summary>What it takes from an agent without tasks. Only a total shortage takes what has no
-    /// share, such as ports and whole disks.</summary>
+    /// <summary>The resources that the shortage takes from an agent without tasks. Only a total
+    /// shortage takes indivisible resources, such as ports and whole disks.</summary>
     public ResourceSet ClaimOn(ResourceSet total)
     {
         var unreserved = total.Unreserved.NonShared;
@@ -40,18 +40,18 @@ internal sealed record Shortage(double Share, Instant Until)
         return ResourceSet.Of(claim);
     }
 
-    /// <summary>What an agent can still offer.</summary>
+    /// <summary>The resources that an agent can still offer.</summary>
     public ResourceSet LeftOf(ResourceSet unallocated, ResourceSet total) =>
         unallocated.Subtract(ClaimOn(total));
 
-    /// <summary>What it holds of an agent now.</summary>
+    /// <summary>The resources that the shortage currently withholds on an agent.</summary>
     public ResourceSet TakenOf(ResourceSet unallocated, ResourceSet total) =>
         unallocated.Subtract(LeftOf(unallocated, total));
 }
 
-/// <summary>What an agent has lost by <c>ratio_lost</c>.</summary>
-/// <param name="Resources">The sum of its losses.</param>
-/// <param name="Until">When the last of them is back.</param>
+/// <summary>The resources that an agent has lost through <c>ratio_lost</c>.</summary>
+/// <param name="Resources">The sum of the lost resources.</param>
+/// <param name="Until">When the last of the lost resources returns.</param>
 internal sealed record ResourceLoss(ResourcesView Resources, Instant Until)
 {
     public ResourceLoss Add(ResourceSet lost, Instant back) =>

@@ -1,12 +1,12 @@
 namespace MesosMock.Simulation.Views;
 
 /// <summary>The process of a real task, or of its custom executor.</summary>
-/// <param name="Sandbox">Its directory; null until it is started.</param>
+/// <param name="Sandbox">The sandbox directory; null until the process is started.</param>
 /// <param name="Id">The process id; null unless it runs.</param>
-/// <param name="IsPaused">Whether it got SIGSTOP.</param>
+/// <param name="IsPaused">Whether the process received SIGSTOP.</param>
 internal sealed record ProcessView(string? Sandbox, int? Id, bool IsPaused);
 
-/// <summary>The end of what a real task, or its custom executor, has written.</summary>
+/// <summary>The tail of the output of a real task, or of its custom executor.</summary>
 /// <param name="Sandbox">The directory with the whole files.</param>
 /// <param name="Stdout">The end of <c>stdout</c>.</param>
 /// <param name="Stderr">The end of <c>stderr</c>.</param>

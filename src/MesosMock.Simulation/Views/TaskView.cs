@@ -39,10 +39,10 @@ public sealed partial class TaskView
     /// <summary>The task's id; unique among the live tasks of its framework.</summary>
     public TaskId Id => Info.TaskId;
 
-    /// <summary>The framework that launched it.</summary>
+    /// <summary>The framework that launched the task.</summary>
     public FrameworkId FrameworkId { get; }
 
-    /// <summary>The agent that it was launched on.</summary>
+    /// <summary>The agent that the task was launched on.</summary>
     public AgentId AgentId { get; }
 
     /// <summary>The task's custom or default executor; null for a command task.</summary>
@@ -51,7 +51,7 @@ public sealed partial class TaskView
     /// <summary>When the task's framework launched it.</summary>
     public Instant LaunchedAt { get; }
 
-    /// <summary>The role that its resources are allocated to.</summary>
+    /// <summary>The role that the task's resources are allocated to.</summary>
     public string Role { get; }
 
     /// <summary>
@@ -59,7 +59,7 @@ public sealed partial class TaskView
     /// </summary>
     public ResourcesView Resources { get; }
 
-    /// <summary>The user in its command; null if there is none.</summary>
+    /// <summary>The user in the task's command; null if there is none.</summary>
     public string? User { get; }
 
     /// <summary>The newest state that the master knows.</summary>
@@ -68,10 +68,12 @@ public sealed partial class TaskView
     /// <summary>The statuses that the master received, one per state, oldest first.</summary>
     public Repeated<TaskStatusInfo> Statuses { get; }
 
-    /// <summary>The state of the last update with a uuid that was forwarded; null before.</summary>
+    /// <summary>The state of the last forwarded update that had a uuid; null until there is
+    /// one.</summary>
     public TaskState? StatusUpdateState { get; }
 
-    /// <summary>The uuid of the last update with one that was forwarded; null before.</summary>
+    /// <summary>The uuid of the last forwarded update that had a uuid; null until there is
+    /// one.</summary>
     public Bytes? StatusUpdateUuid { get; }
 
     /// <summary>Whether the task's resources count as used.</summary>
@@ -126,7 +128,8 @@ internal sealed record ReportedState(TaskStatusInfo Status, Instant Time)
     /// <summary>The tolerance for times of statuses, which are rounded to a double.</summary>
     public static readonly TimeSpan Rounding = TimeSpan.FromMilliseconds(1);
 
-    /// <summary>Whether this is another state, and no older within the tolerance.</summary>
+    /// <summary>Whether this task state differs from the other one and is not older, within the
+    /// rounding tolerance.</summary>
     public bool Follows(ReportedState other) =>
         Time + Rounding > other.Time && Status.State != other.Status.State;
 }
@@ -144,7 +147,7 @@ public sealed partial class ExecutorView
         Resources = new(executor.Resources);
     }
 
-    /// <summary>What the scheduler launched the executor with.</summary>
+    /// <summary>The ExecutorInfo that the scheduler launched the executor with.</summary>
     public ExecutorInfo Info { get; }
 
     /// <summary>The executor's id.</summary>
@@ -153,10 +156,10 @@ public sealed partial class ExecutorView
     /// <summary>The executor's framework.</summary>
     public FrameworkId FrameworkId { get; }
 
-    /// <summary>The agent that it runs on.</summary>
+    /// <summary>The agent that the executor runs on.</summary>
     public AgentId AgentId { get; }
 
-    /// <summary>The role that its resources are allocated to.</summary>
+    /// <summary>The role that the executor's resources are allocated to.</summary>
     public string Role { get; }
 
     /// <summary>The executor's resources, without those of its tasks.</summary>

@@ -16,24 +16,23 @@ namespace MesosMock.Simulation.Views;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TrafficRecord
 {
-    /// <summary>
-    /// Its number, from 1. A call gets it with its reply, after events it caused.
-    /// </summary>
+    /// <summary>The message's number, from 1. A call is numbered at its reply, after the events it
+    /// caused.</summary>
     public long Sequence { get; init; }
 
-    /// <summary>How many messages before it were only counted.</summary>
+    /// <summary>How many messages before this one were counted but not kept.</summary>
     public long Missed { get; init; }
 
     /// <summary>When a call came or an event was sent; real time.</summary>
     public DateTimeOffset Time { get; init; }
 
-    /// <summary>Whether a client sent it; otherwise the master did.</summary>
+    /// <summary>Whether a client sent the message; otherwise the master did.</summary>
     public bool IsCall { get; init; }
 
     /// <summary>The path of the request; for an event, that of its stream.</summary>
     public string Path { get; init; } = "";
 
-    /// <summary>The id of its stream; null without one.</summary>
+    /// <summary>The id of the message's stream; null if there is none.</summary>
     public string? StreamId { get; init; }
 
     /// <summary>The name of the stream's framework; null if it is not known.</summary>
@@ -42,7 +41,7 @@ public sealed record TrafficRecord
     /// <summary>The message's encoding.</summary>
     public WireFormat Format { get; init; }
 
-    /// <summary>Bytes on the wire; those of a call after decompression.</summary>
+    /// <summary>The size on the wire in bytes; for a call, after decompression.</summary>
     public int Size { get; init; }
 
     /// <summary>The status of the reply to a call; 0 for events.</summary>
@@ -70,9 +69,10 @@ public sealed record TrafficRecord
     internal Interference? Interference { get; init; }
 }
 
-/// <summary>The number of messages since they are watched, kept or not.</summary>
+/// <summary>The number of calls and events since the capture of traffic began, kept or
+/// not.</summary>
 /// <param name="Calls">Messages that clients sent.</param>
-/// <param name="Acknowledgements">The calls among them that acknowledge an update.</param>
+/// <param name="Acknowledgements">The calls that acknowledge an update.</param>
 /// <param name="Events">Messages that the master sent.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct TrafficTotals(long Calls, long Acknowledgements, long Events)
@@ -95,17 +95,17 @@ public abstract class TrafficMessage
     {
     }
 
-    /// <summary>Its entry in the form of the journal; created at each call.</summary>
+    /// <summary>The call or event as a journal entry; created anew each time.</summary>
     public abstract JournalEntry Describe();
 
     /// <summary>The uuid of an update or its acknowledgement; null for others.</summary>
     public virtual Bytes? UpdateUuid => null;
 
-    /// <summary>The ids of its tasks, in its order.</summary>
+    /// <summary>The ids of the tasks in the message, in order.</summary>
     public virtual IEnumerable<string> TaskIds =>
         Describe().Task is { } task ? [task] : [];
 
-    /// <summary>Encodes it, with the defaults that a master shows.</summary>
+    /// <summary>Encodes the message, with the defaults that a master shows.</summary>
     public abstract byte[] Encode(WireFormat format);
 
     private static byte[] ToBytes<T>(T message, WireFormat format)
@@ -154,7 +154,8 @@ public abstract class TrafficMessage
         /// <inheritdoc/>
         public override Bytes? UpdateUuid => message.Update?.Status.Uuid;
 
-        /// <summary>The uuid with which an agent repeats it; null for other events.</summary>
+        /// <summary>The uuid with which an agent resends the update; null for other
+        /// events.</summary>
         internal Bytes? ResentUuid =>
             UpdateUuid ?? message.UpdateOperationStatus?.Status.Uuid?.Value;
 
@@ -189,7 +190,8 @@ public abstract class TrafficMessage
         public override byte[] Encode(WireFormat format) => ToBytes(message, format);
     }
 
-    /// <summary>The first event for an operator: the cluster, encoded at each call.</summary>
+    /// <summary>The first event for an operator: the cluster's state, encoded anew each time it is
+    /// read.</summary>
     public sealed class Snapshot(ClusterView cluster) : TrafficMessage
     {
         internal ClusterView Cluster => cluster;

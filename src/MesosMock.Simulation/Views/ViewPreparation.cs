@@ -1,8 +1,8 @@
 namespace MesosMock.Simulation.Views;
 
 /// <summary>
-/// Goes through the cluster once, in short steps, and makes the snapshots that are missing. Those
-/// of 100,000 tasks would keep every call waiting for tens of milliseconds.
+/// Goes through the cluster once, in short steps, and creates the missing snapshots. Creating them
+/// for 100,000 tasks at once would block every call for tens of milliseconds.
 /// </summary>
 internal sealed class ViewPreparation(Simulator simulator)
 {
@@ -14,13 +14,13 @@ internal sealed class ViewPreparation(Simulator simulator)
 
     private readonly IEnumerator<int> _pageCosts = PreparePages(simulator).GetEnumerator();
 
-    /// <returns>Whether it has come to the end.</returns>
+    /// <returns>Whether the preparation is complete.</returns>
     public bool Step()
     {
         var cost = 0;
         while (cost < TasksPerStep)
         {
-            // Moving on prepares the next page.
+            // Advancing the enumerator prepares the next page.
             if (!_pageCosts.MoveNext())
             {
                 return true;
@@ -32,7 +32,8 @@ internal sealed class ViewPreparation(Simulator simulator)
         return false;
     }
 
-    /// <summary>Prepares the pages lazily, and yields the cost of each, counted in tasks.</summary>
+    /// <summary>Lazily creates the snapshots of each page of the cluster's lists, and yields each
+    /// page's cost, counted in tasks.</summary>
     private static IEnumerable<int> PreparePages(Simulator simulator)
     {
         var frameworks = simulator.FrameworkTable.Known.ToArray();

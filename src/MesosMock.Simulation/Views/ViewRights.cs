@@ -12,8 +12,8 @@ namespace MesosMock.Simulation.Views;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ViewRights
 {
-    // Events do not say whose task they are about. If there are ACLs, this table keeps the users
-    // for as long as the event lives.
+    // Operator events do not say whose task they are about. If there are ACLs, this table keeps the
+    // task's users for as long as the event lives.
     private static readonly ConditionalWeakTable<Event, TaskUsers> UsersOfEvents = [];
 
     private readonly Authorizer? _authorizer;
@@ -28,19 +28,19 @@ public sealed class ViewRights
     /// <summary>The rights to see everything.</summary>
     public static ViewRights All { get; } = new(authorizer: null, principal: null);
 
-    /// <summary>Whether the master's flags are shown.</summary>
+    /// <summary>Whether the ACLs let the reader see the master's flags.</summary>
     public bool SeesFlags => Allows(AclAction.ViewFlags, value: null);
 
     /// <summary>The rights of a reader.</summary>
-    /// <param name="authorizer">The master's; null if it has none.</param>
-    /// <param name="principal">The reader; null for somebody without a name.</param>
+    /// <param name="authorizer">The master's authorizer; null if it has none.</param>
+    /// <param name="principal">The reader's principal; null for an anonymous reader.</param>
     public static ViewRights Of(Authorizer? authorizer, string? principal) =>
         authorizer is null ? All : new(authorizer, principal);
 
-    /// <summary>Whether a role is shown.</summary>
+    /// <summary>Whether the ACLs let the reader see a role.</summary>
     public bool SeesRole(string role) => Allows(AclAction.ViewRoles, role);
 
-    /// <summary>Whether an executor of a framework is shown.</summary>
+    /// <summary>Whether the ACLs let the reader see an executor of a framework.</summary>
     public bool Sees(ExecutorView executor, FrameworkView framework)
     {
         ArgumentNullException.ThrowIfNull(executor);
@@ -48,29 +48,30 @@ public sealed class ViewRights
         return Allows(AclAction.ViewExecutors, executor.Info.Command?.User ?? framework.Info.User);
     }
 
-    /// <summary>The frameworks that are shown; their user counts, not their principal.</summary>
+    /// <summary>The frameworks that the ACLs let the reader see; their user counts, not their
+    /// principal.</summary>
     public IEnumerable<FrameworkView> Filter(IEnumerable<FrameworkView> frameworks) =>
         Restricts(AclAction.ViewFrameworks)
             ? frameworks.Where(framework => Sees(framework.Info))
             : frameworks;
 
-    /// <summary>The tasks of a framework that are shown.</summary>
+    /// <summary>The tasks of a framework that the ACLs let the reader see.</summary>
     public IEnumerable<TaskView> Filter(IEnumerable<TaskView> tasks, FrameworkView framework) =>
         Restricts(AclAction.ViewTasks) ? VisibleTasks(tasks, framework) : tasks;
 
-    /// <summary>The roles that are shown.</summary>
+    /// <summary>The roles that the ACLs let the reader see.</summary>
     public IEnumerable<RoleView> Filter(IEnumerable<RoleView> roles) =>
         Restricts(AclAction.ViewRoles) ? roles.Where(role => SeesRole(role.Name)) : roles;
 
-    /// <summary>The resources that are reserved and allocated only to roles that are shown.
-    /// </summary>
+    /// <summary>The resources that are reserved and allocated only to roles that the ACLs let the
+    /// reader see.</summary>
     public Repeated<Resource> Filter(Repeated<Resource> resources) =>
         Restricts(AclAction.ViewRoles) ? [.. resources.Where(Sees)] : resources;
 
     /// <summary>
     /// An event as this reader gets it (src/master/master.cpp, Subscribers::Subscriber::send).
     /// </summary>
-    /// <returns>The same event, one with less in it, or null if it is hidden.</returns>
+    /// <returns>The same event, a filtered copy, or null if the event is hidden.</returns>
     public Event? Filter(Event message)
     {
         ArgumentNullException.ThrowIfNull(message);
@@ -104,7 +105,8 @@ public sealed class ViewRights
 
     internal bool Sees(FrameworkInfo info) => Allows(AclAction.ViewFrameworks, info.User);
 
-    /// <summary>An operation is shown if all its resources are.</summary>
+    /// <summary>The ACLs let a reader see an operation if the reader may see all its
+    /// resources.</summary>
     internal bool Sees(OperationView operation)
     {
         if (!Restricts(AclAction.ViewRoles))
@@ -132,7 +134,7 @@ public sealed class ViewRights
         return allocatedRole is null || SeesRole(allocatedRole);
     }
 
-    /// <summary>An event that is about no task is shown.</summary>
+    /// <summary>The ACLs for tasks hide no operator event that is not about a task.</summary>
     private bool SeesTaskOf(Event message)
     {
         if (!UsersOfEvents.TryGetValue(message, out var users))

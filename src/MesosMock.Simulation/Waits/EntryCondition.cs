@@ -34,12 +34,12 @@ internal sealed class EntryCondition(
 
     public string Type => type;
 
-    /// <summary>The last finding of the linter that it has counted; null for none.</summary>
+    /// <summary>The last linter finding that the condition has counted; null for none.</summary>
     public string? LastFinding { get; private set; }
 
     public void Reset() => _count = 0;
 
-    /// <summary>Counts a message if it matches with any of its tasks.</summary>
+    /// <summary>Counts a call or event if any of its tasks matches the wait condition.</summary>
     public bool TryCount(in JournalEntry message, IEnumerable<string> taskIds)
     {
         var countBefore = _count;
@@ -123,7 +123,8 @@ internal sealed class EntryCondition(
         _ => entry.Kind == kind,
     };
 
-    /// <summary>Findings are named by their rule, or by a severity that they reach.</summary>
+    /// <summary>A wait condition names lint findings by their rule, or by a severity that they
+    /// reach.</summary>
     private bool IsType(in JournalEntry entry)
     {
         if (kind != JournalKind.Lint)

@@ -2,8 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Waits;
 
-/// <summary>The key <c>healthy</c> of <c>[framework]</c> in a run. Its events and calls count from
-/// the newest failure.</summary>
+/// <summary>The condition <c>healthy</c> of <c>[framework]</c> on a running cluster. Its events and
+/// calls count from the newest failure.</summary>
 internal sealed class HealthCondition
 {
     private readonly WaitExpression _expression;
@@ -12,7 +12,7 @@ internal sealed class HealthCondition
     // The live tasks that were launched after the failure, with their last reported states.
     private readonly Dictionary<string, TaskState?> _newTasks = [];
 
-    /// <param name="text">An expression without a problem.</param>
+    /// <param name="text">A valid expression.</param>
     /// <param name="simulator">The cluster.</param>
     public HealthCondition(string text, Simulator simulator)
     {
@@ -22,7 +22,7 @@ internal sealed class HealthCondition
         _facts = new(selector => simulator.Targets.Find(selector.Kind, selector).Count, simulator);
     }
 
-    /// <returns>Why a text cannot say what healthy means; null if it can.</returns>
+    /// <returns>Why a text is not a valid health condition; null if it is valid.</returns>
     public static string? FindProblem(string text)
     {
         if (!WaitExpression.TryParse(text, isOfScenario: true, out var expression, out var error))
@@ -55,13 +55,13 @@ internal sealed class HealthCondition
         }
     }
 
-    /// <returns>What does not hold; null if the framework is healthy.</returns>
+    /// <returns>The unmet conditions; null if the framework is healthy.</returns>
     public string? FindUnmet() => _expression.IsMet(_facts)
         ? null
         : string.Join("; ", _expression.FindUnmet().Select(unmet => unmet.Seen));
 
-    /// <summary>An older task also finishes if its framework hangs, so its progress does not count.
-    /// Nor does a repeated update.</summary>
+    /// <summary>A task launched before the failure finishes even if its framework hangs, so its
+    /// progress does not count as health. Nor does a repeated update.</summary>
     private bool TryCountUpdate(string task, TaskState? state)
     {
         var isNews = _newTasks.TryGetValue(task, out var before) && before != state;

@@ -24,7 +24,8 @@ internal sealed class InventoryCondition(
         .. Enum.GetValues<OperationState>().Select(EnumNames<OperationState>.Name),
     ];
 
-    /// <summary>The kind that a selector names; null if it is none of these.</summary>
+    /// <summary>The kind that a selector names; null unless it is a reservation, volume or
+    /// operation.</summary>
     public static string? FindKind(string text)
     {
         var end = text.AsSpan().IndexOfAny("(:");
@@ -139,7 +140,7 @@ internal sealed class InventoryCondition(
 
     private int CountOn(Agent agent)
     {
-        // An agent with a new id has taken over what the replaced one had.
+        // An agent with a new id has inherited the replaced agent's reservations and volumes.
         if (!agent.IsPresent || agent.IsReplaced)
         {
             return 0;

@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Waits;
 
-/// <summary><c>steady</c>. Outside a scenario, it holds the <see cref="Recovery"/> of its wait.
-/// </summary>
+/// <summary>The wait condition <c>steady</c>. Outside a scenario, it holds the
+/// <see cref="Recovery"/> of its wait.</summary>
 internal sealed class SteadyCondition : StateCondition
 {
     public const string Word = "steady";
@@ -9,7 +9,7 @@ internal sealed class SteadyCondition : StateCondition
     // The delay lets the story and the linter see the consequences of a failure, for the report.
     private static readonly TimeSpan ReportDelay = TimeSpan.FromSeconds(2);
 
-    // An error of the linter explains itself.
+    // An error of the linter explains itself, so the failed wait is reported after a shorter delay.
     private static readonly TimeSpan ShortReportDelay = TimeSpan.FromMilliseconds(200);
 
     private Recovery? _recovery;
@@ -26,7 +26,8 @@ internal sealed class SteadyCondition : StateCondition
 
     public override Doubt? Doubt => _recovery?.FindExcuseAtTimeout(Judgement);
 
-    /// <summary>Whether the verdict is final, and no recovery. Not set in a scenario.</summary>
+    /// <summary>Whether the verdict is final and is not a recovery. Not set in a
+    /// scenario.</summary>
     public bool HasFailed { get; private set; }
 
     public override Truth Evaluate(in WaitFacts facts)
@@ -117,7 +118,8 @@ internal sealed record SteadyQuestion
     /// if it waits for the verdict.</summary>
     public TimeSpan? HardTimeout { get; init; }
 
-    /// <summary>The framework's own time, without the calm time; null for no limit.</summary>
+    /// <summary>The time that the framework has to recover, without the calm time; null for no
+    /// limit.</summary>
     public TimeSpan? Timeout { get; init; }
 
     /// <summary>Whether an action follows, so that earlier failures need not be over.</summary>
@@ -126,8 +128,8 @@ internal sealed record SteadyQuestion
     /// <summary>The number of the action that must hit something; null for none.</summary>
     public long? Action { get; init; }
 
-    /// <summary>The entry after which an error of the linter is a failure; null if none is.
-    /// </summary>
+    /// <summary>The journal entry after which a linter error counts as a failure; null if linter
+    /// errors never do.</summary>
     public long? LintAfter { get; init; }
 
     public Recovery Start(Simulator simulator)

@@ -17,7 +17,7 @@ public sealed class WaitExpression
         Counters = parser.Counters;
         Steady = parser.Steady;
 
-        // Another condition may be about the time of the failure, so that need not be over.
+        // Another condition may apply during the failure, so the failure need not be over.
         Steady?.Question = new() { HardTimeout = TimeSpan.Zero };
     }
 
@@ -30,16 +30,17 @@ public sealed class WaitExpression
     /// </summary>
     public bool IsForgotten { get; private set; }
 
-    /// <summary>The words that it uses, such as <c>count</c> and <c>steady</c>.</summary>
+    /// <summary>The keywords that the expression uses, such as <c>count</c> and
+    /// <c>steady</c>.</summary>
     internal IReadOnlySet<string> Words { get; }
 
     /// <inheritdoc cref="WaitNode.AwaitsExit"/>
     internal bool AwaitsExit => _root.AwaitsExit;
 
-    /// <summary>Its conditions that count entries.</summary>
+    /// <summary>The expression's conditions that count journal entries.</summary>
     internal IReadOnlyList<EntryCondition> Counters { get; }
 
-    /// <summary>Its condition <c>steady</c>; null without one.</summary>
+    /// <summary>The expression's <c>steady</c> condition; null if it has none.</summary>
     internal SteadyCondition? Steady { get; }
 
     /// <summary>Why nobody is to blame that <c>steady</c> does not hold; null for no such reason.
@@ -58,7 +59,7 @@ public sealed class WaitExpression
         string text, out WaitExpression? expression, out string error) =>
         TryParse(text, isOfScenario: false, out expression, out error);
 
-    /// <summary>Parses an expression; that of a scenario may use more words.</summary>
+    /// <summary>Parses an expression; a scenario's expression may use more keywords.</summary>
     internal static bool TryParse(
         string text, bool isOfScenario, out WaitExpression? expression, out string error)
     {
@@ -84,9 +85,8 @@ public sealed class WaitExpression
     /// <summary>Counts an entry of the journal.</summary>
     public void Observe(in JournalEntry entry) => _root.Observe(entry);
 
-    /// <summary>
-    /// Some entries are no longer in the journal: what depends on them does not hold.
-    /// </summary>
+    /// <summary>Records that some entries are no longer in the journal: conditions that depend on
+    /// them do not hold.</summary>
     public void Miss() => _root.Miss();
 
     /// <summary>Whether the expression holds now.</summary>
@@ -107,7 +107,7 @@ public sealed class WaitExpression
         return truth == Truth.True;
     }
 
-    /// <summary>What is missing, as text.</summary>
+    /// <summary>The unmet conditions, as text.</summary>
     public IReadOnlyList<string> DescribeUnmet() => [.. FindUnmet().Select(unmet => unmet.Text)];
 
     /// <summary>The conditions that did not hold at the last evaluation.</summary>

@@ -6,7 +6,7 @@ internal abstract class WaitNode(params WaitNode[] parts)
     public virtual Doubt? Doubt =>
         parts.Select(part => part.Doubt).FirstOrDefault(doubt => doubt is not null);
 
-    /// <summary>Whether it asks for an exit of the framework's process.</summary>
+    /// <summary>Whether the expression waits for the framework's process to exit.</summary>
     public virtual bool AwaitsExit => parts.Any(part => part.AwaitsExit);
 
     protected WaitNode[] Parts => parts;
@@ -19,13 +19,13 @@ internal abstract class WaitNode(params WaitNode[] parts)
         }
     }
 
-    /// <summary>Some entries are no longer in the journal.</summary>
+    /// <summary>Tells the wait condition that some entries are no longer in the journal.</summary>
     public virtual void Miss() => Array.ForEach(parts, part => part.Miss());
 
     /// <summary>Whether the expression holds now.</summary>
     public abstract Truth Evaluate(in WaitFacts facts);
 
-    /// <summary>What is missing; empty if it holds.</summary>
+    /// <summary>The unmet conditions; empty if the expression holds.</summary>
     public abstract IEnumerable<Unmet> FindUnmet();
 
     protected static Truth ToTruth(bool holds) => holds ? Truth.True : Truth.False;
@@ -126,7 +126,7 @@ internal sealed class NotOf(WaitNode part, string text) : WaitNode(part)
 
 /// <summary>A number of targets: <c>count(task(state=RUNNING)) == 6</c>.</summary>
 /// <param name="selector">The targets.</param>
-/// <param name="comparison">What their number is compared with.</param>
+/// <param name="comparison">The comparison applied to the number of targets.</param>
 /// <param name="expression">The whole expression, as the user wrote it.</param>
 internal sealed class CountCondition(Selector selector, Comparison comparison, string expression)
     : WaitNode

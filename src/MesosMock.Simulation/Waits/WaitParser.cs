@@ -8,7 +8,8 @@ namespace MesosMock.Simulation.Waits;
 /// <summary>Parses wait expressions; stops at the first error.</summary>
 internal sealed class WaitParser(string text, bool isOfScenario)
 {
-    /// <summary>Far more than people write, and still parsed quickly.</summary>
+    /// <summary>The length limit of a wait expression: far more than people write, and still parsed
+    /// quickly.</summary>
     public const int LengthMax = 100_000;
 
     /// <summary>How deeply <c>not</c> and parentheses may be nested.</summary>
@@ -48,10 +49,11 @@ internal sealed class WaitParser(string text, bool isOfScenario)
     /// <summary>The functions that the text has named so far.</summary>
     public HashSet<string> Words { get; } = [];
 
-    /// <summary>The conditions so far that count entries.</summary>
+    /// <summary>The conditions parsed so far that count journal entries.</summary>
     public List<EntryCondition> Counters { get; } = [];
 
-    /// <summary>Null unless the text has named <c>steady</c>.</summary>
+    /// <summary>The condition <c>steady</c>; null unless the wait expression has named
+    /// it.</summary>
     public SteadyCondition? Steady { get; private set; }
 
     public WaitNode? Parse()
@@ -440,9 +442,8 @@ internal sealed class WaitParser(string text, bool isOfScenario)
     }
 
     /// <summary>Where a value in quotes ends; see <see cref="QuotedText"/>.</summary>
-    /// <returns>
-    /// Null if none begins at the start: a quote within a word is ordinary text.
-    /// </returns>
+    /// <returns>Null if no quoted value begins at the start position: a quote within a word is
+    /// ordinary text.</returns>
     private static int? FindClosingQuote(string text, int start)
     {
         if (text[start] != '"')

@@ -7,8 +7,8 @@ namespace MesosMock.Simulation.Waits;
 internal readonly record struct WaitFacts(
     Func<Selector, int> Count, Simulator? Simulator = null, IScenarioFacts? Scenario = null);
 
-/// <summary>What only a scenario knows, since it has watched the framework from its start.
-/// </summary>
+/// <summary>Facts that only a scenario knows, since it has watched the framework from its
+/// start.</summary>
 internal interface IScenarioFacts
 {
     /// <summary>The pieces of work before anything was broken; null if not learned.</summary>
@@ -17,15 +17,15 @@ internal interface IScenarioFacts
     /// <summary>Whether the framework's process was started.</summary>
     bool IsStarted { get; }
 
-    /// <summary>The exit code of that process; null while it runs.</summary>
+    /// <summary>The exit code of the framework's process; null while it runs.</summary>
     int? ExitCode { get; }
 
     /// <summary>Whether the framework is as healthy as before.</summary>
-    /// <param name="whyNot">What is missing; empty if it is.</param>
+    /// <param name="whyNot">Why the framework is not steady; empty if it is.</param>
     Truth EvaluateSteady(out string whyNot);
 }
 
-/// <summary>A condition on the present, which needs no entry of the journal.</summary>
+/// <summary>A condition on the current state, which needs no journal entry.</summary>
 internal abstract class StateCondition : WaitNode
 {
     /// <summary>What was missing at the last evaluation; null if nothing was.</summary>
@@ -86,7 +86,7 @@ internal sealed class ProcessCondition(bool isExit, int? code, Comparison compar
 
     public override Truth Evaluate(in WaitFacts facts)
     {
-        // Only the expression of a scenario has this word.
+        // Only a scenario's wait expression may use the keyword "process".
         var scenario = facts.Scenario!;
         var count = HasHappened(scenario) ? 1 : 0;
         var isMet = comparison.Holds(count);

@@ -5,8 +5,8 @@ namespace MesosMock.CommandLine;
 /// <summary>The flags of a <see cref="ClientAccess"/>, the same for all commands.</summary>
 internal static class AccessFlags
 {
-    /// <summary>The only flag without a value. It has no variable, so that it cannot be on without
-    /// the user seeing it.</summary>
+    /// <summary>The only access flag without a value. It has no environment variable, so that it
+    /// cannot be on without the user seeing it.</summary>
     public const string Insecure = "--insecure";
 
     private static readonly Flag[] WithValues =
@@ -52,7 +52,8 @@ internal static class AccessFlags
     public static ClientAccess Read(ParseResult result) =>
         Read(result.GetValue<string?>, result.GetValue<bool>(Insecure));
 
-    /// <summary>Reads the flags, and the variables for those that are missing.</summary>
+    /// <summary>Reads the access flags, and the environment variables for those that are
+    /// missing.</summary>
     /// <param name="valueOf">The value of a flag; null without it.</param>
     /// <param name="isInsecure">Whether <see cref="Insecure"/> is given.</param>
     public static ClientAccess Read(Func<string, string?> valueOf, bool isInsecure)
@@ -73,7 +74,7 @@ internal static class AccessFlags
         string NameOfProperty(string property) =>
             property == nameof(ClientAccess.Insecure) ? Insecure : SourceOf(FlagOf(property));
 
-        // A message names the variable if the value may have come from there.
+        // An error message names the environment variable if the value may have come from there.
         string SourceOf(Flag flag)
         {
             var isFromVariable = valueOf(flag.Name) is null

@@ -35,7 +35,7 @@ internal sealed class ClusterFlags
         }
     }
 
-    /// <summary>The words that give another run the same cluster.</summary>
+    /// <summary>The arguments that give another run the same cluster.</summary>
     public IEnumerable<string> RerunArguments(ParseResult line)
     {
         var words = FrameworkOptions.WordsOf(line, [Config, _agents]);

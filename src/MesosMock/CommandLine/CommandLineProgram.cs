@@ -53,7 +53,7 @@ internal static class CommandLineProgram
                 Error = context.Error,
                 EnableDefaultExceptionHandler = false,
 
-                // Program handles the signals of the process.
+                // The class Program handles the signals of the process.
                 ProcessTerminationTimeout = null,
             };
             if (result.Action is not SynchronousCommandLineAction)
@@ -252,10 +252,8 @@ internal sealed class PrintVersionAction : SynchronousCommandLineAction
     }
 }
 
-/// <summary>
-/// Cancels a token on the first SIGINT or SIGTERM. A later signal ends the process at once, and so
-/// does a deadline, for work that does not look at the token.
-/// </summary>
+/// <summary>Cancels a token on the first SIGINT or SIGTERM. A later signal ends the process at
+/// once, and so does a deadline, for work that does not check the token.</summary>
 internal sealed class ShutdownSignals : IDisposable
 {
     private const long NoSignalYet = 0;

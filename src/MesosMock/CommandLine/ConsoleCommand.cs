@@ -104,7 +104,8 @@ internal sealed class ConsoleCommand
         return _flags.Complete(KeyLines.Check(loaded), result);
     }
 
-    /// <summary>The last option wins, as for <c>ctl</c>.</summary>
+    /// <summary>If several options give the mock's address, the last one wins, as for
+    /// <c>ctl</c>.</summary>
     private (string Url, string? Problem) ReadUrl(ParseResult result)
     {
         var lastAddressOption = result.Tokens

@@ -4,7 +4,7 @@ using Serilog.Core;
 namespace MesosMock.CommandLine;
 
 /// <summary><c>--console</c> of <c>scenario run</c> and <c>grade</c>.</summary>
-/// <param name="noun">What it plays.</param>
+/// <param name="noun">The noun for the kind of test that the console plays.</param>
 internal sealed class ConsoleOption(string noun)
 {
     private readonly Option<bool> _console = new(TerminalLines.ConsoleFlag)
@@ -39,8 +39,8 @@ internal sealed class ConsoleOption(string noun)
     public bool IsGiven(ParseResult line) => line.GetValue(_console);
 
     /// <param name="line">The command line.</param>
-    /// <param name="count">How many tests it names.</param>
-    /// <param name="remedy">How to name one.</param>
+    /// <param name="count">How many tests the command line names.</param>
+    /// <param name="remedy">Advice on how to name a single test.</param>
     public IEnumerable<string> FindProblems(ParseResult line, int count, string remedy)
     {
         if (!IsGiven(line))

@@ -75,7 +75,8 @@ internal sealed class DemoFrameworkCommand(CommandContext context)
         }
     }
 
-    /// <summary>A mock that starts a framework tells it all masters in a variable.</summary>
+    /// <summary>A mock that starts a framework passes it all masters in an environment
+    /// variable.</summary>
     private static Uri[] FindOtherMasters(Uri master, ClientAccess access)
     {
         var urls = Environment.GetEnvironmentVariable("MESOSMOCK_MASTERS")?.Split(',') ?? [];

@@ -5,14 +5,14 @@ using System.Runtime.InteropServices;
 
 namespace MesosMock.CommandLine;
 
-/// <summary>Checks everything that a run needs.</summary>
+/// <summary>Checks everything that the mock needs to start, for <c>doctor</c>.</summary>
 /// <param name="readVariable">Reads an environment variable.</param>
 internal sealed class DoctorChecks(Func<string, string?> readVariable)
 {
     /// <summary>Open files that a run with many frameworks may need.</summary>
     private const int FilesWanted = 4096;
 
-    /// <summary>Runs all checks.</summary>
+    /// <summary>Runs all checks of <c>doctor</c>.</summary>
     /// <param name="loaded">The loaded configuration.</param>
     /// <param name="file">The configuration file; null if there is none.</param>
     public IReadOnlyList<Finding> Examine(LoadedConfiguration loaded, string? file) =>
@@ -69,7 +69,8 @@ internal sealed class DoctorChecks(Func<string, string?> readVariable)
         }
     }
 
-    /// <summary>The variables of ctl and console. A mistake there does not prevent a run.</summary>
+    /// <summary>Checks the environment variables of ctl and console. A mistake there does not keep
+    /// the mock from starting.</summary>
     private static IEnumerable<Finding> ExamineAccess() =>
         AccessFlags.Read(valueOf: _ => null, isInsecure: false).FindProblems()
             .Select(problem => Finding.Warn("ctl, console", problem));
@@ -185,9 +186,9 @@ internal enum Diagnosis
 {
     Ok,
 
-    /// <summary>A run works, but with restrictions.</summary>
+    /// <summary>The mock can run, but with restrictions.</summary>
     Warn,
 
-    /// <summary>A run cannot start.</summary>
+    /// <summary>The mock cannot start.</summary>
     Problem,
 }

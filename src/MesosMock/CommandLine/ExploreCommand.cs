@@ -17,7 +17,8 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
         "--for", "D", "How long new fault sequences are started. Default 10m.");
 
     /// <param name="context">Input and output.</param>
-    /// <param name="framework">The words after <c>--</c>; null without it.</param>
+    /// <param name="framework">The arguments after <c>--</c>; null if that separator is
+    /// missing.</param>
     public static Command Create(CommandContext context, string[]? framework)
     {
         var handler = new ExploreCommand(context, framework);

@@ -2,16 +2,17 @@ using System.Text;
 
 namespace MesosMock.CommandLine;
 
-/// <summary>The scenario files of <c>explore</c>. It replaces or deletes only a file that this run
-/// wrote and nobody has changed.</summary>
-/// <param name="folder">Is made when there is something to write.</param>
-/// <param name="errors">Is told if a file cannot be written.</param>
+/// <summary>The scenario files of <c>explore</c>. A file is replaced or deleted only if this run
+/// wrote it and nobody has changed it.</summary>
+/// <param name="folder">The folder, which is created when there is something to write.</param>
+/// <param name="errors">Receives a message if a file cannot be written.</param>
 internal sealed class FindingFolder(string folder, TextWriter errors)
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<int, (string Path, byte[] Content)> _written = [];
 
-    /// <summary>A note about the files of earlier runs; no lines without any.</summary>
+    /// <summary>A note about the scenario files of earlier <c>explore</c> runs; no lines without
+    /// any.</summary>
     public IEnumerable<string> DescribeOlderFiles()
     {
         var count = Directory.Exists(folder)
@@ -65,7 +66,7 @@ internal sealed class FindingFolder(string folder, TextWriter errors)
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)
             {
-                // No result depends on it.
+                // No result depends on deleting the file.
                 errors.WriteLine(SafeText.Of($"burst-{burst} cannot be deleted: {error.Message}"));
             }
         }

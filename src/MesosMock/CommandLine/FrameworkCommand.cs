@@ -35,7 +35,7 @@ internal static class FrameworkCommand
             yield return "--: the framework's command is missing after it";
         }
 
-        // PowerShell hands a script block on as these words.
+        // PowerShell passes a script block as these arguments.
         if (framework is not null && framework.Contains("-encodedCommand")
             && framework.Contains("-inputFormat"))
         {
@@ -43,7 +43,7 @@ internal static class FrameworkCommand
         }
     }
 
-    /// <summary>Why a command cannot be started; null if nothing speaks against it.</summary>
+    /// <summary>Why a command cannot be started; null if no problem is found.</summary>
     public static string? FindStartProblem(string[] framework)
     {
         if (FindProblems(framework).FirstOrDefault() is { } problem)
@@ -57,7 +57,8 @@ internal static class FrameworkCommand
             : null;
     }
 
-    /// <summary>Adds the framework to a run. Its tasks run on, as they do in its export.</summary>
+    /// <summary>Adds the framework to the mock's settings. Its tasks keep running, as they do in an
+    /// exported scenario.</summary>
     public static Settings Prepare(Settings settings, string[] framework) => settings with
     {
         Framework = framework,

@@ -39,7 +39,7 @@ internal sealed class FrameworkOptions
         _realTasks.AddTo(command);
     }
 
-    /// <summary>Gives a mock what only the command line may set.</summary>
+    /// <summary>Applies to a mock the options that only the command line may set.</summary>
     public MasterServerOptions Apply(ParseResult line, MasterServerOptions server) =>
         _realTasks.Apply(line, server with { ZooKeeper = ZooKeeperOf(line) });
 
@@ -66,7 +66,8 @@ internal sealed class FrameworkOptions
         Token = MockAddress.Token,
     };
 
-    /// <summary>The last words of a command that runs the framework in the same way.</summary>
+    /// <summary>The trailing arguments of a command that runs the framework in the same
+    /// way.</summary>
     public IEnumerable<string> RerunArguments(ParseResult line, string[]? framework)
     {
         List<string> words = [.. _supervisor.Read(line).ToWords()];
@@ -85,7 +86,7 @@ internal sealed class FrameworkOptions
         return words;
     }
 
-    /// <summary>What keeps a mock and its framework from starting.</summary>
+    /// <summary>The problems that keep a mock and its framework from starting.</summary>
     public IEnumerable<string> FindProblems(ParseResult line, string[]? framework)
     {
         foreach (var taskProblem in _realTasks.FindProblems(line, server: null))

@@ -44,7 +44,8 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
     };
 
     /// <param name="context">Input and output.</param>
-    /// <param name="framework">The words after <c>--</c>; null without it.</param>
+    /// <param name="framework">The arguments after <c>--</c>; null if that separator is
+    /// missing.</param>
     public static Command Create(CommandContext context, string[]? framework)
     {
         var handler = new GradeCommand(context, framework);
@@ -248,7 +249,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
             return true;
         }
 
-        // The user may have edited the file during the run.
+        // The user may have edited the baseline file during the grade.
         List<string> problems = [];
         var isFile = File.Exists(path) && !UserFile.IsDevice(path);
         var baseline = isFile ? Baseline.Load(path, problems).After(grade) : grade.Baseline;

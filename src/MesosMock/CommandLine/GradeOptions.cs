@@ -30,7 +30,7 @@ internal sealed class GradeOptions(string name)
     private readonly Option<string?> _framework = TextOptions.Create(
         "--framework", "NAME", "The framework to judge if several subscribe. Default: the first.");
 
-    // The cluster of a grade is like Mesos without the flag, too.
+    // The cluster of a grade behaves like Mesos even without the flag.
     private readonly ClusterFlags _cluster = new() { LikeMesos = { Hidden = true } };
 
     private readonly Option<string?> _seed = TextOptions.Create(
@@ -55,7 +55,7 @@ internal sealed class GradeOptions(string name)
 
     private Option<string?>[] Settings => [_kind, _replicas, _timeout, _framework, _seed];
 
-    /// <summary>The message for a word that names no check.</summary>
+    /// <summary>The error message for a word that names no check of <c>grade</c>.</summary>
     public static string DescribeUnknownCheck(string id)
     {
         var suggestion = NearestName.Suggest(id, CheckCatalogue.All.Select(check => check.Id));
@@ -77,7 +77,7 @@ internal sealed class GradeOptions(string name)
         Framework.AddTo(command);
     }
 
-    /// <summary>Whether the command line says which checks are meant.</summary>
+    /// <summary>Whether the command line selects which checks of <c>grade</c> to run.</summary>
     public bool HasChoice(ParseResult line) =>
         line.GetResult(_profile) is not null
         || line.GetResult(_only) is not null
@@ -91,12 +91,13 @@ internal sealed class GradeOptions(string name)
 
     public string OutputOf(ParseResult line) => line.GetValue(_output) ?? $"{name}-output";
 
-    /// <summary>Creates what starts the mocks and the framework.</summary>
+    /// <summary>Creates the launcher for the mocks and the framework.</summary>
     public MockLauncher CreateLauncher(
         ParseResult line, GradePlan plan, RunPlan run, TextWriter errors) =>
         new(plan, run, new FrameworkLogs(OutputOf(line), errors), TimeProvider.System);
 
-    /// <summary>What keeps a run with this plan and this command from starting.</summary>
+    /// <summary>The problems that keep a run with this plan and this command from
+    /// starting.</summary>
     public IEnumerable<string> FindRunProblems(
         ParseResult line, GradePlan plan, string[]? framework)
     {
@@ -137,8 +138,8 @@ internal sealed class GradeOptions(string name)
     }
 
     /// <param name="line">The command line.</param>
-    /// <param name="problems">Gets the mistakes.</param>
-    /// <param name="warnings">Gets what has no effect.</param>
+    /// <param name="problems">Receives the errors.</param>
+    /// <param name="warnings">Receives warnings about settings that have no effect.</param>
     /// <returns>A plan that must not be run if there are mistakes.</returns>
     public GradePlan Read(ParseResult line, List<string> problems, List<string> warnings)
     {
@@ -173,7 +174,7 @@ internal sealed class GradeOptions(string name)
         };
     }
 
-    /// <summary>The words that repeat one check.</summary>
+    /// <summary>The command line that reruns one check.</summary>
     public IEnumerable<string> RerunCommandOf(
         ParseResult line, GradePlan plan, Check check, string[]? framework)
     {
@@ -200,8 +201,8 @@ internal sealed class GradeOptions(string name)
         HelpName = "ID,…",
     };
 
-    /// <summary>A grade writes only logs there, and can do without those nobody asked for.
-    /// </summary>
+    /// <summary>A grade writes only logs to the output folder, and can do without logs that nobody
+    /// asked for.</summary>
     private bool NeedsOutput(ParseResult line) =>
         name != GradeCommand.Name || line.GetValue(_output) is not null;
 

@@ -179,7 +179,7 @@ internal static class HelpPages
     };
 
     /// <summary>Returns the help page of a command.</summary>
-    /// <param name="command">Its full name, such as <c>config init</c>.</param>
+    /// <param name="command">The command's full name, such as <c>config init</c>.</param>
     public static HelpPage Of(string command) => ByCommand[command];
 }
 

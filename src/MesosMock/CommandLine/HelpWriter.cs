@@ -157,8 +157,8 @@ internal sealed class HelpWriter(HelpAction usual) : SynchronousCommandLineActio
         return lines;
     }
 
-    /// <summary>Aliases of one letter are shown. The others are there for released scripts.
-    /// </summary>
+    /// <summary>The help shows an option's aliases of one letter. The others exist for scripts
+    /// written for earlier releases.</summary>
     private static string NameOf(Option option)
     {
         var letters = option.Aliases.Where(alias => alias is ['-', >= 'a' and <= 'z']);

@@ -2,8 +2,8 @@ using System.CommandLine;
 
 namespace MesosMock.CommandLine;
 
-/// <summary>The folder and the variables of the framework's process, for a caller without a shell.
-/// </summary>
+/// <summary>The working directory and environment variables of the framework's process, for a
+/// caller without a shell.</summary>
 internal sealed class ProcessOptions
 {
     private readonly Option<string?> _folder =
@@ -17,7 +17,8 @@ internal sealed class ProcessOptions
 
     public void AddTo(Command command) => command.AddOptions(_folder, _variables);
 
-    /// <summary>As in a shell, a relative path of the program starts at the folder.</summary>
+    /// <summary>As in a shell, a relative program path is resolved against the working
+    /// directory.</summary>
     public string[]? Resolve(ParseResult line, string[]? command)
     {
         var folder = line.GetValue(_folder);

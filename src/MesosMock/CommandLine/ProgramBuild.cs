@@ -1,6 +1,6 @@
 namespace MesosMock.CommandLine;
 
-/// <summary>Names this build, for the report of a bug.</summary>
+/// <summary>Identifies this build, for bug reports.</summary>
 internal static class ProgramBuild
 {
     private const int CommitDigits = 7;
@@ -8,7 +8,8 @@ internal static class ProgramBuild
     /// <summary>The program, its version, and the commit if the build knew it.</summary>
     public static string Text => Describe(ReadCommit());
 
-    /// <summary>The same for any commit; null stands for sources without a history.</summary>
+    /// <summary>Describes the build for a given commit; null stands for sources without a
+    /// history.</summary>
     public static string Describe(string? commit)
     {
         var version = $"{CommandLineProgram.Name} {ProgramVersion.Text}";

@@ -47,8 +47,8 @@ internal sealed class RealTaskFlags
         TaskEnvironment = [.. VariablesOf(line).Select(Resolve)],
     };
 
-    /// <summary>The same options for another run. Reports are shared, so values are left out.
-    /// </summary>
+    /// <summary>The real-task options for a rerun command. Reports are shared, so values are left
+    /// out.</summary>
     public IEnumerable<string> RerunArguments(ParseResult line)
     {
         List<string> words = [.. SwitchesOf(line)];
@@ -139,6 +139,7 @@ internal sealed class RealTaskFlags
         return new(variable.Name, value ?? "");
     }
 
-    /// <summary>A variable for tasks. Without a value it gets the one of this process.</summary>
+    /// <summary>An environment variable for tasks. Without a value, it inherits this process's
+    /// value.</summary>
     private sealed record Variable(string Name, string? Value);
 }

@@ -17,7 +17,7 @@ internal sealed class ReportOptions
 
     public IEnumerable<Option> Options => _kinds.Select(kind => kind.Option);
 
-    /// <summary>Why a file cannot be written; null if nothing speaks against it.</summary>
+    /// <summary>Why a file cannot be written; null if no problem is found.</summary>
     public static string? FindProblem(string path)
     {
         if (string.IsNullOrWhiteSpace(path))
@@ -65,7 +65,8 @@ internal sealed class ReportOptions
 
     public void AddTo(Command command) => command.AddOptions(Options);
 
-    /// <summary>Checks the paths before the run, which may take long.</summary>
+    /// <summary>Checks the paths of the report files before the tests run, which may take
+    /// long.</summary>
     public IEnumerable<string> FindProblems(ParseResult line)
     {
         var taken = new HashSet<string>();
@@ -93,7 +94,7 @@ internal sealed class ReportOptions
         }
     }
 
-    /// <returns>Whether all that were asked for are written.</returns>
+    /// <returns>Whether all requested reports were written.</returns>
     public bool Write(ParseResult line, IReports reports, TextWriter errors)
     {
         var areWritten = true;
@@ -109,8 +110,8 @@ internal sealed class ReportOptions
         return areWritten;
     }
 
-    /// <summary>Writes the results so far. A stream gets only the final report, and only that
-    /// reports errors.</summary>
+    /// <summary>Writes the results so far. A stream gets only the final report, and only the final
+    /// write reports errors.</summary>
     public void WriteInterim(ParseResult line, IReports reports)
     {
         foreach (var (option, write) in _kinds)

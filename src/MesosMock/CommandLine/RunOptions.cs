@@ -3,7 +3,8 @@ using System.CommandLine.Parsing;
 
 namespace MesosMock.CommandLine;
 
-/// <summary>The options of a run. The types of the file's keys check their values.</summary>
+/// <summary>The options for starting a mock. Their values are validated by the types of the
+/// matching configuration keys.</summary>
 internal sealed class RunOptions(Func<Stream> openInput)
 {
     private const string IpKey = "ip";
@@ -17,7 +18,7 @@ internal sealed class RunOptions(Func<Stream> openInput)
         Description = "Do not open the console; log to standard error.",
     };
 
-    // Released scripts use these two parts of --like-mesos.
+    // Scripts written for earlier releases use these two parts of --like-mesos.
     private readonly Option<bool> _keepsTasks = new("--keep-tasks-running") { Hidden = true };
     private readonly Option<bool> _realistic = new("--realistic") { Hidden = true };
 
@@ -210,7 +211,8 @@ internal sealed class RunOptions(Func<Stream> openInput)
             result, [theme, .. _console.TerminalOptions], "without a console");
     }
 
-    /// <summary>Reads the options and the variable that stand for keys of the file.</summary>
+    /// <summary>Reads the options and the environment variable that override keys of the
+    /// configuration file.</summary>
     private List<FlagValue> ReadOverrides(ParseResult result)
     {
         var flags = _cluster.Read(result).ToList();
@@ -282,7 +284,7 @@ internal sealed class RunOptions(Func<Stream> openInput)
         return _realTasks.FindProblems(result, server);
     }
 
-    /// <summary>Adds the options that are no keys of a file.</summary>
+    /// <summary>Adds the options that have no key in a configuration file.</summary>
     private Settings Complete(Settings settings, ParseResult result)
     {
         var cluster = result.GetValue(_keepsTasks)
@@ -306,7 +308,8 @@ internal sealed class RunOptions(Func<Stream> openInput)
         return IsDrivenByTest(result) ? TestConfiguration.Open(settings) : settings;
     }
 
-    /// <summary>A file that the run writes must not be another of its files.</summary>
+    /// <summary>A file that the mock writes must not also be another of its input or output
+    /// files.</summary>
     private IEnumerable<string> FindSharedFiles(
         ParseResult result, string? path, Settings? settings)
     {

@@ -32,7 +32,8 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
     private readonly ConsoleOption _console = new("file");
 
     /// <param name="context">Input and output.</param>
-    /// <param name="framework">The words after <c>--</c>; null without it.</param>
+    /// <param name="framework">The arguments after <c>--</c>; null if that separator is
+    /// missing.</param>
     public static Command Create(CommandContext context, string[]? framework)
     {
         var handler = new ScenarioCommand(context, framework);
@@ -167,7 +168,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         }
     }
 
-    /// <summary>Adds what only the command line may set.</summary>
+    /// <summary>Adds the settings that only the command line may set.</summary>
     private Scenario Prepare(ParseResult line, Scenario scenario) => scenario with
     {
         Server = _frameworkOptions.Apply(line, scenario.Server),
@@ -213,7 +214,8 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         return [.. loaded.Select(WithChangedKeys).OfType<Scenario>()];
     }
 
-    /// <summary>An export from a console must repeat the file's cluster.</summary>
+    /// <summary>A scenario exported from the console must repeat the cluster settings of the
+    /// scenario file.</summary>
     private static Scenario? WithChangedKeys(LoadedScenario file)
     {
         if (file.Scenario is not { Server: var server } scenario)
@@ -269,7 +271,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         }
     }
 
-    /// <summary>The words of the command that repeats one scenario.</summary>
+    /// <summary>The command line that reruns one scenario.</summary>
     private string[] RerunCommandOf(ParseResult line, Scenario scenario)
     {
         List<string> words = [CommandLineProgram.Name, Name, "run", scenario.File];

@@ -1,6 +1,7 @@
 namespace MesosMock.CommandLine;
 
-/// <summary>Finds what stops a start although every key is valid. It leaves no file.</summary>
+/// <summary>Finds problems that prevent a start although every key is valid. The checks leave no
+/// file behind.</summary>
 internal static class StartChecks
 {
     /// <summary>The problems of the theme and of the files, for commands that only check.</summary>
@@ -66,7 +67,8 @@ internal static class StartChecks
 
         if (settings.Log.File is { } log)
         {
-            // A run creates the missing folders of its log, so the test is whether it can begin to.
+            // A run creates the missing folders of its log, so this tests whether it can create the
+            // first of them.
             var unusedFileBesideLog = $"{Path.GetFullPath(log)}.new";
             var firstToCreate = OutermostMissingPartOf(unusedFileBesideLog);
             if (FindCreationProblem(firstToCreate) is { } problem)

@@ -5,10 +5,11 @@ namespace MesosMock.CommandLine;
 /// <summary>The option that starts a copy of a real cluster.</summary>
 internal sealed class StateOption
 {
-    /// <summary>Its name.</summary>
+    /// <summary>The option's name.</summary>
     public const string Name = AgentGroupReader.StateFlag;
 
-    /// <summary>The name of the option for running tasks.</summary>
+    /// <summary>The name of the option that also imports the running tasks of a saved
+    /// state.</summary>
     public const string Tasks = "--with-tasks";
 
     private readonly Option<string?> _file = new(Name)
@@ -24,7 +25,7 @@ internal sealed class StateOption
             + "finds its tasks. They run until they are killed, or as [[task_rule]] says.",
     };
 
-    // A changed configuration is loaded again; the state stays.
+    // When a changed configuration is reloaded, the saved cluster state is not read again.
     private SavedState? _state;
 
     public void AddTo(Command command)
@@ -60,10 +61,11 @@ internal sealed class StateOption
     }
 
     /// <summary>Reads a saved state.</summary>
-    /// <param name="path">Its name for messages.</param>
-    /// <param name="open">Opens it.</param>
+    /// <param name="path">The file's name, for messages.</param>
+    /// <param name="open">Opens the file.</param>
     /// <param name="withTasks">Whether running tasks are wanted.</param>
-    /// <param name="isForRun">Whether a mock starts from it; else a file is written.</param>
+    /// <param name="isForRun">Whether a mock starts from the state; otherwise a file is
+    /// written.</param>
     public static (SavedState? State, string? Problem) ReadFile(
         string path, Func<Stream> open, bool withTasks = false, bool isForRun = false)
     {

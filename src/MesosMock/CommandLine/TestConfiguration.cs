@@ -11,7 +11,7 @@ internal static class TestConfiguration
     private const string SeedKey = "seed";
     private const int TokenLength = 32;
 
-    /// <summary>What a test gets unless its configuration says otherwise.</summary>
+    /// <summary>The defaults for a test, unless its configuration overrides them.</summary>
     public static IEnumerable<FlagValue> Fallbacks(string path, bool hasAgents)
     {
         const string Source = "--exit-with";
@@ -64,8 +64,8 @@ internal static class TestConfiguration
         return new LoadedConfiguration(settings, loaded.Rows, Problems: [], loaded.Warnings);
     }
 
-    /// <summary>Gives the test a way into the control API that no fault closes. A test has no
-    /// credential and no certificate, so that way gets a token if the mock asks for one.</summary>
+    /// <summary>Gives the test access to the control API that no fault can block. A test has no
+    /// credential and no certificate, so it gets a token if the mock requires either.</summary>
     public static Settings Open(Settings settings)
     {
         var server = settings.Server with { IsDrivenByTest = true, SpareControlPort = 0 };

@@ -11,8 +11,8 @@ namespace MesosMock.Hosting;
 /// </summary>
 internal static partial class AddressSpace
 {
-    /// <summary>With this limit the program started in all trials. Threads reserve much more than
-    /// they use.</summary>
+    /// <summary>With this address space limit the program started in all trials. Threads reserve
+    /// much more than they use.</summary>
     private const long MegabytesMin = 1500;
 
     // Each mock has a thread with a stack of 8 MB, and the runtime takes half of the limit.
@@ -34,11 +34,13 @@ internal static partial class AddressSpace
 
     private const string Row = "Max address space";
 
-    /// <summary>Why no run can start; null if one can, or if there is no such limit.</summary>
+    /// <summary>Why the address space limit keeps the mock from starting; null if it does not, or
+    /// if there is no such limit.</summary>
     public static string? FindProblem(int jobs = 1) =>
         FindProblem(ReadLimits(), jobs, isNative: !RuntimeFeature.IsDynamicCodeSupported);
 
-    /// <summary>The same for the lines of <c>/proc/self/limits</c>.</summary>
+    /// <summary>Checks the address space limit in the given lines of
+    /// <c>/proc/self/limits</c>.</summary>
     public static string? FindProblem(
         IEnumerable<string> limits, int jobs = 1, bool isNative = true)
     {
@@ -60,7 +62,8 @@ internal static partial class AddressSpace
             + $"needs {needed} MB; raise that limit, or limit memory by a container";
     }
 
-    /// <summary>Under a limit, keeps glibc from reserving 64 MB for each new thread.</summary>
+    /// <summary>Under an address space limit, keeps glibc from reserving 64 MB for each new
+    /// thread.</summary>
     public static void LimitMallocArenas()
     {
         if (SoftLimit(ReadLimits(), Row) is null or "unlimited")
@@ -78,7 +81,8 @@ internal static partial class AddressSpace
         }
     }
 
-    /// <summary>Writes a line without <c>Console</c>, which needs room for a thread.</summary>
+    /// <summary>Writes a line without <c>Console</c>, which needs address space for a
+    /// thread.</summary>
     public static void WriteError(string line)
     {
         const int StandardError = 2;

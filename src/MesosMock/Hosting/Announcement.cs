@@ -20,8 +20,8 @@ internal sealed class Announcement(
 
     private string? CertFile => settings.Server.Tls.ClientFile is null ? null : setup.CertFile;
 
-    /// <summary>One line with what would surprise a user of Mesos most; none if nothing would.
-    /// </summary>
+    /// <summary>One line with the differences that would most surprise a Mesos user; none if there
+    /// are no such differences.</summary>
     public static IEnumerable<string> DescribeDifferences(Settings settings)
     {
         List<string> differences = [];
@@ -59,7 +59,7 @@ internal sealed class Announcement(
         }
     }
 
-    /// <summary>Logs what the header of the console has no room for.</summary>
+    /// <summary>Logs the access details that do not fit in the console's header.</summary>
     public void LogAccess(ILogger logger)
     {
         foreach (var line in AccessLines().Concat(DescribeDifferences(settings)))

@@ -19,8 +19,10 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
     /// <summary>The file of <c>--scenario</c>; null without one.</summary>
     public Scenario? Scenario { get; set; }
 
-    /// <summary>Whether the scenario must start the framework. If it first waits until that is
-    /// steady, the framework can start earlier, and the test can give it work.</summary>
+    /// <summary>
+    /// Whether the scenario must start the framework. If the scenario first waits until the
+    /// framework is steady, the framework can start earlier, and the test can give it work.
+    /// </summary>
     public bool StartsFramework => Scenario is { } scenario
         && scenario.Steps.SkipWhile(IsOpening).FirstOrDefault() is not { IsOnlySteady: true };
 
@@ -60,7 +62,7 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
 
         if (plan.Flags.Work is null && !StartsFramework)
         {
-            // The test has given the first work itself.
+            // The test itself has already given the framework its first work.
             var nevers = scenario.Steps.TakeWhile(IsOpening).Where(step => step.Verb == Verb.Never);
             var rest = scenario.Steps.SkipWhile(IsOpening);
             scenario = scenario with { Steps = [.. nevers, .. rest] };
@@ -75,7 +77,7 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
             var title = $"scenario {scenario.Name}";
             if (live.Supervisor?.Process?.ExitCode is { } code)
             {
-                // The runner would start it again, and so hide a crash.
+                // The runner would restart the framework, and so hide a crash.
                 return new(title, Verdict.Fail, $"the framework exited with code {code}");
             }
 
@@ -116,7 +118,8 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
         yield return $"the fix: {text.Remedy}";
     }
 
-    /// <returns>Null if its process has exited, or it has not subscribed in time.</returns>
+    /// <returns>Null if the framework's process has exited, or the framework has not subscribed in
+    /// time.</returns>
     private async Task<FrameworkView?> AwaitFrameworkAsync(CancellationToken cancellationToken)
     {
         var start = live.Time.GetTimestamp();
@@ -166,7 +169,7 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
             OtherCluster = otherCluster,
         };
 
-        // A replay of the host would end this cluster, and the test's request with it.
+        // The mock's usual replay would replace this cluster, and end the test's request with it.
         async Task<CheckResult> PlayFromStartAsync(GradePlan grade, FrameworkFacts facts)
         {
             ScenarioRunner? runner = null;

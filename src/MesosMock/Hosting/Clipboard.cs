@@ -33,14 +33,14 @@ internal static class Clipboard
 
         try
         {
-            // Only the user can read it: a copied message may have the secrets of a task.
+            // Only the user can read the file: a copied message may contain a task's secrets.
             _file ??= Path.GetTempFileName();
             File.WriteAllText(_file, text);
             return $"to {_file}";
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // No other place is left; the console shows the error.
+            // No fallback is left; the console shows the error.
             return "nowhere: " + error.Message;
         }
     }

@@ -2,7 +2,8 @@ using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Hosting;
 
-/// <summary>The clusters of a run: the first one, and a fresh one for each replay.</summary>
+/// <summary>The clusters of one mock process: the first one, and a fresh one for each replay of a
+/// story.</summary>
 /// <param name="first">The first cluster, which this object ends.</param>
 /// <param name="settings">The configuration of the run.</param>
 /// <param name="console">Shows the current cluster; null in a headless run.</param>
@@ -15,7 +16,8 @@ internal sealed class ClusterSeries(
 
     public HostedCluster Current { get; private set; } = first;
 
-    /// <summary>The only cluster that writes the record and the journal's file.</summary>
+    /// <summary>The first cluster, the only one that writes the file of <c>--record</c> and the
+    /// journal's file.</summary>
     public HostedCluster First { get; } = first;
 
     public LiveConfiguration Configuration { get; } =
@@ -24,7 +26,7 @@ internal sealed class ClusterSeries(
     /// <summary>Starts the frameworks and shows the cluster, until the run ends.</summary>
     /// <param name="end">Completes when the user ends the run.</param>
     /// <param name="cancellationToken">Ends the command of <c>--reset</c>.</param>
-    /// <returns>The internal error that has ended it; null for none.</returns>
+    /// <returns>The internal error that ended the run; null for none.</returns>
     public async Task<Exception?> ServeAsync(Task end, CancellationToken cancellationToken)
     {
         Begin(replay: null);
@@ -46,7 +48,7 @@ internal sealed class ClusterSeries(
             await ReplaceClusterAsync(cancellationToken);
             Begin(await replayAsked);
 
-            // The line after a replay may be an action on the process.
+            // The action that follows a replay may act on the framework's process.
             var start = Current.Supervisor.Process?.FirstStart ?? Task.CompletedTask;
             await Task.WhenAny(start, Current.Checks.Playing, end);
             old.ConfirmReplay();

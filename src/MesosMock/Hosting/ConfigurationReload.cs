@@ -15,7 +15,7 @@ namespace MesosMock.Hosting;
 internal sealed class ConfigurationReload(
     Settings settings, RatioFile ratios, LoggingLevelSwitch level, ILogger logger)
 {
-    // More lines of one change are not useful.
+    // The most log lines for one change of the configuration; more are not useful.
     private const int LinesMax = 100;
 
     private IReadOnlyList<ConfigurationRow> _appliedRows = settings.Rows;
@@ -41,7 +41,8 @@ internal sealed class ConfigurationReload(
         _loggedProblems = [];
         var changes = ConfigurationChanges.Between(_appliedRows, loaded.Rows, settings.Rows);
 
-        // What this run has saved to the file is applied too, but only edits by others are logged.
+        // Values that this run has saved to the file are applied too, but only edits by others are
+        // logged.
         var rowsAsSaved = ratios.ConsumeSavedValues(_appliedRows);
         var externalChanges = ConfigurationChanges.Between(rowsAsSaved, loaded.Rows, settings.Rows);
         if (changes.Live.Count > 0)

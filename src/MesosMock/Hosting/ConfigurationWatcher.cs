@@ -70,7 +70,7 @@ internal sealed class ConfigurationWatcher : IDisposable
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // An editor is replacing it.
+            // An editor is replacing the file.
             return null;
         }
     }

@@ -3,8 +3,8 @@ using MesosMock.Server.Control;
 
 namespace MesosMock.Hosting;
 
-/// <summary>Plays checks for the local console and the control API, outside their threads.
-/// </summary>
+/// <summary>Plays the checks of <c>grade</c> for the local console and the control API, outside
+/// their threads.</summary>
 internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost, IAsyncDisposable
 {
     // Limits the wait for a cancelled check, which never ends if the mock has failed.
@@ -28,7 +28,8 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
 
     public void Survey(FrameworkId framework)
     {
-        // Surveys run one after the other, so that the newest one sets the list last.
+        // Surveys of which checks apply run one after the other, so that the newest one sets the
+        // list last.
         var earlier = _survey;
         _survey = Task.Run(async () =>
         {
@@ -66,7 +67,7 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
         });
     }
 
-    /// <summary>Plays a run for a test, which waits for its verdict.</summary>
+    /// <summary>Plays a check or a scenario for a test, which waits for its verdict.</summary>
     public async Task<PlayOutcome> RunAsync(
         CheckRun planned,
         Func<CancellationToken, Task<PlayOutcome>> play,
@@ -98,8 +99,8 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
 
     /// <summary>Plays a story again, on a cluster that has just started.</summary>
     /// <param name="title">Names the story.</param>
-    /// <param name="play">Plays it, and returns its verdict.</param>
-    /// <param name="onEnd">Gets the run with that verdict.</param>
+    /// <param name="play">Plays the story, and returns its verdict.</param>
+    /// <param name="onEnd">Receives the run with the story's verdict.</param>
     public void BeginReplay(
         string title, Func<CancellationToken, Task<(Verdict, string)>> play, Action<CheckRun> onEnd)
     {

@@ -45,7 +45,7 @@ internal static class ConsoleSession
 
     /// <summary>Opens a console on the terminal of this process.</summary>
     /// <param name="settings">Settings of the console.</param>
-    /// <param name="facts">What its header shows.</param>
+    /// <param name="facts">The facts that the console's header shows.</param>
     /// <exception cref="IOException">The theme file is missing or invalid.</exception>
     public static ConsoleHost Open(ConsoleSettings settings, ConsoleFacts facts)
     {
@@ -108,7 +108,8 @@ internal static class ConsoleSession
         }
     }
 
-    /// <summary>What the settings decide, for a local and a remote console alike.</summary>
+    /// <summary>The console facts that come from the settings, for both a local and a remote
+    /// console.</summary>
     public static ConsoleFacts FactsOf(ConsoleSettings settings, ulong seed) => new()
     {
         Seed = seed,
@@ -120,7 +121,8 @@ internal static class ConsoleSession
             pair => pair.Value),
     };
 
-    /// <summary>For systems where the library needs no help.</summary>
+    /// <summary>A terminal keeper that does nothing, for systems where the UI library needs no
+    /// help.</summary>
     private sealed class NoTerminalKeeper : ITerminalKeeper
     {
         public void Dispose()

@@ -2,21 +2,21 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Hosting;
 
-/// <summary>What <c>--console</c> plays, as often as the user asks.</summary>
+/// <summary>The test that <c>--console</c> plays, as often as the user asks.</summary>
 internal interface IConsoleTest
 {
     CheckEntry Entry { get; }
 
-    /// <summary>Reads its file anew.</summary>
-    /// <returns>Why it cannot be played; null if it can.</returns>
+    /// <summary>Reloads the test's file.</summary>
+    /// <returns>Why the test cannot be played; null if it can.</returns>
     string? Reload();
 
     Task<TestOutcome> PlayAsync(TestPlayer player, CancellationToken cancellationToken);
 }
 
 /// <param name="Verdict">The verdict that a run without a console gives.</param>
-/// <param name="Sentence">Why.</param>
-/// <param name="Played">The scenario that has decided it; null if none has.</param>
+/// <param name="Sentence">The reason for the verdict.</param>
+/// <param name="Played">The scenario that decided the verdict; null if none did.</param>
 internal sealed record TestOutcome(Verdict Verdict, string Sentence, ScenarioResult? Played = null)
 {
     public static TestOutcome Cancelled { get; } = new(Verdict.Skipped, "it has no verdict");
@@ -33,7 +33,7 @@ internal sealed record TestOutcome(Verdict Verdict, string Sentence, ScenarioRes
 
 /// <summary>A scenario file.</summary>
 /// <param name="first">The file as it was at the start.</param>
-/// <param name="load">Reads it again.</param>
+/// <param name="load">Reloads the file.</param>
 internal sealed class ScenarioTest(Scenario first, Func<LoadedScenario> load) : IConsoleTest
 {
     private Scenario _scenario = first;
@@ -62,8 +62,8 @@ internal sealed class ScenarioTest(Scenario first, Func<LoadedScenario> load) : 
     }
 }
 
-/// <summary>One check of <c>grade</c>. The first play is a whole grade of that check; the later
-/// ones use what it has learned about the framework.</summary>
+/// <summary>One check of <c>grade</c>. The first run is a full grade of that check; later runs use
+/// what the first learned about the framework.</summary>
 internal sealed class CheckTest(GradePlan plan) : IConsoleTest
 {
     private FrameworkFacts? _facts;
@@ -104,7 +104,8 @@ internal sealed class CheckTest(GradePlan plan) : IConsoleTest
         return new TestOutcome(result.Verdict, sentence, result.Played);
     }
 
-    /// <summary>A fix may change what decides the steps of a check.</summary>
+    /// <summary>A fix of the framework may change how it subscribes, which decides the steps of a
+    /// check.</summary>
     private static bool SubscribesDifferently(CheckResult result)
     {
         if (result.Facts?.Seen.Info is not { } old || result.Played?.Framework.Info is not { } info)
@@ -119,7 +120,7 @@ internal sealed class CheckTest(GradePlan plan) : IConsoleTest
             [.. framework.Capabilities.Select(capability => (int?)capability.Type)];
     }
 
-    /// <summary>Says why other steps play than those of the check.</summary>
+    /// <summary>Explains why steps other than the check's own are running.</summary>
     private sealed class Listener(Check wanted, TestPlayer player) : IGradeListener
     {
         public void OnBegin(Check check)

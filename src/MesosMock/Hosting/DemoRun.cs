@@ -2,10 +2,8 @@ using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Hosting;
 
-/// <summary>
-/// Runs the demo framework beside the server: from the start in a demo, or from a key of the
-/// console on. The framework only knows what any client is told.
-/// </summary>
+/// <summary>Runs the demo framework beside the server: from the start in a demo, or after a key
+/// press in the console. The framework has only the information that any client gets.</summary>
 internal sealed class DemoRun(
     Settings settings, LiveConfiguration live, ClientSetup setup, ILoggerFactory loggers)
     : IDisposable
@@ -35,7 +33,7 @@ internal sealed class DemoRun(
         var log = new DemoLog(loggers.CreateLogger("MesosMock.Demo"));
         try
         {
-            // The settings of a demo have these rules already.
+            // The settings of a demo have these task rules already.
             if (!settings.IsDemo)
             {
                 await live.AddAsync(DemoCluster.Rules());
@@ -50,7 +48,7 @@ internal sealed class DemoRun(
         }
     }
 
-    /// <summary>What an error message points to for a property of the access.</summary>
+    /// <summary>The setting that an error message names for an access property.</summary>
     private static string SettingOf(string property) => property switch
     {
         nameof(ClientAccess.Insecure) => "ctl --insecure",

@@ -5,7 +5,8 @@ namespace MesosMock.Hosting;
 /// <summary>Logs the framework's output in a run without a console.</summary>
 internal sealed partial class FrameworkLog(ILogger logger)
 {
-    // Of more lines at once only the newest are logged, so that they displace none of the mock's.
+    // If more lines arrive at once, only the newest are logged, so that they displace none of the
+    // mock's own lines.
     private const int BatchLinesMax = 200;
 
     private long _lastLogged;

@@ -2,8 +2,8 @@ using System.Runtime.InteropServices;
 
 namespace MesosMock.Hosting;
 
-/// <summary>Makes a closed terminal (SIGHUP) end a run in order, as Ctrl-C does. By default it ends
-/// the process at once, without reports, and leaves port files and keys behind.</summary>
+/// <summary>Makes a closed terminal (SIGHUP) end a run cleanly, as Ctrl-C does. By default SIGHUP
+/// ends the process at once, without reports, and leaves port files and keys behind.</summary>
 /// <param name="stop">Ends the run; must outlive this object.</param>
 internal sealed class HangUp(CancellationTokenSource stop) : IDisposable
 {

@@ -83,7 +83,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     /// <param name="settings">Has the framework's command and flags.</param>
     /// <param name="loggers">Creates the server's loggers.</param>
     /// <param name="cancellationToken">Ends the command of <c>--reset</c>.</param>
-    /// <exception cref="IOException">That command has failed.</exception>
+    /// <exception cref="IOException">The <c>--reset</c> command has failed.</exception>
     public static async Task<HostedCluster> StartAsync(
         MasterServerOptions options,
         Settings settings,
@@ -103,8 +103,8 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         return cluster;
     }
 
-    /// <summary>The same for any plan. Without a request for replays, it plays no story again.
-    /// </summary>
+    /// <summary>Starts a cluster for any plan. Without a request for replays, the cluster replays
+    /// no story.</summary>
     public static async Task<HostedCluster> StartAsync(
         MasterServerOptions options,
         FrameworkPlan plan,
@@ -129,7 +129,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         return cluster;
     }
 
-    /// <summary>What the next cluster takes over from this one.</summary>
+    /// <summary>The state that the next cluster inherits from this one.</summary>
     public async Task<Handover> HandOverAsync()
     {
         var (breakpoints, seen) = await Server.ReadAsync(cluster => (
@@ -169,8 +169,10 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         progress.Advise(Supervisor, ScenarioRunner.DescribeAddress(Setup));
 
     /// <summary>Starts the framework and gives it work, if the run has these commands.</summary>
-    /// <param name="replay">The scenario that does both; null for none.</param>
-    /// <param name="log">Gets its output; null if a console shows that.</param>
+    /// <param name="replay">The scenario that starts the framework and gives it work; null for
+    /// none.</param>
+    /// <param name="log">Receives the framework's output; null if a console shows the
+    /// output.</param>
     public void StartFramework(PlayedScenario? replay, FrameworkLog? log)
     {
         var supervisor = _mock.Supervisor;
@@ -196,7 +198,8 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         _testsReady.TrySetResult(_tests);
     }
 
-    /// <summary>Ends all but the connection that waits for the answer to its replay.</summary>
+    /// <summary>Shuts down everything except the connection that waits for the response to its
+    /// replay request.</summary>
     public async Task MakeRoomAsync()
     {
         await EndChecksAsync();
@@ -243,7 +246,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     private async Task StopAtPromptsAsync(
         SchedulerProcess process, CancellationToken cancellationToken)
     {
-        // The prompt is away for a moment after each command of the debugger.
+        // The prompt disappears briefly after each debugger command.
         const int LooksBeforeResume = 5;
         using var looks = new PeriodicTimer(LookInterval, TimeProvider.System);
         while (await looks.WaitForNextTickAsync(cancellationToken))
@@ -301,7 +304,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     private partial void WorkFailed(string reason);
 }
 
-/// <summary>What a fresh cluster takes over from the one before it.</summary>
+/// <summary>The state that a fresh cluster inherits from the previous one.</summary>
 /// <param name="Breakpoints">The expressions of the user's breakpoints.</param>
 /// <param name="Replicas">The framework's services; null if they must be learned.</param>
 internal sealed record Handover(IReadOnlyList<string> Breakpoints, SeenReplicas? Replicas);

@@ -1,9 +1,9 @@
 namespace MesosMock.Hosting;
 
-/// <summary>Checks the lines of <c>[keys]</c>.</summary>
+/// <summary>Validates the command lines that <c>[keys]</c> binds to console keys.</summary>
 internal static class KeyLines
 {
-    // More are not useful, and each searches for a suggestion.
+    // More warnings are not useful, and each one costs a search for a suggestion.
     private const int WarningsMax = 100;
 
     // Commands of the console itself, and panes with a filter.
@@ -22,7 +22,8 @@ internal static class KeyLines
         ["Ctrl-["] = "Esc",
     };
 
-    /// <summary>Adds warnings about the table, which only the console can judge.</summary>
+    /// <summary>Adds warnings about the table <c>[keys]</c>, which only the console can
+    /// judge.</summary>
     public static LoadedConfiguration Check(LoadedConfiguration loaded)
     {
         var lines = loaded.Settings?.Console.Keys.ToDictionary() ?? [];
@@ -59,7 +60,8 @@ internal static class KeyLines
         }
     }
 
-    /// <summary>Why the cluster would always refuse a line; null if it may accept it.</summary>
+    /// <summary>Why the cluster would always refuse an action line; null if it may accept
+    /// it.</summary>
     public static string? FindProblem(string line)
     {
         if (KeyMap.NameIn(line) is { } name)

@@ -18,7 +18,8 @@ internal sealed class LiveConfiguration(MasterServer server, LiveOptions configu
         }
     }
 
-    /// <summary>Gives a fresh cluster what was reloaded since the start.</summary>
+    /// <summary>Applies the options that were reloaded since the start to a fresh
+    /// cluster.</summary>
     public Task MoveToAsync(MasterServer fresh)
     {
         lock (_lock)

@@ -18,7 +18,8 @@ internal static class LoggerFactoryBuilder
     public const string LineTemplate =
         "{Timestamp:HH:mm:ss.fff} {Level:u4} {Message:lj}{NewLine}{Exception}";
 
-    // The text of an exception may quote anything, so only the file has it.
+    // The text of an exception may quote anything, so only the log file has it, and not the log
+    // served over HTTP.
     public const string ServedTemplate =
         "{Timestamp:yyyy-MM-ddTHH:mm:ss.fffzzz} {Level:u4} {SourceContext}: {Message:lj}{NewLine}";
 
@@ -109,7 +110,7 @@ internal sealed class RunLoggers(Logger logger, Logger screen, LogFileWatch? fil
 {
     private readonly SerilogLoggerFactory _factory = new(logger, dispose: true);
 
-    /// <summary>The lines that Mesos's endpoints may serve; null without a log file.</summary>
+    /// <summary>The log lines that Mesos's endpoints may serve; null without a log file.</summary>
     public ServedLog? Served { get; init; }
 
     /// <summary>Whether writing to the log file has failed.</summary>
@@ -128,10 +129,10 @@ internal sealed class RunLoggers(Logger logger, Logger screen, LogFileWatch? fil
         }
         catch (IOException) when (HasBrokenFile)
         {
-            // These are the lines that failed before, which was reported then.
+            // Writing these log lines failed before, which was reported then.
         }
 
-        // A logger does not dispose of the one that it writes to.
+        // A logger does not dispose of the logger that it writes to.
         if (screen != logger)
         {
             screen.Dispose();
@@ -170,7 +171,7 @@ internal sealed class SafeProperties : ILogEventEnricher
     }
 }
 
-/// <summary>Reports the first write error of the log file in the other log.</summary>
+/// <summary>Reports the first write error of the log file in the log on the screen.</summary>
 internal sealed class LogFileWatch(Serilog.ILogger screen, string path) : ILoggingFailureListener
 {
     private int _failures;
@@ -194,7 +195,8 @@ internal sealed class LogFileWatch(Serilog.ILogger screen, string path) : ILoggi
     }
 }
 
-/// <summary>Passes on only the server's entries, so those of a new logger are private.</summary>
+/// <summary>Passes only the server's entries to the log served over HTTP, so those of a newly added
+/// logger stay private.</summary>
 internal sealed class ServedLogSink(ServedLog log) : ILogEventSink
 {
     private static readonly MessageTemplateTextFormatter Line =

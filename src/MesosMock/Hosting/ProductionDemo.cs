@@ -36,7 +36,7 @@ internal sealed class ProductionDemo : IDisposable
         return await RunCommand.RunAsync(settings, production, cancellationToken);
     }
 
-    /// <summary>Adds what the options lack.</summary>
+    /// <summary>Adds the settings that the options lack.</summary>
     /// <exception cref="IOException">There is no place for temporary files.</exception>
     public MasterServerOptions Complete(MasterServerOptions server)
     {
@@ -75,13 +75,13 @@ internal sealed class ProductionDemo : IDisposable
         };
     }
 
-    /// <summary>Writes the operator's credential, unless that is done.</summary>
+    /// <summary>Writes the operator's credential, unless it is already written.</summary>
     /// <returns>The path of the file.</returns>
     public string WriteCredential(ClientSetup setup) =>
         _credentialFile ??= _folder.Write(Operator, $"{setup.CredentialOf(Operator)}\n");
 
-    /// <summary>Tells how to connect. The secret is in a file, since these lines may be logged.
-    /// </summary>
+    /// <summary>Explains how to connect. The secret is in a file, since these lines may be
+    /// logged.</summary>
     public IEnumerable<string> Lines(ClientSetup setup)
     {
         var file = WriteCredential(setup);

@@ -5,14 +5,14 @@ using Serilog.Events;
 namespace MesosMock.Hosting;
 
 /// <summary>
-/// Writes the log on a thread of its own, so that a standard error that nobody reads cannot stop
-/// the cluster or the end of the process. Lines that find no room are dropped and counted.
+/// Writes the log on its own thread, so that a standard error that nobody reads cannot block the
+/// cluster or the process's exit. Lines that do not fit in the queue are dropped and counted.
 /// </summary>
 internal sealed class QueuedLogSink : ILogEventSink, IDisposable
 {
     public const int LinesMax = 10_000;
 
-    // At the end, the rest is given up if the reader takes no line for so long.
+    // At shutdown, the remaining lines are dropped if the reader takes no line for this long.
     private static readonly TimeSpan StallTimeout = TimeSpan.FromSeconds(1);
 
     private readonly BlockingCollection<LogEvent> _queue = new(LinesMax);
@@ -84,7 +84,7 @@ internal sealed class QueuedLogSink : ILogEventSink, IDisposable
         }
         catch (OperationCanceledException)
         {
-            // What is queued is still written.
+            // Queued lines are still written.
             return _queue.TryTake(out var rest) ? rest : null;
         }
     }

@@ -9,12 +9,14 @@ internal sealed class RatioFile(string path)
 {
     private readonly ConcurrentDictionary<string, string> _saved = new(StringComparer.Ordinal);
 
-    /// <summary>Updates rows with the values that were saved here, and forgets those.</summary>
+    /// <summary>Updates the configuration's rows with the values that this mock saved to the file,
+    /// and forgets those values.</summary>
     public IReadOnlyList<ConfigurationRow> ConsumeSavedValues(
         IReadOnlyList<ConfigurationRow> rows) =>
         [.. rows.Select(ConsumeSavedValue)];
 
-    /// <summary>Writes the values that differ from the file.</summary>
+    /// <summary>Writes the ratios, delays and switches that differ from the configuration
+    /// file.</summary>
     /// <exception cref="IOException">The file cannot be read or written.</exception>
     public void Save(IReadOnlyList<SavedRatio> ratios)
     {

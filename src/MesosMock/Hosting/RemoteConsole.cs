@@ -12,7 +12,7 @@ internal static class RemoteConsole
     /// <summary>Runs the console until the user quits.</summary>
     /// <param name="settings">Settings of the console.</param>
     /// <param name="address">Address of the mock.</param>
-    /// <param name="access">Credentials and certificates for it.</param>
+    /// <param name="access">Credentials and certificates for the mock.</param>
     /// <param name="errors">Gets one line if no console can be opened.</param>
     /// <param name="cancellationToken">Cancelled by SIGINT and SIGTERM.</param>
     /// <returns>The exit code.</returns>

@@ -19,7 +19,8 @@ internal static class RunCommand
     public static Task<int> RunAsync(Settings settings, CancellationToken cancellationToken) =>
         RunAsync(settings, production: null, cancellationToken);
 
-    /// <summary>The same with what <c>demo --production</c> adds, unless that is null.</summary>
+    /// <summary>Runs the mock master with the additions of <c>demo --production</c>, unless they
+    /// are null.</summary>
     public static async Task<int> RunAsync(
         Settings settings, ProductionDemo? production, CancellationToken cancellationToken)
     {
@@ -59,7 +60,8 @@ internal static class RunCommand
         }
         catch (IOException error)
         {
-            // The log file, the record file, the theme file, or the command of --reset.
+            // The error is about the log file, the record file, the theme file, or the command of
+            // --reset.
             output.WriteLine(error.Message);
             return ExitCodes.Usage;
         }

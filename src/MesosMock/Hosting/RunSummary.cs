@@ -3,7 +3,7 @@ using MesosMock.Simulation;
 
 namespace MesosMock.Hosting;
 
-/// <summary>The last line of a run.</summary>
+/// <summary>The summary line that the mock prints when it ends.</summary>
 internal static class RunSummary
 {
     /// <summary>Describes the figures of a run.</summary>

@@ -23,7 +23,7 @@ internal sealed class TerminalGuard : IDisposable
 
     private TerminalGuard(Process shell) => _shell = shell;
 
-    /// <summary>Starts the guard.</summary>
+    /// <summary>Starts the shell that restores the terminal if this process is killed.</summary>
     /// <param name="settings">The settings to restore.</param>
     /// <returns>The guard; null if there is no shell.</returns>
     public static TerminalGuard? Start(TerminalSettings settings)
@@ -50,7 +50,7 @@ internal sealed class TerminalGuard : IDisposable
         }
     }
 
-    /// <summary>Ends the guard without an action.</summary>
+    /// <summary>Ends the guard shell without making it restore the terminal.</summary>
     public void Dispose()
     {
         try
@@ -89,7 +89,7 @@ internal sealed class TerminalKeeper : ITerminalKeeper
     private bool _isTaken;
 
     /// <summary>Opens the terminal and saves its settings.</summary>
-    /// <param name="isGuarded">Whether a guard restores it after SIGKILL.</param>
+    /// <param name="isGuarded">Whether a guard restores the terminal after SIGKILL.</param>
     public TerminalKeeper(bool isGuarded)
     {
         _isGuarded = isGuarded;
@@ -162,7 +162,7 @@ internal sealed class TerminalKeeper : ITerminalKeeper
         using var continued = new ManualResetEventSlim();
         using var registration = PosixSignalRegistration.Create(PosixSignal.SIGCONT, context =>
         {
-            // The runtime would restore the settings from its start.
+            // On SIGCONT the .NET runtime would restore the terminal settings from its start.
             context.Cancel = true;
             continued.Set();
         });
@@ -178,8 +178,8 @@ internal sealed class TerminalKeeper : ITerminalKeeper
         _ = NativeTerminal.Duplicate((int)nowhere.DangerousGetHandle(), StandardOutput);
         for (var i = 0; i < FlushesMax; i++)
         {
-            // A thread may be blocked in a write while it holds the lock. A flush makes room for
-            // it, but it wakes only when the settings are set again.
+            // A thread may be blocked in a write while it holds the lock. A flush frees buffer
+            // space, but the thread wakes only when the settings are set again.
             _ = NativeTerminal.Flush(_file, NativeTerminal.FlushOutput);
             _settings?.Restore(_file);
             Thread.Yield();
@@ -268,7 +268,7 @@ internal sealed class TerminalSettings
     {
     }
 
-    /// <summary>Reads the settings.</summary>
+    /// <summary>Reads the terminal's settings.</summary>
     /// <returns>The settings; null if the file is not a terminal.</returns>
     public static TerminalSettings? Read(int file)
     {
@@ -276,7 +276,7 @@ internal sealed class TerminalSettings
         return NativeTerminal.GetSettings(file, settings._termios) == 0 ? settings : null;
     }
 
-    /// <summary>Restores the saved settings.</summary>
+    /// <summary>Restores the terminal's saved settings.</summary>
     public void Restore(int file) =>
         _ = NativeTerminal.SetSettings(file, NativeTerminal.SetNow, _termios);
 
@@ -314,7 +314,8 @@ internal static partial class NativeTerminal
     public const int TryAgain = 11;
     public const int SignalStop = 19;
 
-    /// <summary>Enough room for the terminal settings of any system; Linux uses 60 bytes.</summary>
+    /// <summary>Enough bytes for the terminal settings of any system; Linux uses 60
+    /// bytes.</summary>
     public const int SettingsBytes = 256;
 
     [LibraryImport("libc", EntryPoint = "open", SetLastError = true,
@@ -340,7 +341,7 @@ internal static partial class NativeTerminal
     public static partial int Kill(int process, int signal);
 
     /// <summary>Waits until a file can be read or written.</summary>
-    /// <returns>Above 0 if it can; 0 after the timeout; -1 for an error.</returns>
+    /// <returns>Above 0 if the file is ready; 0 after the timeout; -1 for an error.</returns>
     public static int Wait(int file, short wanted, int milliseconds)
     {
         Span<PollEntry> entry = [new() { File = file, Wanted = wanted }];

@@ -28,7 +28,7 @@ internal sealed class TestPlayer(
 
     /// <summary>Plays the test, and again whenever the user asks, until the run ends.</summary>
     /// <param name="end">Completes when the user ends the run.</param>
-    /// <returns>What came of the last play.</returns>
+    /// <returns>The outcome of the test's last run.</returns>
     public async Task<TestOutcome> ServeAsync(Task end)
     {
         string? problem = null;
@@ -169,12 +169,13 @@ internal sealed class TestPlayer(
         }
         catch (OperationCanceledException)
         {
-            // The user has cancelled it, asked for a replay, or quit.
+            // The user has cancelled the test, asked for a replay, or quit.
             return TestOutcome.Cancelled;
         }
     }
 
-    /// <summary>A test is opened to be stopped and looked at, so that keeps its verdict.</summary>
+    /// <summary>A test is opened in the console in order to be paused and inspected, so doing that
+    /// does not change its verdict.</summary>
     private async Task<TestOutcome> WeighAsync(TestOutcome outcome)
     {
         // A grade turns a failure of --reset into a verdict, and no cluster is left then.

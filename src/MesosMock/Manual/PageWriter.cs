@@ -82,8 +82,8 @@ internal sealed class PageWriter
         string.Join(' ', cell.OfType<LeafBlock>().Select(block => TextOf(block.Inline))).Trim();
 
     /// <param name="block">The block.</param>
-    /// <param name="firstIndent">What stands before its first line.</param>
-    /// <param name="indent">What stands before its other lines.</param>
+    /// <param name="firstIndent">The prefix of the block's first line.</param>
+    /// <param name="indent">The prefix of the block's other lines.</param>
     private void WriteBlock(Block block, string firstIndent, string indent)
     {
         switch (block)

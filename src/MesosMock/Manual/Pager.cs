@@ -7,13 +7,13 @@ namespace MesosMock.Manual;
 /// <summary>Shows a long text in the user's pager.</summary>
 internal static class Pager
 {
-    // What a shell answers if there is no such program.
+    // A shell's exit code if the program is not found.
     private const int NotFound = 127;
 
     /// <summary>Whether a pager has got the terminal, and so decides what Ctrl-C does.</summary>
     public static bool HasStarted { get; private set; }
 
-    /// <returns>Whether it was shown; false if there is no pager.</returns>
+    /// <returns>Whether the text was shown; false if there is no pager.</returns>
     public static bool TryShow(string text)
     {
         var command = Environment.GetEnvironmentVariable("PAGER") ?? "less";

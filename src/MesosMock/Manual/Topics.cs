@@ -29,7 +29,7 @@ internal static class Topics
         Path.GetFileName(text).ToLowerInvariant().Replace(".md", "", StringComparison.Ordinal)
             .Replace('_', '-').Replace(' ', '-');
 
-    /// <summary>Reads a page by its name or an alias.</summary>
+    /// <summary>Reads a page of the manual by its name or an alias.</summary>
     /// <returns>Its Markdown; null if there is no such topic.</returns>
     public static string? Read(string name)
     {

@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Benchmarks.Codec;
 
-/// <summary>An UPDATE written by hand with the framework's writer and with fixed names.</summary>
+/// <summary>An UPDATE written by hand with .NET's writer and with fixed names.</summary>
 internal sealed class PlainUpdate(TaskStatusInfo status)
 {
     private static readonly JsonEncodedText Type = JsonEncodedText.Encode("type");

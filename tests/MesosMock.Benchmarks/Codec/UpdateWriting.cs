@@ -6,10 +6,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Benchmarks.Codec;
 
-/// <summary>
-/// Writing one UPDATE. The yardstick is the framework's own writer, used again and again, with the
-/// field names encoded beforehand: what a server would do that knows nothing but this message.
-/// </summary>
+/// <summary>Writing one UPDATE. The baseline reuses .NET's own writer, with pre-encoded field
+/// names, as a server would that handles only this message.</summary>
 [MemoryDiagnoser]
 public class UpdateWriting : IDisposable
 {

@@ -5,8 +5,8 @@ using Terminal.Gui.Time;
 
 namespace MesosMock.Benchmarks.Console;
 
-/// <summary>What a frame of the dashboard costs at 200x60, from the key to what the terminal would
-/// be sent, over ten thousand tasks.</summary>
+/// <summary>The cost of one dashboard frame at 200x60, from key press to terminal output, with ten
+/// thousand tasks.</summary>
 [MemoryDiagnoser]
 public class FrameDrawing : IDisposable
 {
@@ -36,7 +36,7 @@ public class FrameDrawing : IDisposable
         _ = _app.Update(_views[0]);
         _ = _app.Press("4");
 
-        // Ten thousand rows are put in order behind the scenes.
+        // Ten thousand rows are sorted in the background.
         SpinWait.SpinUntil(() =>
         {
             Paint();

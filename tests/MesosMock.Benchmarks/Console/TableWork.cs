@@ -3,10 +3,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Benchmarks.Console;
 
-/// <summary>
-/// What filtering and sorting many tasks cost. Above five thousand rows it is done behind the
-/// scenes.
-/// </summary>
+/// <summary>The cost of filtering and sorting many tasks. Above five thousand rows, the work is
+/// done in the background.</summary>
 [MemoryDiagnoser]
 public class TableWork
 {

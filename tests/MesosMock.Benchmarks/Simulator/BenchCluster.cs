@@ -4,7 +4,8 @@ using WireOffer = MesosMock.Protocol.V1.Offer;
 
 namespace MesosMock.Benchmarks.Simulator;
 
-/// <summary>A cluster with one framework, which keeps its offers and acknowledges all.</summary>
+/// <summary>A cluster with one framework, which keeps its offers and acknowledges all
+/// updates.</summary>
 internal sealed class BenchCluster
 {
     private const string Stream = "stream";
@@ -16,8 +17,8 @@ internal sealed class BenchCluster
     private FrameworkId _framework;
 
     /// <summary>Builds the cluster and subscribes.</summary>
-    /// <param name="agents">How many there are.</param>
-    /// <param name="journal">Who keeps a journal; nobody by default.</param>
+    /// <param name="agents">The number of agents.</param>
+    /// <param name="journal">The journal to write to; none by default.</param>
     /// <param name="running">How long tasks run; not at all by default.</param>
     /// <param name="hasLinter">Whether a linter watches, as in a server.</param>
     public BenchCluster(
@@ -74,7 +75,7 @@ internal sealed class BenchCluster
         }
     }
 
-    /// <summary>Launches tasks on the next offer and sees them through to their ends.</summary>
+    /// <summary>Launches tasks on the next offer and runs them to completion.</summary>
     public void Launch(int tasks)
     {
         if (Offers.Count == 0)
@@ -189,7 +190,7 @@ internal sealed class BenchCluster
             Ended++;
         }
 
-        // Acknowledged within the walk over the events, not by recursion.
+        // Updates are acknowledged within the loop over the events, not by recursion.
         _cluster.Apply(new Command.Scheduler(Stream, new()
         {
             Type = CallType.Acknowledge,

@@ -16,7 +16,7 @@ internal static class KeptBytes
     {
         var cluster = new BenchCluster(Agents, running: runTime, hasLinter: true);
 
-        // These fill the lists that have a bound, such as the completed tasks.
+        // These tasks fill the bounded lists, such as that of completed tasks.
         cluster.Fill(Tasks);
         var before = GC.GetTotalMemory(forceFullCollection: true);
         cluster.Fill(Tasks);

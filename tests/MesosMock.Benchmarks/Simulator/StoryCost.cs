@@ -2,10 +2,8 @@ using System.Diagnostics;
 
 namespace MesosMock.Benchmarks.Simulator;
 
-/// <summary>
-/// What a story adds to the life of a task. Two clusters take short turns in one process, since
-/// the difference is far below the noise between two servers.
-/// </summary>
+/// <summary>The cost that a story adds to a task's lifecycle. Two clusters alternate in short runs
+/// in one process, since the difference is far below the noise between two servers.</summary>
 internal static class StoryCost
 {
     private const int Agents = 1000;
@@ -13,7 +11,7 @@ internal static class StoryCost
     private const int WarmUpTurns = 200;
     private const int Turns = 1000;
 
-    // They use one round of offers, so the story is followed all the time.
+    // The tasks use one round of offers, so the story is tracked the whole time.
     private const int Tasks = 1000;
 
     public static void Run(TextWriter output)
@@ -22,7 +20,7 @@ internal static class StoryCost
         List<(double Plain, double Told)> times = [];
         for (var turn = -WarmUpTurns; turn < Turns; turn++)
         {
-            // It changes nothing here, but has a story.
+            // This action changes nothing here, but has a story.
             told.Act("panic");
             var isPlainFirst = turn % 2 == 0;
             var first = Measure(isPlainFirst ? plain : told);

@@ -3,10 +3,8 @@ using BenchmarkDotNet.Attributes;
 
 namespace MesosMock.Benchmarks.Simulator;
 
-/// <summary>
-/// What a console in another process costs: the first view that it gets, the next one after a
-/// launch, and what it does itself to read the first.
-/// </summary>
+/// <summary>The cost of a console in another process: sending its first view, sending the next one
+/// after a launch, and reading the first view in the console.</summary>
 [MemoryDiagnoser]
 public class ViewSending
 {

@@ -4,8 +4,9 @@ using BenchmarkDotNet.Attributes;
 namespace MesosMock.Benchmarks.Simulator;
 
 /// <summary>
-/// What a reader costs the simulator: its turn is over once the view is taken, and the answer is
-/// written from the view outside. Launches wait for the first figures only, never for the last.
+/// What a reader costs the simulator: the turn ends once the view is taken, and the response is
+/// written from the view outside the turn. Launches wait only for taking the view, never for
+/// writing the response.
 /// </summary>
 [MemoryDiagnoser]
 public class ViewTaking

@@ -4,7 +4,7 @@ using Json.Schema;
 
 namespace MesosMock.EndToEndTests.Control;
 
-/// <summary>The OpenAPI document of a mock, as a strict judge of JSON.</summary>
+/// <summary>The OpenAPI document of a mock, as a strict JSON validator.</summary>
 internal sealed class ApiDescription(string text)
 {
     private static readonly EvaluationOptions Options = new()
@@ -21,7 +21,7 @@ internal sealed class ApiDescription(string text)
             $"{method.Key.ToUpperInvariant()} {path.Key[1..]}", method.Value!)))
         .ToDictionary();
 
-    /// <summary>What a reference leads to; anything else stays as it is.</summary>
+    /// <summary>Resolves a reference; any other node is returned unchanged.</summary>
     public JsonNode Resolve(JsonNode node) => (string?)node["$ref"] is { } path
         ? path.Split('/')[1..].Aggregate(Root, (at, name) => at[name]!)
         : node;
@@ -59,10 +59,8 @@ internal sealed class ApiDescription(string text)
         }
     }
 
-    /// <summary>
-    /// Forbids members that are not described. The document allows them in answers, so that clients
-    /// go on working with a newer mock.
-    /// </summary>
+    /// <summary>Makes a schema forbid members that it does not describe. The OpenAPI document
+    /// allows them in answers, so that clients go on working with a newer mock.</summary>
     private JsonNode? Close(JsonNode? node)
     {
         if (node is JsonArray list)

@@ -1,6 +1,6 @@
 namespace MesosMock.EndToEndTests.Control;
 
-/// <summary>A mock master that has something in each part of its state. Its time stands.</summary>
+/// <summary>A mock master with data in each part of its state. Its clock is stopped.</summary>
 internal sealed class BusyMaster : IAsyncDisposable
 {
     private readonly CancellationTokenSource _stop = new();
@@ -31,7 +31,7 @@ internal sealed class BusyMaster : IAsyncDisposable
         }));
         await busy._master.Control.WaitAsync("count(task(state=RUNNING)) == 8");
 
-        // It answers no offer, so the cluster waits for it.
+        // This framework answers no offer, so the cluster waits for it.
         busy._silent = await Subscriber.SubscribeAsync(busy.Port);
         await busy._master.Control.DoAsync(
             "time pause", "fault add kill.slow", "messages hold framework(demo) --for 1h",

@@ -4,8 +4,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.EndToEndTests.Control;
 
-/// <summary>A mock with checks and an idle framework. Its time stands still, so a check learns
-/// until it is cancelled.</summary>
+/// <summary>A mock with the checks of <c>grade</c> and an idle framework. Its time stands still, so
+/// a check waits for a steady framework until it is cancelled.</summary>
 internal sealed class CheckingMaster(
     MasterServer server, ClientSetup setup, Subscriber subscriber) : IAsyncDisposable
 {

@@ -224,7 +224,7 @@ public sealed class ControlApiTests
                     : path.Name is "/journal/stream" or "/journal" ? (200, default)
                     : await master.Control.GetAsync(path.Name.TrimStart('/'));
 
-                // Those that need an argument say so. With "{}", a recovery would wait.
+                // Routes that need an argument say so. With "{}", a recovery would wait.
                 Assert.True(status is 200 or 400, $"{method.Name} {path.Name}: {status}");
             }
         }

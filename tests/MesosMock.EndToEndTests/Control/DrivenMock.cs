@@ -4,7 +4,7 @@ using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Control;
 
-/// <summary>The executable as a binding starts it.</summary>
+/// <summary>The executable as the test library of another language starts it.</summary>
 internal sealed class DrivenMock(Process process, JsonNode started) : IAsyncDisposable
 {
     private const int SignalTerminate = 15;
@@ -14,7 +14,7 @@ internal sealed class DrivenMock(Process process, JsonNode started) : IAsyncDisp
 
     public static string[] Demo { get; } = ["--", "mesosmock", "demo-framework", "{url}"];
 
-    /// <summary>What <c>--json</c> has printed.</summary>
+    /// <summary>The output of <c>--json</c>.</summary>
     public JsonNode Started => started;
 
     public Uri ControlUrl { get; } = new($"{started["control_url"]}");

@@ -1,6 +1,6 @@
 namespace MesosMock.EndToEndTests.Control;
 
-/// <summary>No client takes for a success what was none.</summary>
+/// <summary>No client of the control API mistakes a failure for a success.</summary>
 public sealed class FalseSuccessTests
 {
     [Theory]

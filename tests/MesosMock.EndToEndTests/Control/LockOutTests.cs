@@ -2,7 +2,7 @@ using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Control;
 
-/// <summary>No failure keeps a test from its mock, even with TLS and credentials.</summary>
+/// <summary>No failure locks a test out of its mock, even with TLS and credentials.</summary>
 public sealed class LockOutTests
 {
     private static readonly string Protected =
@@ -15,7 +15,7 @@ public sealed class LockOutTests
             .Select(fault => $"fault add {fault.Id}"),
     ];
 
-    // These touch the leader, or all messages. The others aim at one target.
+    // These actions affect the leader, or all messages. The others aim at one target.
     private static readonly string[] Actions =
         ["master failover --gap 24h --down 24h", "break call(KILL)", "time stop"];
 

@@ -237,7 +237,8 @@ public sealed class OpenApiTests : IDisposable
     private async Task<ApiDescription> DescribeAsync(int port) => new(
         await _http.GetStringAsync(new Uri($"http://127.0.0.1:{port}/mesosmock/v1/openapi.json")));
 
-    /// <summary>Asks the document's server, and checks request and answer.</summary>
+    /// <summary>Sends a request to the document's server, and validates the request and the
+    /// response.</summary>
     private async Task<string> AskAsync(
         ApiDescription api,
         string line,

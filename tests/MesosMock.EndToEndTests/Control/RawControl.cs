@@ -12,7 +12,7 @@ internal sealed class RawControl(int port) : IDisposable
     {
         BaseAddress = new Uri($"http://127.0.0.1:{port}/mesosmock/v1/"),
 
-        // Longer than any wait of a test, so that a failed one says what is missing.
+        // Longer than any wait in a test, so that a failed wait reports what is missing.
         Timeout = Patience.Max * 1.5,
     };
 

@@ -20,7 +20,7 @@ public sealed class RecoveryTests
     [InlineData("""{"action":"fault add conn.refused lasst=1s"}""", "lasts")]
     public async Task A_mistake_is_refused_before_any_wait(string request, string reason)
     {
-        // Its time stands still, and it has no framework, so a wait would never end.
+        // The master's clock is stopped, and it has no framework, so a wait would never end.
         await using var master = await OwnMaster.StartAsync();
 
         var (status, body) = await master.Control.PostAsync("recovery", request);

@@ -3,7 +3,7 @@ using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Control;
 
-/// <summary>A remote console plays checks through the control API.</summary>
+/// <summary>A remote console plays the checks of <c>grade</c> through the control API.</summary>
 public sealed class RemoteCheckTests
 {
     private static readonly CheckEntry BaselineCheck = new("baseline", "");

@@ -6,8 +6,9 @@ using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Control;
 
-/// <summary>A console's sources over a socket.</summary>
-/// <remarks>It runs alone: another test could take the port of a mock that starts again.</remarks>
+/// <summary>The data sources of a remote console, read over a socket.</summary>
+/// <remarks>This class runs alone: another test could take the port of a mock that
+/// restarts.</remarks>
 [CollectionDefinition(nameof(RemoteClusterTests), DisableParallelization = true)]
 [Collection(nameof(RemoteClusterTests))]
 public sealed class RemoteClusterTests
@@ -223,7 +224,8 @@ public sealed class RemoteClusterTests
             return view!; // it fits
         }
 
-        /// <summary>Ends when a problem was told, or when there is none any more.</summary>
+        /// <summary>Completes when a problem is reported, or when there is no longer a
+        /// problem.</summary>
         public Task UntilProblemAsync(string problem) => Patience.UntilAsync(() => Task.FromResult(
             Problem == problem || (problem.Length > 0 && _problems.Contains(problem))
                 ? null

@@ -2,8 +2,8 @@ using System.Text.Json.Nodes;
 
 namespace MesosMock.EndToEndTests.Control;
 
-/// <summary>The verdicts of <c>run_check</c>. They wait for limits in real time, so both sides of
-/// each play at once.</summary>
+/// <summary>The verdicts of <c>run_check</c>. The checks wait for time limits in real time, so each
+/// test plays both of its cases at once.</summary>
 [Trait(Tier.Name, Tier.Native)]
 public sealed class RunCheckTests
 {

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace MesosMock.EndToEndTests.Control;
 
-/// <summary>What the program does for the bindings.</summary>
+/// <summary>The routes that the program has for the test libraries of other languages.</summary>
 public sealed class TestRouteTests
 {
     internal const string Stated = "framework = { replicas = 8, calm_time = '1s' }\n";

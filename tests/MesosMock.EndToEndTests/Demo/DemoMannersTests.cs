@@ -1,6 +1,6 @@
 namespace MesosMock.EndToEndTests.Demo;
 
-/// <summary>What the demo's framework does beside surviving faults.</summary>
+/// <summary>The demo framework's behaviour, apart from surviving faults.</summary>
 public sealed class DemoMannersTests
 {
     [Fact]

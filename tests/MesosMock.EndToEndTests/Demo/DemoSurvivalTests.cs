@@ -8,7 +8,7 @@ public sealed class DemoSurvivalTests
 
     private const string Reset = "frameworks reset all";
 
-    // Scarcity is no event; with this parameter there is one to wait for.
+    // Scarcity is not an event; this parameter provides an event to wait for.
     private static readonly Dictionary<string, string> Parameters = new()
     {
         ["offer.hoard-pressure"] = "offer_timeout=5s",

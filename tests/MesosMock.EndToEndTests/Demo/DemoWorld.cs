@@ -5,15 +5,15 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace MesosMock.EndToEndTests.Demo;
 
 /// <summary>
-/// The demo's cluster and its framework, over real sockets and on one clock. While the framework
-/// recovers, the clock goes on only when it is idle, so a slow machine takes no time from it.
+/// The demo's cluster and its framework, over real sockets and on one clock. During recovery, the
+/// clock advances only when the framework is idle, so a slow machine costs the framework no time.
 /// </summary>
 internal sealed class DemoWorld : IAsyncDisposable
 {
     private const int Accepted = (int)HttpStatusCode.Accepted;
     private const int NotesMax = 30;
 
-    // Also the interval of heartbeats: each step brings one.
+    // Also the heartbeat interval: each step produces one heartbeat.
     private static readonly TimeSpan Step = TimeSpan.FromSeconds(1);
 
     private static readonly TimeSpan Recovery = TimeSpan.FromSeconds(60);

@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace MesosMock.EndToEndTests.Demo;
 
-/// <summary>Reads along what a framework sends and receives.</summary>
+/// <summary>Observes what a framework sends and receives.</summary>
 internal sealed class FrameworkTap() : DelegatingHandler(new SocketsHttpHandler())
 {
     private readonly ConcurrentQueue<string> _launched = [];

@@ -3,12 +3,12 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.EndToEndTests.Documentation;
 
-/// <summary>What the pages say is true, as far as a machine can tell.</summary>
+/// <summary>Checks that the documentation is correct, as far as that can be automated.</summary>
 public sealed partial class PageTests
 {
     private const string Script = ".ci/run";
 
-    // These compile the blocks of C# that name them.
+    // These test classes compile the C# blocks that name them.
     private static readonly string[] Compilers = ["TestingManualTests", "GeneratedClientTests"];
 
     [Fact]
@@ -128,7 +128,7 @@ public sealed partial class PageTests
 
     private static string Plain(string line) => line.Trim();
 
-    /// <summary>Headings as forges make anchors of them.</summary>
+    /// <summary>The anchors that Git hosts generate from a page's headings.</summary>
     private static IEnumerable<string> Anchors(string page) => File.ReadLines(page)
         .Where(line => line.StartsWith('#'))
         .Select(line => NotInAnchors()

@@ -1,6 +1,6 @@
 namespace MesosMock.EndToEndTests.Documentation;
 
-/// <summary>The pages that people read, and the code in them.</summary>
+/// <summary>The documentation pages, and the code in them.</summary>
 internal static class Pages
 {
     private const string Indentation = "    ";
@@ -67,14 +67,14 @@ internal static class Pages
 
 /// <summary>A piece of code in a page.</summary>
 /// <param name="Page">The page, from the project's root.</param>
-/// <param name="Line">The line of its first letter.</param>
-/// <param name="Language">What the fence says; empty for an indented block.</param>
-/// <param name="Mark">The comment right above it; empty without one.</param>
-/// <param name="Lines">Its lines, without the indentation that they share.</param>
+/// <param name="Line">The line on which the code begins.</param>
+/// <param name="Language">The language of the code fence; empty for an indented block.</param>
+/// <param name="Mark">The comment right above the block; empty if there is none.</param>
+/// <param name="Lines">The block's lines, without their common indentation.</param>
 internal sealed record CodeBlock(
     string Page, int Line, string Language, string Mark, IReadOnlyList<string> Lines)
 {
-    /// <summary>Whoever begins a line like this means it to be typed.</summary>
+    /// <summary>A line that begins with one of these programs is a command to type.</summary>
     private static readonly string[] Programs =
     [
         "apt-get", "bash", "cd", "curl", "docker", "dotnet", "export", "git", "go", "kill",
@@ -87,22 +87,22 @@ internal sealed record CodeBlock(
 
     public bool IsPython => Language == "python";
 
-    /// <summary>Whether it is meant to be typed or run.</summary>
+    /// <summary>Whether the block is meant to be typed or run.</summary>
     public bool IsCommand => Language is "sh" or "bash" or "console" or "python"
         || (Language.Length == 0
             && Lines.Any(line => Programs.Contains(line.Split(' ', 2)[0])));
 
-    /// <summary>Whether it is a piece of a configuration.</summary>
+    /// <summary>Whether the block is part of a configuration.</summary>
     public bool IsToml => Language == "toml"
         || (Language.Length == 0 && Lines[0].StartsWith('[') && !IsCommand);
 
-    /// <summary>Why it is not run; null if it is.</summary>
+    /// <summary>Why the documentation's code block is not run; null if it is.</summary>
     public string? Excuse => After("not run:");
 
-    /// <summary>The test that runs it; null if the test of its page does.</summary>
+    /// <summary>The test that runs the block; null if the test of its page does.</summary>
     public string? OtherTest => After("run by:");
 
-    /// <summary>What its output must have; null if that is not said.</summary>
+    /// <summary>Text that the block's output must contain; null if unspecified.</summary>
     public string? Shows => After("shows:");
 
     private string? After(string word) =>

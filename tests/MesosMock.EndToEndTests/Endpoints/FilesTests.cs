@@ -1,6 +1,6 @@
 namespace MesosMock.EndToEndTests.Endpoints;
 
-/// <summary>The master's log, as its files show it.</summary>
+/// <summary>The master's log, as the <c>/files</c> endpoints show it.</summary>
 public sealed class FilesTests : IAsyncLifetime, IDisposable
 {
     private readonly TemporaryFolder _folder = new();
@@ -99,7 +99,7 @@ public sealed class FilesTests : IAsyncLifetime, IDisposable
         return response with { Body = FromUtf8(response.Body) };
     }
 
-    /// <summary>The connection reads bytes as letters.</summary>
+    /// <summary>The connection reads each byte as one character.</summary>
     private static string FromUtf8(string bytes) =>
         System.Text.Encoding.UTF8.GetString(System.Text.Encoding.Latin1.GetBytes(bytes));
 }

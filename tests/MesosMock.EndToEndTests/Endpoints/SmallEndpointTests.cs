@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace MesosMock.EndToEndTests.Endpoints;
 
-/// <summary>What a master answers without looking at its cluster.</summary>
+/// <summary>The endpoints that a master serves without reading its cluster's state.</summary>
 public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<RunningMaster>
 {
     private const string NotFound = "404 Not Found.";
@@ -228,7 +228,7 @@ public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<Run
         Assert.Contains("/master/state", links);
         foreach (var link in links)
         {
-            // Those that want a parameter say so.
+            // Endpoints that need a parameter say so.
             var status = (await AskAsync("GET", link)).Status;
             Assert.True(status is 200 or 307 or 400, $"{link}: {status}");
         }
@@ -252,7 +252,7 @@ public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<Run
         Assert.Contains("/master/state", paths);
         foreach (var path in paths)
         {
-            // Some want a parameter, and some a POST.
+            // Some endpoints need a parameter, and some a POST.
             var status = (await AskAsync("GET", path)).Status;
             Assert.True(status is 200 or 307 or 400 or 405, $"{path}: {status}");
         }

@@ -75,7 +75,8 @@ public sealed class ConfigurationTests
         Assert.Equal("mesos.example", master.Text("address", "hostname"));
         Assert.Equal($"master@mesos.example:{mock.Port}", master.Text("pid"));
 
-        // A master always tells a number, too. This is the one by which the client has come.
+        // A master always reports an IP address, too. This is the address that the client connected
+        // to.
         Assert.Equal("127.0.0.1", master.Text("address", "ip"));
     }
 }

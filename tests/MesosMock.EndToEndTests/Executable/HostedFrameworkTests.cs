@@ -100,7 +100,7 @@ public sealed class HostedFrameworkTests
 
         await File.WriteAllTextAsync(keepAlive.Path, "");
 
-        // The log tells of the exit a moment before a wait sees it, so this waits for the latter.
+        // The log reports the exit a moment before a wait sees it, so this uses a wait.
         await mock.Control.PostAsync(
             "wait", """{"expr":"count(agent(*)) == 0","timeout":"2m","fail_on_exit":true}""");
         var (status, _) = await mock.Control.PostAsync(
@@ -172,7 +172,8 @@ public sealed class HostedFrameworkTests
         string[] verbs =
             ["restart", "pause", "resume", "kill", "replay", "pause", "replay", "kill"];
 
-        // A pause or a kill is refused unless the restart or the replay before it is done.
+        // A pause or a kill of the framework's process is refused unless the restart or the replay
+        // before it is done.
         foreach (var verb in verbs)
         {
             var (status, body) = await mock.Control.ActAsync($"scheduler {verb}");

@@ -22,7 +22,8 @@ internal sealed class MockProcess : IAsyncDisposable
 
     public RawControl Control => _control ??= new(Port);
 
-    /// <summary>What it wrote to standard error so far, but for the line that it listens.</summary>
+    /// <summary>The process's standard error so far, except for the line that says it is
+    /// listening.</summary>
     public string Errors
     {
         get
@@ -50,7 +51,7 @@ internal sealed class MockProcess : IAsyncDisposable
         while ((line = await mock._process.StandardError.ReadLineAsync(patience.Token)) is not null
             && !line.StartsWith(Listening, StringComparison.Ordinal))
         {
-            // Other threads may log before the main one has said it.
+            // Other threads may log before the main thread announces that the mock is listening.
             mock._errors.AppendLine(line);
         }
 
@@ -67,7 +68,7 @@ internal sealed class MockProcess : IAsyncDisposable
 
     public void Signal(string name) => _ = NativeTerminal.Kill(_process.Id, Signals[name]);
 
-    /// <summary>Asks it to stop as a service manager would.</summary>
+    /// <summary>Asks the process to stop, as a service manager would.</summary>
     public async Task<(int ExitCode, string Output, string Errors)> StopAsync(string signal)
     {
         Signal(signal);
@@ -112,13 +113,11 @@ internal sealed class MockProcess : IAsyncDisposable
     }
 }
 
-/// <summary>
-/// The executable that is tried: the one that was built, or the one that the variable
-/// MESOSMOCK_PROGRAM names.
-/// </summary>
+/// <summary>The executable under test: the one that was built, or the one that the variable
+/// MESOSMOCK_PROGRAM names.</summary>
 internal static class MockProgram
 {
-    /// <summary>Null without the variable.</summary>
+    /// <summary>Null if MESOSMOCK_PROGRAM is not set.</summary>
     public static string? Named { get; } =
         Environment.GetEnvironmentVariable("MESOSMOCK_PROGRAM") is { Length: > 0 } path
             ? path
@@ -127,7 +126,7 @@ internal static class MockProgram
     public static string Path { get; } =
         Named ?? System.IO.Path.Combine(AppContext.BaseDirectory, "mesosmock");
 
-    /// <summary>Where a shell looks for programs, this one first.</summary>
+    /// <summary>A shell's search path, with this executable's folder first.</summary>
     public static string SearchPath { get; } =
         $"{System.IO.Path.GetDirectoryName(Path)}:{Environment.GetEnvironmentVariable("PATH")}";
 }

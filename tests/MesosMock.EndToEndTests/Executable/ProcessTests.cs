@@ -1,6 +1,6 @@
 namespace MesosMock.EndToEndTests.Executable;
 
-/// <summary>How the executable starts, stops and complains.</summary>
+/// <summary>How the executable starts, stops and reports errors.</summary>
 public sealed class ProcessTests
 {
     [LinuxTheory(Linux.Processes)]
@@ -17,7 +17,7 @@ public sealed class ProcessTests
         using var half = new RawConnection(mock.Port);
         half.Send("POST /api/v1/scheduler HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\n{");
 
-        // It must not wait for the half of a request, which would never end.
+        // The mock must not wait for a half-sent request, which would never complete.
         var (exitCode, _, errors) = await mock.StopAsync(signal);
 
         Assert.Equal(0, exitCode);

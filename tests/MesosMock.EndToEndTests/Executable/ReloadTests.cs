@@ -18,7 +18,8 @@ public sealed class ReloadTests
         await UntilHeardAsync(mock, "the previous configuration stays");
         var afterBroken = await FailedAsync(mock.Control);
 
-        // In place. On a busy computer the program may see the file empty in between.
+        // The file is overwritten in place. On a busy computer the program may briefly see it
+        // empty.
         await File.WriteAllTextAsync(file.Path, WithFailed(0.5));
         await UntilFailedIsAsync(mock.Control, 0.5);
         var (_, _, errors) = await mock.StopAsync("TERM");
@@ -51,7 +52,7 @@ public sealed class ReloadTests
         Assert.DoesNotContain("ratio_task_failed: ", errors);
     }
 
-    // The program may read it at this very moment, and must not find it half written.
+    // The program may read the file at this very moment, and must not find it half written.
     private static void ReplaceAtOnce(string path, string text)
     {
         File.WriteAllText(path + ".new", text);

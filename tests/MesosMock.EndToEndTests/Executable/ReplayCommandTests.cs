@@ -104,7 +104,8 @@ public sealed partial class ReplayCommandTests
         Assert.Single(errors.TrimEnd().Split('\n'));
     }
 
-    /// <summary>Two frameworks, an operator, actions, faults and jumps of time.</summary>
+    /// <summary>Records a run with two frameworks, an operator, actions, faults and jumps of
+    /// time.</summary>
     private static async Task RecordAsync(string path, string signal)
     {
         using var configuration = new TemporaryFile(Configuration);

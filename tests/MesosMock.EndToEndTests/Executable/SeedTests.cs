@@ -1,6 +1,6 @@
 namespace MesosMock.EndToEndTests.Executable;
 
-/// <summary>The same seed and the same tasks give the same ends, in whatever order.</summary>
+/// <summary>The same seed and the same tasks give the same outcomes, in any order.</summary>
 [Trait(Tier.Name, Tier.Native)]
 public sealed class SeedTests
 {

@@ -2,7 +2,8 @@ using System.Text;
 
 namespace MesosMock.EndToEndTests.Executable;
 
-/// <summary>Mesos's endpoints are open to web pages, also where the control API is not.</summary>
+/// <summary>Web pages can read Mesos's endpoints, even where they cannot reach the control
+/// API.</summary>
 [Trait(Tier.Name, Tier.Native)]
 public sealed class ServedLogTests : IDisposable
 {

@@ -7,10 +7,11 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.EndToEndTests.Executable;
 
-/// <summary>All hosts treat a real process alike.</summary>
+/// <summary>All parts of the mock that start a framework treat its real process alike.</summary>
 public sealed class SupervisorTests : IDisposable
 {
-    // It counts its starts in the state folder. Three loops on one processor starve each other.
+    // The script counts its starts in the state folder. Three loops on one processor starve each
+    // other.
     private const string Script = """
         echo >> "$1/starts"
         printf 'first\r\nstart %s, unbuffered %s\n' $(wc -l < "$1/starts") "$PYTHONUNBUFFERED"

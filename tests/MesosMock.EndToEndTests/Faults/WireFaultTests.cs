@@ -268,7 +268,7 @@ public sealed class WireFaultTests
         Assert.Contains("SUBSCRIBED", await connection.ReadChunkAsync());
     }
 
-    /// <param name="id">Which.</param>
+    /// <param name="id">The fault's id.</param>
     /// <param name="parameters">Names and values: <c>how=rst</c>.</param>
     private static FaultOptions Fault(string id, params string[] parameters) => new()
     {
@@ -281,7 +281,7 @@ public sealed class WireFaultTests
         OwnMaster.StartAsync(
             options => options with { Cluster = options.Cluster with { Faults = faults } });
 
-    /// <summary>Subscribes, and reads all that comes while time stands still.</summary>
+    /// <summary>Subscribes, and reads all events that arrive while the clock is stopped.</summary>
     private static async Task<Subscriber> SubscribeAsync(OwnMaster master)
     {
         var framework = await Subscriber.SubscribeAsync(master.Port);
@@ -329,7 +329,7 @@ public sealed class WireFaultTests
         return (record[..end], record[(end + 1)..]);
     }
 
-    /// <summary>The ports of two masters differ.</summary>
+    /// <summary>Removes port numbers from a body, since those of two masters differ.</summary>
     private static string Without(string body) =>
         Regex.Replace(body, "\\d{4,5}", "");
 }

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.EndToEndTests.Faults;
 
-/// <summary>The relay to ZooKeeper, in front of a socket that stands for it.</summary>
+/// <summary>The relay to ZooKeeper, in front of a socket that stands in for ZooKeeper.</summary>
 public sealed class ZooKeeperAwayTests
 {
     [Fact]

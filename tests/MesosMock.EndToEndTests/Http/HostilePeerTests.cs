@@ -2,7 +2,7 @@ using System.Text;
 
 namespace MesosMock.EndToEndTests.Http;
 
-/// <summary>Peers that break rules, and the others beside them.</summary>
+/// <summary>Peers that break rules, and their effect on other peers.</summary>
 public sealed class HostilePeerTests
 {
     private const string Subscribe =

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace MesosMock.EndToEndTests.Http;
 
-/// <summary>Short ways into JSON.</summary>
+/// <summary>Shortcuts for reading JSON.</summary>
 internal static class JsonPaths
 {
     /// <summary>The text at the end of a path of names.</summary>

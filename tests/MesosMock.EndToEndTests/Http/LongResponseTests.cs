@@ -10,7 +10,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.EndToEndTests.Http;
 
-/// <summary>A long response, such as the state, and a client that is slower than it.</summary>
+/// <summary>A long response, such as the state, and a client that reads more slowly than the server
+/// writes.</summary>
 public sealed class LongResponseTests : IAsyncLifetime, IDisposable
 {
     private readonly Socket _socket = new(SocketType.Stream, ProtocolType.Tcp);
@@ -80,7 +81,7 @@ public sealed class LongResponseTests : IAsyncLifetime, IDisposable
         /// <summary>The bytes that were written for <c>/counted</c>.</summary>
         public long Written => Interlocked.Read(ref _written);
 
-        /// <summary>Completes if it ends without an exception.</summary>
+        /// <summary>Completes if the response ends without an exception.</summary>
         public TaskCompletionSource Sent { get; } = new();
 
         public HttpContext CreateContext(IFeatureCollection features) =>

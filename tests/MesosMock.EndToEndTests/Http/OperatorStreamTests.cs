@@ -130,7 +130,7 @@ public sealed class OperatorStreamTests
         using var stream = RawConnection.WithSmallBuffer(master.Port);
         await OpenAsync(stream);
 
-        // Far more than the bound waits for a client that has read next to nothing so far.
+        // Far more data than the limit is waiting for a client that has read almost nothing so far.
         var chunks = new List<byte[]> { await stream.ReadChunkBytesAsync() };
         var line = Array.IndexOf(chunks[0], (byte)'\n');
         var left = int.Parse(Encoding.ASCII.GetString(chunks[0][..line])) + line + 1;

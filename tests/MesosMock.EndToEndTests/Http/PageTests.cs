@@ -57,7 +57,7 @@ public sealed class PageTests
             master.Port, "POST", "/teardown", host, ("Origin", $"http://{host}"));
         var (client, _) = await AskAsync(master.Port, "POST", "/teardown", host);
 
-        // A container is reached by names that it does not know.
+        // A mock in a container is reached by host names that it does not know.
         Assert.Equal((403, 400), (page, client));
     }
 

@@ -25,7 +25,7 @@ internal sealed class RawConnection : IDisposable
         _socket.Connect("127.0.0.1", port);
     }
 
-    /// <summary>Whether something has come that was not read yet.</summary>
+    /// <summary>Whether unread data has arrived.</summary>
     public bool HasUnread => Waiting.Length + _socket.Available > 0;
 
     private ReadOnlySpan<byte> Waiting => _received.AsSpan(_start.._end);
@@ -39,12 +39,11 @@ internal sealed class RawConnection : IDisposable
         return await connection.ReadResponseAsync();
     }
 
-    /// <summary>
-    /// A connection whose system buffers little, so that what is not read waits at the server.
-    /// </summary>
+    /// <summary>A connection with a small socket buffer, so that unread data waits at the
+    /// server.</summary>
     public static RawConnection WithSmallBuffer(int port) => new(port, 4096);
 
-    /// <summary>Shakes hands; all bytes after that go through TLS.</summary>
+    /// <summary>Performs the TLS handshake; all later bytes go through TLS.</summary>
     public async Task<SslStream> StartTlsAsync(SslClientAuthenticationOptions options)
     {
         using var patience = new CancellationTokenSource(Patience.Max);
@@ -81,14 +80,14 @@ internal sealed class RawConnection : IDisposable
 
     public void CloseSendingSide() => _socket.Shutdown(SocketShutdown.Send);
 
-    /// <summary>Breaks the connection off: the peer gets a RST.</summary>
+    /// <summary>Resets the connection: the peer gets a RST.</summary>
     public void Reset()
     {
         _socket.LingerState = new LingerOption(enable: true, seconds: 0);
         _socket.Close();
     }
 
-    /// <summary>Reads up to and including a text, and takes it off.</summary>
+    /// <summary>Reads and consumes the input up to and including a text.</summary>
     public async Task<string> ReadToAsync(string end)
     {
         var bytes = Encoding.Latin1.GetBytes(end);
@@ -185,7 +184,7 @@ internal sealed class RawConnection : IDisposable
             await TryReceiveAsync(what, patience),
             $"connection closed while {what} after '{LastSeen()}'");
 
-    /// <returns>Whether something came; false at the end of what the peer sends.</returns>
+    /// <returns>Whether data arrived; false at the end of the peer's data.</returns>
     private async Task<bool> TryReceiveAsync(string what, CancellationToken patience)
     {
         MakeRoom();

@@ -5,7 +5,7 @@ namespace MesosMock.EndToEndTests.Http;
 /// <summary>Readers that are slower than what is written for them.</summary>
 public sealed class SlowReaderTests
 {
-    // Their offers are 7 MB, more than the system takes off the server's hands.
+    // The agents' offers are 7 MB, more than the operating system buffers.
     private const int ManyAgents = 10_000;
 
     private const int SmallBound = 64 * 1024;
@@ -28,7 +28,7 @@ public sealed class SlowReaderTests
             "capabilities":[{"type":"MULTI_ROLE"}],"roles":["r"]}}
             """);
 
-        // It reads no more, and its offers are many megabytes.
+        // The framework has stopped reading, and its offers are many megabytes.
         var response = await behind.ReviveUntilRefusedAsync(
             () => own.Clock.Advance(TimeSpan.FromSeconds(15)));
 
@@ -51,7 +51,7 @@ public sealed class SlowReaderTests
             await stream.ReadToAsync("\"HEARTBEAT\"");
         }
 
-        // Each event tells the whole address, and the one who is behind reads no more.
+        // Each event contains the whole address, and the lagging client has stopped reading.
         var address = new string('a', 1 << 20);
         for (var events = 0; events < 12; events++)
         {
@@ -77,7 +77,7 @@ public sealed class SlowReaderTests
         using var framework = await Subscriber.SubscribeAsync(own.Port, stream);
         await stream.ReadChunkAsync();
 
-        // Others are served while it does not read.
+        // Other clients are served while the slow one does not read.
         using var other = await Subscriber.SubscribeAsync(own.Port, Subscriber.IdleInfo);
         var offers = Encoding.Latin1.GetString(await framework.ReadRecordAsync());
 
@@ -101,7 +101,7 @@ public sealed class SlowReaderTests
         };
         await paused.LaunchAsync(Lives.Ids(new string('p', 200), 2500));
 
-        // These tasks end after those of the one that does not read.
+        // These tasks end after those of the framework that does not read.
         await TaskRunner.RunAsync(own.Port, "reading", ["t"]);
         await paused.ReadToEndsAsync();
 
@@ -170,7 +170,7 @@ public sealed class SlowReaderTests
         await ending.ReadToAsync("OFFERS");
         await ended.CallAsync("\"type\":\"TEARDOWN\"");
 
-        // A server without patience of its own waits for them for good.
+        // A server without its own timeout would wait for these clients forever.
         await own.StopAsync().WaitAsync(Patience.Max);
     }
 

@@ -12,7 +12,7 @@ internal sealed class Subscriber : IDisposable
     public const string AcceptsProtobuf = "Accept: application/x-protobuf";
     public const string Info = """{"user":"u","name":"n","failover_timeout":60}""";
 
-    /// <summary>Wants no offers: it has roles, and none.</summary>
+    /// <summary>A framework that wants no offers: its list of roles is empty.</summary>
     public const string IdleInfo =
         """{"user":"u","name":"b","capabilities":[{"type":"MULTI_ROLE"}]}""";
 
@@ -34,14 +34,14 @@ internal sealed class Subscriber : IDisposable
 
     public string FrameworkId { get; private set; } = "";
 
-    /// <summary>The header that its calls need.</summary>
+    /// <summary>The header that the framework's calls need.</summary>
     public string StreamIdHeader => $"Mesos-Stream-Id: {StreamId}";
 
     public static Task<Subscriber> SubscribeAsync(
         int port, string info = Info, string? id = null) =>
         SubscribeAsync(port, new RawConnection(port), info, id);
 
-    /// <summary>Subscribes over a connection that is there.</summary>
+    /// <summary>Subscribes over an existing connection.</summary>
     public static async Task<Subscriber> SubscribeAsync(
         int port,
         RawConnection stream,
@@ -93,13 +93,13 @@ internal sealed class Subscriber : IDisposable
         return chunk[(line + 1)..];
     }
 
-    /// <summary>Makes a call in JSON; one after the other.</summary>
+    /// <summary>Makes a call in JSON; only one call at a time.</summary>
     public Task<RawResponse> CallAsync(string rest, params string[] headers) => CallAsync(
         Encoding.UTF8.GetBytes($$$"""{"framework_id":{"value":"{{{FrameworkId}}}"},{{{rest}}}}"""),
         headers.Length > 0 ? headers : [Json, StreamIdHeader]);
 
     /// <summary>Calls until the master has given the framework up.</summary>
-    /// <param name="between">Is done before each call.</param>
+    /// <param name="between">Runs before each call.</param>
     public async Task<RawResponse> ReviveUntilRefusedAsync(Action? between = null)
     {
         var response = new RawResponse("");
@@ -112,7 +112,7 @@ internal sealed class Subscriber : IDisposable
         return response;
     }
 
-    /// <summary>Makes a call in whatever form; one after the other.</summary>
+    /// <summary>Makes a call in any format; only one call at a time.</summary>
     public async Task<RawResponse> CallAsync(byte[] body, params string[] headers)
     {
         _calls ??= new RawConnection(_port);

@@ -2,12 +2,13 @@ using System.Text.Json;
 
 namespace MesosMock.EndToEndTests.Lint;
 
-/// <summary>The linter behind real sockets, and the ways in which its findings get out.</summary>
+/// <summary>The linter behind real sockets, and the ways in which its findings are
+/// reported.</summary>
 public sealed class LintTests
 {
     private const string Revive = "\"type\":\"REVIVE\"";
 
-    // An offer that it held while processes start would be one more finding.
+    // An offer that the framework held while processes start would be one more finding.
     private const string WithoutOffers =
         """{"user":"u","name":"n","failover_timeout":600,"capabilities":[{"type":"MULTI_ROLE"}]}""";
 
@@ -125,7 +126,7 @@ public sealed class LintTests
     [LinuxFact(Linux.Sockets)]
     public async Task A_framework_that_calls_and_does_not_read_is_found_by_its_socket()
     {
-        // Their offers are 14 MB, more than the system buffers.
+        // The agents' offers are 14 MB, more than the system buffers.
         await using var master = await OwnMaster.StartAsync(options => options with
         {
             Cluster = options.Cluster with { Agents = [new() { Count = 20_000 }] },
@@ -164,7 +165,7 @@ public sealed class LintTests
         MockProcess mock, params string[] words) =>
         MockCommand.RunAsync(["ctl", "--port", $"{mock.Port}", .. words]);
 
-    /// <summary>Lets second after second pass, until the linter has found something.</summary>
+    /// <summary>Advances time one second at a time, until the linter has a finding.</summary>
     private static async Task<string[]> FindingsAsync(OwnMaster master, Func<Task>? each = null)
     {
         string[] rules = [];

@@ -75,7 +75,7 @@ public sealed class SubscribeLintTests
 
         for (var i = 0; i < 5; i++)
         {
-            // Many clients of one name start together.
+            // Many clients with the same name start together.
             await TryAsync(master.Ports[1], times: 12, status: 307);
             using var framework = await Subscriber.SubscribeAsync(master.Port);
             master.Clock.Advance(TimeSpan.FromSeconds(1));
@@ -123,7 +123,7 @@ public sealed class SubscribeLintTests
         }
     }
 
-    /// <summary>A message of each rule that has a finding.</summary>
+    /// <summary>One finding's message for each lint rule that has a finding.</summary>
     private static async Task<Dictionary<string, string>> FindingsAsync(OwnMaster master)
     {
         var (_, lint) = await master.Control.GetAsync("lint");

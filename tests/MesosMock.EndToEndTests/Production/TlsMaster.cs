@@ -35,7 +35,7 @@ internal sealed class TlsMaster(MasterServer server, TlsMaster.WarningLog log, T
         return new(server, log, clock);
     }
 
-    /// <summary>The options of a client that trusts one authority and nobody else.</summary>
+    /// <summary>The options of a client that trusts only one certificate authority.</summary>
     public static SslClientAuthenticationOptions Trusting(string authority, string host)
     {
         var policy = new X509ChainPolicy

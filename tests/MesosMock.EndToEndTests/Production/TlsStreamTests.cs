@@ -5,7 +5,7 @@ public sealed class TlsStreamTests
 {
     private const string LastChunk = "0\r\n\r\n";
 
-    // Their offers are 7 MB, more than the system takes off the server's hands.
+    // The agents' offers are 7 MB, more than the operating system buffers.
     private const int ManyAgents = 10_000;
 
     [LinuxTheory(Linux.Sockets)]

@@ -6,7 +6,7 @@ using System.Text.Json;
 
 namespace MesosMock.EndToEndTests.Production;
 
-/// <summary>Who can shake hands with a master that speaks TLS.</summary>
+/// <summary>Which clients can complete a TLS handshake with a master.</summary>
 public sealed class TlsTests
 {
     private const SslProtocols Old = SslProtocols.Tls12;

@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace MesosMock.EndToEndTests.Readers;
 
-/// <summary>What readers do who ask agents themselves: they find them through the master.</summary>
+/// <summary>Readers that query agents directly, and find the agents through the master.</summary>
 public sealed class AgentReadersTests : IAsyncLifetime, IDisposable
 {
     private const string Metrics =
@@ -168,7 +168,7 @@ public sealed class AgentReadersTests : IAsyncLifetime, IDisposable
         }
     }
 
-    /// <summary>Reads JSON, or what a page gets that passes a function's name.</summary>
+    /// <summary>Reads JSON or JSONP.</summary>
     private async Task<JsonElement> ReadAsync(string url)
     {
         var body = await _http.GetStringAsync(new Uri(url));

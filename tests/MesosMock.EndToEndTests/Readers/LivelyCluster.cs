@@ -3,9 +3,8 @@ using System.Text.Json;
 
 namespace MesosMock.EndToEndTests.Readers;
 
-/// <summary>
-/// A master with two agents and a framework whose task runs on one of them: what readers look at.
-/// </summary>
+/// <summary>A cluster for readers to query: a master with two agents, and a framework whose task
+/// runs on one of them.</summary>
 public sealed class LivelyCluster : IAsyncLifetime
 {
     private const string Info =
@@ -73,7 +72,7 @@ public sealed class LivelyCluster : IAsyncLifetime
         await _master!.DisposeAsync();
     }
 
-    /// <summary>What a path answers, with its status 200.</summary>
+    /// <summary>The response body for a path; the status must be 200.</summary>
     public async Task<string> GetAsync(string path)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, path);
@@ -89,7 +88,7 @@ public sealed class LivelyCluster : IAsyncLifetime
         return await http.SendAsync(request);
     }
 
-    /// <summary>What a path answers, read as strictly as a typed reader does.</summary>
+    /// <summary>The response for a path, parsed as strictly as a typed reader would.</summary>
     /// <exception cref="JsonException">A member is missing or of another type.</exception>
     public async Task<T> ReadAsync<T>(string path) =>
         JsonSerializer.Deserialize<T>(await GetAsync(path), Strict)!;

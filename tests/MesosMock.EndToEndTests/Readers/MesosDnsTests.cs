@@ -3,10 +3,8 @@ using System.Net;
 
 namespace MesosMock.EndToEndTests.Readers;
 
-/// <summary>
-/// What mesos-dns reads (mesosphere/mesos-dns, records/state/state.go): it refuses the whole state
-/// if one member has another type or one process id is none.
-/// </summary>
+/// <summary>What mesos-dns reads (mesosphere/mesos-dns, records/state/state.go): it rejects the
+/// whole state if one member has the wrong type or one process id is invalid.</summary>
 public sealed class MesosDnsTests(LivelyCluster cluster) : IClassFixture<LivelyCluster>
 {
     [Fact]

@@ -5,8 +5,7 @@ namespace MesosMock.EndToEndTests.Readers;
 
 /// <summary>
 /// What the official web interface reads when its files are served from elsewhere (apache/mesos,
-/// src/webui/app/controllers.js): scripts that call a function, as pages may load them from
-/// anywhere.
+/// src/webui/app/controllers.js): JSONP, which pages may load from any origin.
 /// </summary>
 public sealed class WebInterfaceTests(LivelyCluster cluster) : IClassFixture<LivelyCluster>
 {

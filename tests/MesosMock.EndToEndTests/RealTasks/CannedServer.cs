@@ -10,7 +10,8 @@ internal sealed class CannedServer : IAsyncDisposable
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
     private readonly Task _serving;
 
-    /// <param name="answer">Gets a request's head, and gives the response from its code on.</param>
+    /// <param name="answer">Receives a request's head, and returns the response, starting at the
+    /// status code.</param>
     public CannedServer(Func<string, string> answer)
     {
         _listener.Start();

@@ -5,10 +5,8 @@ using static MesosMock.EndToEndTests.RealTasks.RealScheduler;
 
 namespace MesosMock.EndToEndTests.RealTasks;
 
-/// <summary>
-/// The v1 executor API on the wire. The test speaks for an executor that only sleeps. The answers
-/// are those that a real agent of Mesos 1.12 gave.
-/// </summary>
+/// <summary>The v1 executor API on the wire. The test makes the calls on behalf of an executor that
+/// only sleeps. The responses are those that a real agent of Mesos 1.12 gave.</summary>
 public sealed class ExecutorApiTests
 {
     private const string Route = "/api/v1/executor";

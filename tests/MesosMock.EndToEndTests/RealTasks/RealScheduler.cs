@@ -3,7 +3,8 @@ using System.Text.Json.Nodes;
 
 namespace MesosMock.EndToEndTests.RealTasks;
 
-/// <summary>A framework that launches real tasks on the first agent, and acknowledges.</summary>
+/// <summary>A framework that launches real tasks on the first agent, and acknowledges their
+/// updates.</summary>
 internal sealed class RealScheduler(Subscriber framework, RawControl control) : IAsyncDisposable
 {
     private const string Resources = """
@@ -62,12 +63,12 @@ internal sealed class RealScheduler(Subscriber framework, RawControl control) : 
     public static string Quote(string text) => JsonValue.Create(text).ToJsonString();
 
     /// <summary>Launches a task.</summary>
-    /// <param name="members">Its command or executor, and what else it has.</param>
-    /// <param name="id">Its id.</param>
+    /// <param name="members">The task's command or executor, and any other members.</param>
+    /// <param name="id">The task's id.</param>
     public Task LaunchAsync(string members, string id = "t") => AcceptAsync(() =>
         $$$"""{"type":"LAUNCH","launch":{"task_infos":[{{{TaskOf(id, members)}}}]}}""");
 
-    /// <summary>Launches the tasks <c>t0</c>, <c>t1</c> and so on as a group.</summary>
+    /// <summary>Launches the tasks <c>t0</c>, <c>t1</c> and so on as a task group.</summary>
     public Task LaunchGroupAsync(params string[] members) => AcceptAsync(() => $$$"""
         {"type":"LAUNCH_GROUP","launch_group":{"executor":{"type":"DEFAULT",
         "framework_id":{"value":"{{{framework.FrameworkId}}}"},
@@ -95,14 +96,15 @@ internal sealed class RealScheduler(Subscriber framework, RawControl control) : 
 
     public Task KillAsync() => CallAsync(""" "type":"KILL","kill":{"task_id":{"value":"t"}} """);
 
-    /// <summary>Takes the first update of a task that has a state and fits.</summary>
+    /// <summary>Takes a task's first update that has the given state and matches the
+    /// predicate.</summary>
     public async Task<JsonElement> UpdateAsync(
         string state, string task = "t", Func<JsonElement, bool>? fits = null) =>
         StatusOf(await NextAsync("UPDATE", update => StatusOf(update) is var status
             && status.Id("task_id") == task && status.Text("state") == state
             && fits?.Invoke(status) != false));
 
-    /// <summary>Takes the first event of a type that fits; the others are kept.</summary>
+    /// <summary>Takes the first matching event of a type; the other events are kept.</summary>
     public async Task<JsonElement> NextAsync(string type, Func<JsonElement, bool>? fits = null)
     {
         int index;

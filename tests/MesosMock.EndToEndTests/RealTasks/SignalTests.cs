@@ -4,7 +4,7 @@ using static MesosMock.EndToEndTests.RealTasks.RealScheduler;
 
 namespace MesosMock.EndToEndTests.RealTasks;
 
-/// <summary>No signal and no exit status is lost.</summary>
+/// <summary>No signal to a real task, and no exit status of one, is lost.</summary>
 [Trait(Tier.Name, Tier.Native)]
 public sealed class SignalTests
 {

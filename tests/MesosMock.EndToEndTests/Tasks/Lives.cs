@@ -1,9 +1,10 @@
 namespace MesosMock.EndToEndTests.Tasks;
 
-/// <summary>What the tests expect of tasks, and how they make them short.</summary>
+/// <summary>What the tests expect of tasks, and how the tests make tasks short-lived.</summary>
 internal static class Lives
 {
-    /// <summary>Configuration with short lives; more keys of tasks may follow.</summary>
+    /// <summary>Configuration for short-lived tasks; more TOML keys about tasks may be
+    /// appended.</summary>
     public const string ShortLives =
         """
         [master]
@@ -14,11 +15,11 @@ internal static class Lives
 
         """;
 
-    /// <summary>The states of a task that ends well.</summary>
+    /// <summary>The states of a task that finishes successfully.</summary>
     public static readonly string[] Good =
         ["TASK_STAGING", "TASK_STARTING", "TASK_RUNNING", "TASK_FINISHED"];
 
-    /// <summary>Names that no two frameworks have in common.</summary>
+    /// <summary>Task ids that no two frameworks have in common.</summary>
     public static string[] Ids(string framework, int count) =>
         [.. Enumerable.Range(0, count).Select(number => $"{framework}-{number}")];
 }

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace MesosMock.EndToEndTests.Tasks;
 
-/// <summary>A well-behaved framework that runs tasks to their ends.</summary>
+/// <summary>A well-behaved framework that runs tasks to completion.</summary>
 internal sealed class TaskRunner(Subscriber framework) : IDisposable
 {
     private const string LittleCpu =
@@ -28,7 +28,7 @@ internal sealed class TaskRunner(Subscriber framework) : IDisposable
     /// <summary>The member of each TaskInfo that says what runs.</summary>
     public string Program { get; init; } = """ "command":{"value":"true"} """;
 
-    /// <summary>Whether it acknowledges updates.</summary>
+    /// <summary>Whether the framework acknowledges updates.</summary>
     public bool IsAcknowledging { get; init; } = true;
 
     public static async Task<TaskRunner> SubscribeAsync(int port, string name) =>
@@ -46,9 +46,9 @@ internal sealed class TaskRunner(Subscriber framework) : IDisposable
     }
 
     /// <summary>Launches tasks on the next offer.</summary>
-    /// <param name="taskIds">Their ids.</param>
+    /// <param name="taskIds">The tasks' ids.</param>
     /// <param name="details">More members of each TaskInfo: its resources, at least.</param>
-    /// <returns>The agent that they run on.</returns>
+    /// <returns>The agent that the tasks run on.</returns>
     public async Task<string> LaunchAsync(
         IReadOnlyList<string> taskIds, string details = LittleCpu)
     {
@@ -119,7 +119,7 @@ internal sealed class TaskRunner(Subscriber framework) : IDisposable
 
     private async Task TakeAsync(JsonElement status)
     {
-        // An update comes again when its acknowledgement takes long.
+        // An update is resent when its acknowledgement is slow.
         var uuid = status.TryGetProperty("uuid", out var bytes) ? bytes.GetString() : null;
         if (uuid is null || _acknowledged.Add(uuid))
         {

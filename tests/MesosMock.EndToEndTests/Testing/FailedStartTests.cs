@@ -6,7 +6,7 @@ using MesosMock.Testing;
 namespace MesosMock.EndToEndTests.Testing;
 
 /// <summary>A test process goes on after a start that failed, so nothing may stay open.</summary>
-/// <remarks>It runs alone: another test could take the port that has become free.</remarks>
+/// <remarks>This class runs alone: another test could take the port that has become free.</remarks>
 [CollectionDefinition(nameof(FailedStartTests), DisableParallelization = true)]
 [Collection(nameof(FailedStartTests))]
 public sealed partial class FailedStartTests : IDisposable
@@ -30,7 +30,7 @@ public sealed partial class FailedStartTests : IDisposable
                 Cluster = options.Cluster with { TaskRules = [Invalid] },
             }));
 
-        // Each of these throws while somebody else has the thing open.
+        // Each of these calls throws if the file or port is still open elsewhere.
         File.Open(journal, FileMode.Open, FileAccess.ReadWrite, FileShare.None).Dispose();
         using var reader = new StreamReader(
             File.Open(record, FileMode.Open, FileAccess.ReadWrite, FileShare.None));

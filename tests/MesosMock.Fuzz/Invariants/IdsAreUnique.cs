@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Fuzz.Invariants;
 
-/// <summary>No id is given twice; offers and updates have their own rules.</summary>
+/// <summary>No id is given twice; offers and updates have their own invariants.</summary>
 internal sealed class IdsAreUnique(World world) : Rule(world)
 {
     private readonly HashSet<OfferId> _inverse = [];

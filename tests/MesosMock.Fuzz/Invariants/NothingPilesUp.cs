@@ -1,23 +1,23 @@
 namespace MesosMock.Fuzz.Invariants;
 
-/// <summary>
-/// What waits is bounded by what lives: no timer, candidate or queued update is left over, so that
-/// a run costs as much at its end as at its beginning.
-/// </summary>
+/// <summary>Pending work is bounded by the live objects: no timer, candidate or queued update is
+/// left over, so that a run costs as much at its end as at its beginning.</summary>
 internal sealed class NothingPilesUp(World world) : Rule(world)
 {
-    /// <summary>
-    /// The run of the allocator, what an operator set for a while, and the two emulations.
-    /// </summary>
+    /// <summary>Timers for the allocator's run, an operator's temporary setting, and the two
+    /// emulations.</summary>
     private const int OwnTimers = 4;
 
-    /// <summary>Failover or reregistration, the detection of a trouble, and its end.</summary>
+    /// <summary>Timers for failover or reregistration, the detection of an outage, and the outage's
+    /// end.</summary>
     private const int TimersPerAgent = 3;
 
-    /// <summary>Life, kill, resend, check, health check and time limit.</summary>
+    /// <summary>Timers for a task's lifetime, kill, resend, check, health check and time
+    /// limit.</summary>
     private const int TimersPerTask = 6;
 
-    /// <summary>Its shutdown, its exit when it is idle, and its planned end.</summary>
+    /// <summary>Timers for an executor's shutdown, its exit when idle, and its planned
+    /// end.</summary>
     private const int TimersPerExecutor = 3;
 
     /// <summary>
@@ -55,7 +55,7 @@ internal sealed class NothingPilesUp(World world) : Rule(world)
             "filters of inverse offers pile up");
     }
 
-    /// <summary>What vanished of it is away for some rounds at most.</summary>
+    /// <summary>An agent's lost resources are missing for a few rounds at most.</summary>
     private int TimersOf(Agent agent)
     {
         var vanishing = World.Options.Resources;
@@ -80,7 +80,7 @@ internal sealed class NothingPilesUp(World world) : Rule(world)
     }
 }
 
-/// <summary>What is kept of the past has the bounds of the configuration.</summary>
+/// <summary>The retained history stays within the configured limits.</summary>
 internal sealed class ListsAreBounded(World world) : Rule(world)
 {
     public override void AfterStep()

@@ -1,9 +1,7 @@
 namespace MesosMock.Fuzz.Invariants;
 
-/// <summary>
-/// Offered, used and free make the whole, on every registered agent. With infinite capacity that
-/// holds for what is reserved.
-/// </summary>
+/// <summary>Offered, used and free resources add up to the total on every registered agent. With
+/// infinite capacity, this holds for reserved resources.</summary>
 internal sealed class ResourcesAddUp(World world) : Rule(world)
 {
     public override void AfterStep()

@@ -1,6 +1,6 @@
 namespace MesosMock.Fuzz.Invariants;
 
-/// <summary>Something that is true of every run; complains by exception.</summary>
+/// <summary>An invariant of every fuzz run; a violation throws an exception.</summary>
 internal abstract class Rule(World world)
 {
     protected World World { get; } = world;
@@ -13,12 +13,12 @@ internal abstract class Rule(World world)
     {
     }
 
-    /// <summary>An effect left, in order.</summary>
+    /// <summary>Called for each emitted effect, in order.</summary>
     public virtual void OnEffect(Effect effect)
     {
     }
 
-    /// <summary>A command or a stretch of time is over.</summary>
+    /// <summary>Called after a command or an advance of time.</summary>
     public virtual void AfterStep()
     {
     }

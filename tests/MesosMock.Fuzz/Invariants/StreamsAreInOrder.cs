@@ -2,10 +2,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Fuzz.Invariants;
 
-/// <summary>
-/// Nothing is sent to a stream that never was or is no more; SUBSCRIBED comes first and once, or
-/// one ERROR and the end.
-/// </summary>
+/// <summary>Nothing is sent to a stream that never existed or is closed. A stream gets SUBSCRIBED
+/// first and only once, or gets one ERROR and ends.</summary>
 internal sealed class StreamsAreInOrder(World world) : Rule(world)
 {
     private readonly Dictionary<string, EventType?> _last = [];

@@ -38,7 +38,7 @@ internal sealed class TasksHaveOnePlace(World world) : Rule(world)
         }
     }
 
-    /// <summary>Only what will come back to an agent that is there keeps its place.</summary>
+    /// <summary>Only a temporarily lost task on a registered agent keeps its resources.</summary>
     private static void ExpectNoMore(ClusterTask task) => World.Require(
         task.HoldsResources == (task.Stage == TaskStage.TemporarilyLost && task.Agent.IsRegistered),
         $"task {task.Id.Value} is lost, {task.Stage}, and holds {task.HoldsResources}");
@@ -47,7 +47,8 @@ internal sealed class TasksHaveOnePlace(World world) : Rule(world)
         task.Place == place, $"task {task.Id.Value} is listed as {place} and says {task.Place}");
 }
 
-/// <summary>Agents keep what lives or has something to say, and nothing of the departed.</summary>
+/// <summary>Agents keep only what is running or has updates to send, and nothing of removed
+/// frameworks.</summary>
 internal sealed class TheDeadAreForgotten(World world) : Rule(world)
 {
     public override void AfterStep()
@@ -90,7 +91,7 @@ internal sealed class TheDeadAreForgotten(World world) : Rule(world)
     }
 }
 
-/// <summary>A task that ended stays as it ended; only a lost one may come back.</summary>
+/// <summary>A terminal task keeps its state; only a lost task may come back.</summary>
 internal sealed class EndsAreFinal(World world) : Rule(world)
 {
     private readonly Dictionary<ClusterTask, TaskState> _ends = [];

@@ -1,6 +1,6 @@
 namespace MesosMock.Fuzz.Invariants;
 
-/// <summary>The time never falls, and nothing that is due is left behind.</summary>
+/// <summary>Time never goes backwards, and nothing that is due is left unprocessed.</summary>
 internal sealed class TimeGoesOn(World world) : Rule(world)
 {
     private Instant _last = world.Cluster.Now;

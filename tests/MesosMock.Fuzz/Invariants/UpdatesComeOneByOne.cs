@@ -3,10 +3,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Fuzz.Invariants;
 
-/// <summary>
-/// A task has one unacknowledged update on its way, a resend says the same again, and no two
-/// updates share a uuid.
-/// </summary>
+/// <summary>A task has one unacknowledged update in flight, a resend has the same content, and no
+/// two updates share a uuid.</summary>
 internal sealed class UpdatesComeOneByOne(World world) : Rule(world)
 {
     private readonly Dictionary<(FrameworkId, TaskId, AgentId), Bytes> _onTheWay = [];

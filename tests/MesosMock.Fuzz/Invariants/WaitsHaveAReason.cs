@@ -1,9 +1,7 @@
 namespace MesosMock.Fuzz.Invariants;
 
-/// <summary>
-/// A framework is said to owe an acknowledgement only if it was sent something, is there, and its
-/// answer would arrive; and no such wait outlives what it is about.
-/// </summary>
+/// <summary>A framework is reported to owe an acknowledgement only if it was sent a status, is
+/// connected, and its answer would arrive. No such wait outlives its subject.</summary>
 internal sealed class WaitsHaveAReason(World world) : Rule(world)
 {
     public override void AfterStep()

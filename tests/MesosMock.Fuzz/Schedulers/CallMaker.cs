@@ -20,7 +20,7 @@ internal sealed class CallMaker(Random random, OperationMaker operations)
         };
     }
 
-    /// <summary>What a connected scheduler calls; null while it has nothing to say.</summary>
+    /// <summary>A connected scheduler's next call; null while it has none to make.</summary>
     public Call? Next(Scheduler scheduler)
     {
         if (scheduler.Is(Manners.TalksGarbage) && random.Next(4) == 0)
@@ -287,7 +287,7 @@ internal sealed class CallMaker(Random random, OperationMaker operations)
         };
     }
 
-    /// <summary>Any type with any bodies, full of ids that mean something else.</summary>
+    /// <summary>A call of any type with any bodies, full of ids that mean something else.</summary>
     private Call Garbage(Scheduler scheduler)
     {
         var types = Enum.GetValues<CallType>();

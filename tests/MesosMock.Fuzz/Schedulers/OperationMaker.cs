@@ -124,7 +124,7 @@ internal sealed class OperationMaker(Random random)
         var id = new TaskId($"task-{number}");
         scheduler.Tasks.Add((id, offer.AgentId));
 
-        // Now and then more than there is.
+        // Occasionally asks for more CPUs than there are.
         var cpus = random.Next(15) == 0 ? 1000 : 0.1 + (random.Next(20) / 10.0);
         var reserved = offer.Resources.FirstOrDefault(
             resource => !resource.Reservations.IsEmpty && resource.Disk?.Persistence is not null);

@@ -3,7 +3,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Fuzz.Schedulers;
 
-/// <summary>One framework as its scheduler sees it: what it was told and what it owes.</summary>
+/// <summary>One framework as its scheduler sees it: the events it received and the answers it
+/// owes.</summary>
 internal sealed class Scheduler(int number, Manners manners)
 {
     public int Number { get; } = number;
@@ -14,7 +15,7 @@ internal sealed class Scheduler(int number, Manners manners)
 
     public FrameworkId? Id { get; set; }
 
-    /// <summary>Its live stream; null while it is not connected.</summary>
+    /// <summary>The scheduler's open stream; null while it is not connected.</summary>
     public string? StreamId { get; set; }
 
     public bool IsTornDown { get; set; }
@@ -23,7 +24,7 @@ internal sealed class Scheduler(int number, Manners manners)
 
     public List<InverseOffer> InverseOffers { get; } = [];
 
-    /// <summary>Ids that may be dead by now, for those who accept late.</summary>
+    /// <summary>Offer ids that may be invalid by now, for schedulers that accept late.</summary>
     public List<OfferId> OldOffers { get; } = [];
 
     public List<TaskStatusInfo> Unacknowledged { get; } = [];
@@ -84,7 +85,7 @@ internal sealed class Scheduler(int number, Manners manners)
     }
 }
 
-/// <summary>What a scheduler does besides what a good one does.</summary>
+/// <summary>The ways in which a scheduler differs from a well-behaved one.</summary>
 [Flags]
 internal enum Manners
 {

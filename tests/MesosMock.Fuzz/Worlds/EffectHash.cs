@@ -4,7 +4,7 @@ using System.Text;
 
 namespace MesosMock.Fuzz.Worlds;
 
-/// <summary>Everything that left the machine, in order, as one number.</summary>
+/// <summary>A hash of all effects that the simulator emitted, in order.</summary>
 internal sealed class EffectHash : IDisposable
 {
     private readonly IncrementalHash _hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);

@@ -39,7 +39,7 @@ internal sealed class Happenings(World world, Random random)
         };
     }
 
-    /// <summary>Announces maintenance of a few agents, or takes it back.</summary>
+    /// <summary>Schedules maintenance of a few agents, or cancels it.</summary>
     public string Schedule()
     {
         var windows = world.Agents
@@ -78,7 +78,8 @@ internal sealed class Happenings(World world, Random random)
         _ => "kill",
     };
 
-    /// <summary>Any state for any reason, also where Mesos would never have both.</summary>
+    /// <summary>Forces any task state with any reason, even where Mesos would never combine
+    /// them.</summary>
     private Command.Act? Force(Agent agent) =>
         agent.Tasks.Skip(random.Next(3)).FirstOrDefault() is { } task
             ? new Command.Act($"tasks force task:{task.Id.Value} {Any<TaskState>()} "

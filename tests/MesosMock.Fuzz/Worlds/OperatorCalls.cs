@@ -4,10 +4,8 @@ using Command = MesosMock.Simulation.Command;
 
 namespace MesosMock.Fuzz.Worlds;
 
-/// <summary>
-/// What operators call: reservations, volumes, quota, weights, maintenance, agents, frameworks.
-/// Much of it is refused; nothing of it may break what holds.
-/// </summary>
+/// <summary>Operator calls: reservations, volumes, quota, weights, maintenance, agents, frameworks.
+/// Many are refused; none may break an invariant.</summary>
 internal sealed class OperatorCalls(World world, Random random)
 {
     private static readonly string[] Roles = ["role-a", "r1", "r1/sub", "*", "stranger"];
@@ -133,7 +131,7 @@ internal sealed class OperatorCalls(World world, Random random)
 
     private string Role() => Roles[random.Next(Roles.Length)];
 
-    /// <summary>Some of what an agent has, reserved for a role.</summary>
+    /// <summary>Some of an agent's resources, reserved for a role.</summary>
     private Resource Reserved() => new()
     {
         Name = random.Next(3) switch { 0 => "cpus", 1 => "mem", _ => "disk" },

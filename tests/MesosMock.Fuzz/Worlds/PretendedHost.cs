@@ -3,10 +3,8 @@ using MesosMock.Protocol.V1.Executor;
 
 namespace MesosMock.Fuzz.Worlds;
 
-/// <summary>
-/// Answers for the processes of real tasks, without starting any. They start, fail and end at
-/// random, and their executors send whatever is valid.
-/// </summary>
+/// <summary>Fakes the processes of real tasks, without starting any. They start, fail and end at
+/// random, and their executors send any valid call.</summary>
 internal sealed class PretendedHost(World world, Random random)
 {
     private static readonly string[] Actions = ["crash", "pause --for 5s", "resume", "disconnect"];

@@ -5,7 +5,7 @@ internal static class RandomFaults
 {
     public static IReadOnlyList<FaultOptions> Make(int seed, Random random)
     {
-        // The faults of masters are few, and break most when they meet.
+        // Master faults are few, and do the most damage in combination.
         FaultDefinition[] catalogue =
         [
             .. FaultCatalogue.All.Where(
@@ -34,7 +34,7 @@ internal static class RandomFaults
             For = random.Next(3) == 0 ? TimeSpan.FromSeconds(random.Next(1, 100)) : null,
         };
 
-        // Its usual size is for readers of bytes, not for a search of many runs.
+        // The fault's default size is meant for clients that read bytes, not for many fuzz runs.
         return fault.Fault switch
         {
             "wire.huge-offers" => fault with { Parameters = [new("agents", "2")] },

@@ -27,12 +27,11 @@ internal static class RandomOptions
         AgentPort = RunsTasks(seed) && !isQuiet ? 5051 : null,
     };
 
-    /// <summary>
-    /// Every third seed; in the others everything has to hold that faults break on purpose.
-    /// </summary>
+    /// <summary>Every third seed has faults. For the other seeds, even the invariants that faults
+    /// break on purpose must hold.</summary>
     public static bool HasFaults(int seed) => seed % 3 == 0;
 
-    /// <summary>Every seventh seed has real tasks, on a host that only pretends.</summary>
+    /// <summary>Every seventh seed has real tasks, whose processes are faked.</summary>
     private static bool RunsTasks(int seed) => seed % 7 == 1;
 
     private static AgentGroupOptions[] Groups(Random random) =>

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Fuzz.Worlds;
 
-/// <summary>One seed: a random cluster, random schedulers, random happenings.</summary>
+/// <summary>One seed: a random cluster, random schedulers, random events.</summary>
 internal sealed class SeedRun : IDisposable
 {
     private const int RememberedMax = 20;
@@ -50,8 +50,8 @@ internal sealed class SeedRun : IDisposable
         }
     }
 
-    /// <param name="seed">What the run follows from.</param>
-    /// <param name="options">How long it is.</param>
+    /// <param name="seed">The seed that determines the run.</param>
+    /// <param name="options">The length of the run.</param>
     /// <param name="more">Makes one more rule; null for none.</param>
     public static SeedResult Execute(
         int seed, FuzzOptions options, Func<World, Rule>? more = null)
@@ -64,7 +64,7 @@ internal sealed class SeedRun : IDisposable
         }
         catch (Exception exception)
         {
-            // Whatever the machine throws is a finding; the next seed starts afresh.
+            // Any exception from the simulator is a finding; the next seed starts afresh.
             hasFailed = true;
             run.Report(seed, exception);
         }
@@ -86,7 +86,8 @@ internal sealed class SeedRun : IDisposable
         .. world.Options is { Faults.Count: > 0 } or { RunsTasks: true } ? [] : StrictRules(world),
     ];
 
-    /// <summary>What faults break on purpose, and real executors may.</summary>
+    /// <summary>The invariants that faults break on purpose, and that real executors may
+    /// break.</summary>
     private static Rule[] StrictRules(World world) =>
     [
         new StreamsAreInOrder(world),
@@ -184,7 +185,7 @@ internal sealed class SeedRun : IDisposable
         Send(scheduler, stream, call);
         if (!_isQuiet && _mutator.Mutate(call) is { } damaged)
         {
-            // On behalf of the same framework, so that more than its id is looked at.
+            // Sent on behalf of the same framework, so that validation gets past the framework id.
             Send(scheduler, stream, damaged with { FrameworkId = scheduler.Id });
         }
     }
@@ -365,6 +366,6 @@ internal sealed class SeedRun : IDisposable
         exception is BrokenInvariantException ? exception.Message : exception.ToString();
 }
 
-/// <summary>What came of one seed.</summary>
+/// <summary>The result of the fuzz run of one seed.</summary>
 internal readonly record struct SeedResult(
     long Commands, long Effects, string Hash, bool HasFailed);

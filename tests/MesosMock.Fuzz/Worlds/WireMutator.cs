@@ -3,7 +3,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Fuzz.Worlds;
 
-/// <summary>Damages a call on the wire; whatever still reads as a valid call goes on.</summary>
+/// <summary>Corrupts a call on the wire; if it still parses as a valid call, it is passed
+/// on.</summary>
 internal sealed class WireMutator(Random random)
 {
     private readonly ArrayBufferWriter<byte> _buffer = new();

@@ -18,7 +18,8 @@ internal sealed class World(ClusterOptions options, IJournal? journal)
 
     public IEnumerable<Agent> Agents => Simulator.AgentTable.All;
 
-    /// <summary>Lets the linter's real time pass; it must not fail, whatever it has seen.</summary>
+    /// <summary>Advances the linter's real time; the linter must not fail, whatever it has
+    /// seen.</summary>
     public void PassRealTime(TimeSpan span)
     {
         if (Simulator.Observers.Linter is not { } linter)
@@ -35,7 +36,8 @@ internal sealed class World(ClusterOptions options, IJournal? journal)
         _ = linter.TakeNews();
     }
 
-    /// <summary>Whether a framework lives within the machine, and nothing of it gets out.</summary>
+    /// <summary>Whether a framework exists only inside the simulator, which emits nothing for
+    /// it.</summary>
     public static bool IsPhantom(Framework framework) =>
         framework.StreamId?.StartsWith("phantom-", StringComparison.Ordinal) == true;
 
@@ -48,5 +50,5 @@ internal sealed class World(ClusterOptions options, IJournal? journal)
     }
 }
 
-/// <summary>The machine did what it must never do.</summary>
+/// <summary>The simulator broke an invariant.</summary>
 internal sealed class BrokenInvariantException(string message) : Exception(message);

@@ -24,9 +24,8 @@ internal sealed class CallWriter
         _taskName = Encoding.ASCII.GetBytes(taskName + "-");
     }
 
-    /// <summary>
-    /// Launches tasks, numbered upwards, on one offer, and wants the rest at once.
-    /// </summary>
+    /// <summary>Launches tasks with ascending numbers on one offer, and asks for the remaining
+    /// resources to be offered again at once.</summary>
     public Outgoing Accept(HeldOffer offer, long firstTask, int tasks)
     {
         Begin("\"ACCEPT\",\"accept\":{\"offer_ids\":[{\"value\":\""u8);
@@ -52,8 +51,8 @@ internal sealed class CallWriter
         return Finish(firstTask, tasks);
     }
 
-    /// <param name="offerIds">Which.</param>
-    /// <param name="refuseSeconds">How long the like of them are not wanted.</param>
+    /// <param name="offerIds">The offers to decline.</param>
+    /// <param name="refuseSeconds">How long similar offers are refused.</param>
     public Outgoing Decline(IReadOnlyList<byte[]> offerIds, int refuseSeconds)
     {
         Begin("\"DECLINE\",\"decline\":{\"offer_ids\":["u8);
@@ -119,9 +118,9 @@ internal sealed class CallWriter
 
 /// <summary>A request that waits for a free connection.</summary>
 /// <param name="Buffer">Rented memory that begins with the request.</param>
-/// <param name="Length">How much of it the request is.</param>
-/// <param name="FirstTask">The first task that it launches.</param>
-/// <param name="Tasks">How many tasks it launches.</param>
+/// <param name="Length">The length of the request in the buffer.</param>
+/// <param name="FirstTask">The first task that the request launches.</param>
+/// <param name="Tasks">How many tasks the request launches.</param>
 internal readonly record struct Outgoing(byte[] Buffer, int Length, long FirstTask, int Tasks)
 {
     public ReadOnlyMemory<byte> Request => Buffer.AsMemory(0, Length);

@@ -2,9 +2,7 @@ using System.Text.Json;
 
 namespace MesosMock.Load.Clients;
 
-/// <summary>
-/// Reads what a load needs from a scheduler's event, in whatever order it stands.
-/// </summary>
+/// <summary>Reads the fields that a load needs from a scheduler event, in any order.</summary>
 internal ref struct EventReader
 {
     private Utf8JsonReader _json;

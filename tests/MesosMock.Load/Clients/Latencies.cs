@@ -1,6 +1,7 @@
 namespace MesosMock.Load.Clients;
 
-/// <summary>Times in buckets of 3 %, from a microsecond to an hour. One thread records.</summary>
+/// <summary>A histogram of latencies in buckets of 3 %, from a microsecond to an hour. One thread
+/// records.</summary>
 internal sealed class Latencies
 {
     private const double Growth = 1.03;
@@ -43,7 +44,7 @@ internal sealed class Latencies
         return double.NaN;
     }
 
-    /// <summary>Milliseconds below which half of them are, and all but a hundredth.</summary>
+    /// <summary>The median and the 99th percentile, in milliseconds.</summary>
     public override string ToString() => $"{Milliseconds(0.5):0.00}, {Milliseconds(0.99):0.00}";
 }
 

@@ -1,14 +1,14 @@
 namespace MesosMock.Load.Clients;
 
-/// <summary>What a load does.</summary>
+/// <summary>The options of a load test.</summary>
 internal sealed record LoadOptions
 {
     public int Frameworks { get; init; } = 1;
 
     public int TasksPerOffer { get; init; } = 1;
 
-    /// <summary>Tasks that a framework may have unfinished; it holds further offers. Default 1:
-    /// times without queueing.</summary>
+    /// <summary>The most unfinished tasks of a framework; at this limit it holds its offers.
+    /// Default 1, which measures latency without queueing.</summary>
     public int InFlightMax { get; init; } = 1;
 
     public int Connections { get; init; } = 1;
@@ -20,11 +20,11 @@ internal sealed record LoadOptions
 
     public int OperatorSubscribers { get; init; }
 
-    /// <summary>Whether one more subscribes who never reads.</summary>
+    /// <summary>Whether there is an extra subscriber that never reads.</summary>
     public bool HasStalledReader { get; init; }
 
-    /// <summary>Start of the tasks' ids. The mock is told to let tasks named
-    /// <see cref="RunningName"/> run on.</summary>
+    /// <summary>Prefix of the task ids. The mock is configured to keep tasks named
+    /// <see cref="RunningName"/> running.</summary>
     public string TaskName { get; init; } = "brief";
 
     /// <summary>Tasks that a framework launches before it wants no more offers.</summary>
@@ -40,9 +40,9 @@ internal sealed record LoadOptions
     /// </summary>
     public bool RepeatsCall { get; init; }
 
-    /// <summary>Start of the ids of tasks that run for days.</summary>
+    /// <summary>Prefix of the ids of tasks that run for days.</summary>
     public const string RunningName = "running";
 
-    /// <summary>Whether tasks are done with when they run.</summary>
+    /// <summary>Whether tasks count as done once they are running.</summary>
     public bool TasksRunOn => TaskName == RunningName;
 }

@@ -3,12 +3,13 @@ using System.Text.Json;
 
 namespace MesosMock.Load.Clients;
 
-/// <summary>The parts of a load that run until it ends.</summary>
+/// <summary>The concurrent parts of a load test, which run until it ends.</summary>
 internal sealed class LoadParts : IDisposable
 {
     private readonly CancellationTokenSource _ending = new();
 
-    /// <summary>Closes every connection.</summary>
+    /// <summary>A token that is cancelled when the load test ends, which closes every
+    /// connection.</summary>
     public CancellationToken Ending => _ending.Token;
 
     /// <summary>Runs a part; if it breaks before the end, that is an error of the load.</summary>
@@ -21,7 +22,8 @@ internal sealed class LoadParts : IDisposable
         catch (Exception exception) when (exception is IOException or SocketException
             or JsonException or OperationCanceledException or ObjectDisposedException)
         {
-            // At the end connections are closed under their users, who notice in any of these.
+            // At the end, connections are closed while in use, which can raise any of these
+            // exceptions.
             if (!Ending.IsCancellationRequested)
             {
                 tally.AddError(exception.Message);

@@ -42,7 +42,7 @@ internal sealed class LoadSession : IAsyncDisposable
         }
     }
 
-    /// <exception cref="TimeoutException">The server subscribes nobody.</exception>
+    /// <exception cref="TimeoutException">The server accepts no subscription.</exception>
     public static async Task<LoadSession> StartAsync(LoadOptions options, IPEndPoint server)
     {
         var session = new LoadSession(options, server);
@@ -59,8 +59,8 @@ internal sealed class LoadSession : IAsyncDisposable
         }
     }
 
-    /// <summary>Begins to record times anew.</summary>
-    /// <returns>Those recorded since the last call.</returns>
+    /// <summary>Restarts the recording of latencies.</summary>
+    /// <returns>The times recorded since the last call.</returns>
     public LaunchTimes TakeTimes()
     {
         var times = new LaunchTimes();

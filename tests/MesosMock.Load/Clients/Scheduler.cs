@@ -6,9 +6,8 @@ using MesosMock.Load.Http;
 
 namespace MesosMock.Load.Clients;
 
-/// <summary>
-/// One framework: subscribes, answers its offers, follows its tasks to their ends.
-/// </summary>
+/// <summary>One framework: subscribes, answers its offers, and tracks its tasks until they
+/// end.</summary>
 internal sealed class Scheduler
 {
     private const int RefuseSecondsAtEnd = 100_000;
@@ -42,7 +41,7 @@ internal sealed class Scheduler
         }
     }
 
-    /// <summary>Completes with the writer of its calls.</summary>
+    /// <summary>Completes with the writer of the framework's calls.</summary>
     public Task<CallWriter> Subscribed => _subscribed.Task;
 
     public Tally Tally { get; } = new();
@@ -79,12 +78,12 @@ internal sealed class Scheduler
         }
     });
 
-    /// <summary>Lets so many more tasks be launched, if their rate is limited.</summary>
+    /// <summary>Allows this many more launches, if the launch rate is limited.</summary>
     public void Allow(double tasks)
     {
         lock (_lock)
         {
-            // What could not be used is not made up for: a burst would not be half load.
+            // Unused allowance is not made up later: a burst would not be half load.
             _allowance = Math.Min(_allowance, _options.TasksPerOffer) + tasks;
             LaunchOnHeldOffers();
         }
@@ -109,7 +108,7 @@ internal sealed class Scheduler
         }
     }
 
-    /// <summary>Takes a status update; one without uuid wants no acknowledgement.</summary>
+    /// <summary>Handles a status update; one without a uuid needs no acknowledgement.</summary>
     public void OnUpdate(
         ReadOnlySpan<byte> taskId,
         ReadOnlySpan<byte> agentId,

@@ -27,9 +27,9 @@ internal sealed class Tally
         FirstError ??= error;
     }
 
-    /// <summary>Adds another's counts.</summary>
-    /// <param name="other">Whose.</param>
-    /// <param name="sign">1, or -1 to take them away.</param>
+    /// <summary>Adds the counts of another tally.</summary>
+    /// <param name="other">The other tally.</param>
+    /// <param name="sign">1 to add the counts, or -1 to subtract them.</param>
     public void Add(Tally other, int sign = 1)
     {
         Tasks += sign * other.Tasks;

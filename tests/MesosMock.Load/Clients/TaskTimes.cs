@@ -3,8 +3,8 @@ using System.Numerics;
 
 namespace MesosMock.Load.Clients;
 
-/// <summary>When the newest tasks of a framework were launched and what was seen of them. Its
-/// size does not grow with a run's length.</summary>
+/// <summary>The launch times and observed updates of a framework's newest tasks. Memory use does
+/// not grow with a run's length.</summary>
 internal sealed class TaskTimes
 {
     private const int SpareFactor = 4;
@@ -12,7 +12,7 @@ internal sealed class TaskTimes
 
     private readonly Entry[] _entries;
 
-    /// <param name="inFlightMax">Tasks that are unfinished at a time, at most.</param>
+    /// <param name="inFlightMax">The maximum number of unfinished tasks at a time.</param>
     public TaskTimes(int inFlightMax) => _entries = new Entry[
         BitOperations.RoundUpToPowerOf2((uint)Math.Max(SizeMin, SpareFactor * inFlightMax))];
 
@@ -34,7 +34,8 @@ internal sealed class TaskTimes
     public bool TryBegin(long task, out TimeSpan time) =>
         TryMark(task, ref At(task).IsBegun, out time);
 
-    /// <summary>Says whether this is a task's only last update, and how long it took.</summary>
+    /// <summary>Says whether a task's final update comes for the first time, and how long after the
+    /// launch.</summary>
     public bool TryEnd(long task, out TimeSpan time) =>
         TryMark(task, ref At(task).IsEnded, out time);
 

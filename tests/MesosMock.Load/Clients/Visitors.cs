@@ -4,10 +4,8 @@ using MesosMock.Load.Http;
 
 namespace MesosMock.Load.Clients;
 
-/// <summary>
-/// Peers as a long run meets them beside the load: frameworks that come and go, one that reads a
-/// byte now and then, and connections that stop in the middle of a request.
-/// </summary>
+/// <summary>Peers that a long run has besides the load: frameworks that come and go, one that reads
+/// a byte now and then, and connections that stop in the middle of a request.</summary>
 internal sealed class Visitors(IPEndPoint server) : IAsyncDisposable
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
@@ -19,7 +17,7 @@ internal sealed class Visitors(IPEndPoint server) : IAsyncDisposable
     private int _next;
     private int _count;
 
-    /// <summary>How many were let in so far.</summary>
+    /// <summary>How many peers have connected so far.</summary>
     public int Count => _count;
 
     public void Start() => _run = RunAsync();
@@ -50,7 +48,7 @@ internal sealed class Visitors(IPEndPoint server) : IAsyncDisposable
         var stream = socket.GetStream();
         var request = Subscribe(number);
 
-        // Every third one never ends its request; every third one reads hardly anything.
+        // One peer in three never completes its request; one in three reads hardly anything.
         var isHalfOpen = number % 3 == 0;
         await stream.WriteAsync(isHalfOpen ? request.AsMemory(0, 80) : request, _stop.Token);
         if (isHalfOpen)

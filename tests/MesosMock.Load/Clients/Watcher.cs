@@ -3,7 +3,7 @@ using MesosMock.Load.Http;
 
 namespace MesosMock.Load.Clients;
 
-/// <summary>A subscriber of the operator API that counts what it hears about tasks.</summary>
+/// <summary>A subscriber of the operator API that counts the task events it receives.</summary>
 internal sealed class Watcher(LoadParts parts)
 {
     private readonly TaskCompletionSource _subscribed = new(

@@ -5,7 +5,7 @@ namespace MesosMock.Load.Commands;
 /// <summary>Runs the benchmarks of speed and size, and writes their tables into a page.</summary>
 internal static class AllCommand
 {
-    /// <summary>The names of the page's tables.</summary>
+    /// <summary>The names of the benchmark tables in the Markdown page.</summary>
     public static readonly string[] Tables =
         ["rates", "times", "state", "scale", "churn", "cores", "start"];
 
@@ -15,7 +15,7 @@ internal static class AllCommand
             words, "--server", "--page", "--runs", "--seconds", "--warm-up");
         var path = arguments.Text("--page", "docs/PERFORMANCE.md");
 
-        // A page without places for the tables is refused before the long run.
+        // A page without placeholders for the tables is refused before the long run.
         _ = MeasuredPage.Read(path, Tables);
         var errors = new ErrorList();
         var (rates, times) = await TableCommand.MeasureAsync(arguments, errors, ending);

@@ -8,7 +8,7 @@ internal sealed class Arguments
 {
     private readonly Dictionary<string, string> _values = [];
 
-    /// <param name="words">Names and values by turns.</param>
+    /// <param name="words">Alternating names and values.</param>
     /// <param name="names">The names that the command knows.</param>
     /// <exception cref="UsageException">A name is unknown or has no value.</exception>
     public Arguments(IReadOnlyList<string> words, params string[] names)

@@ -61,7 +61,7 @@ internal static class CommandTable
         }
     }
 
-    /// <summary>Serves as the yardstick.</summary>
+    /// <summary>Runs the minimal server that load tests compare the mock with.</summary>
     private static async Task<int> ServeAsync(
         IReadOnlyList<string> words, CancellationToken ending)
     {

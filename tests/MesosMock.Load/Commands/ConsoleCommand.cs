@@ -4,15 +4,16 @@ using MesosMock.Load.Targets;
 namespace MesosMock.Load.Commands;
 
 /// <summary>
-/// Loads by turns a mock without and one with a console that draws its tasks, and prints both. They
-/// run side by side and the turns are short: a shared machine gives twice as much in one minute as
-/// in the next. Two equal processes differ by a tenth, too, as long as they live; hence many pairs.
+/// Alternately loads a mock without a console and one whose console draws its tasks, and prints
+/// both results. They run side by side in short rounds, since a shared machine can be twice as fast
+/// in one minute as in the next. Two identical processes also differ by a tenth for their whole
+/// lifetime, so many pairs are used.
 /// </summary>
 internal static class ConsoleCommand
 {
     private const string TasksPane = "4";
 
-    // Shows what each frame costs, so that none is like the one before.
+    // This key shows what each frame costs, so that every frame differs from the previous one.
     private const string Figures = "F12";
 
     private static readonly string[] Heads =
@@ -86,7 +87,8 @@ internal static class ConsoleCommand
         var (one, other) = (new List<LoadFigures>(), new List<LoadFigures>());
         for (var run = 0; run < arguments.Count("--runs", 8); run++)
         {
-            // Whoever comes second may find another machine: they take turns at that, too.
+            // The machine's speed may have changed for the second run, so the order alternates,
+            // too.
             var turns = new[] { (first, one), (second, other) };
             foreach (var (server, figures) in run % 2 == 0 ? turns : turns.Reverse())
             {
@@ -126,7 +128,7 @@ internal static class ConsoleCommand
         return $"{mean:0.000} ± {Math.Sqrt(variance / ratios.Count):0.000}";
     }
 
-    /// <summary>A version of the mock, and what it came to with and without its console.</summary>
+    /// <summary>A version of the mock, and its results with and without its console.</summary>
     private sealed record Side(string Name, string Path)
     {
         public List<LoadFigures> Headless { get; } = [];

@@ -3,7 +3,7 @@ using MesosMock.Load.Targets;
 
 namespace MesosMock.Load.Commands;
 
-/// <summary>Measures a mock that has one core and one that has all, by turns.</summary>
+/// <summary>Alternately measures a mock that has one core and one that has all cores.</summary>
 internal static class CoresCommand
 {
     private const string Rows = "singles,relaxed-10,fan-out";

@@ -3,7 +3,7 @@ using MesosMock.Load.Rows;
 
 namespace MesosMock.Load.Commands;
 
-/// <summary>What went wrong in all runs, for the end of the output.</summary>
+/// <summary>The errors of all load-test runs, for the end of the output.</summary>
 internal sealed class ErrorList
 {
     private readonly List<string> _lines = [];

@@ -4,15 +4,16 @@ using MesosMock.Load.Targets;
 
 namespace MesosMock.Load.Commands;
 
-/// <summary>Fills a mock with tasks that run on.</summary>
+/// <summary>Fills a mock with tasks that keep running.</summary>
 internal static class Filling
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(3);
 
     /// <summary>Launches tasks and waits until all of them run.</summary>
-    /// <returns>Their frameworks, which have to stay as long as the tasks shall.</returns>
-    /// <exception cref="TimeoutException">They do not run in time.</exception>
+    /// <returns>The tasks' frameworks, which must stay connected for as long as the tasks are
+    /// needed.</returns>
+    /// <exception cref="TimeoutException">The tasks are not running in time.</exception>
     public static async Task<LoadSession> RunAsync(
         ITarget server, long tasks, CancellationToken cancellation, int frameworks = 10)
     {

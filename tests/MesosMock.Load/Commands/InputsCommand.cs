@@ -66,7 +66,7 @@ internal static class InputsCommand
         _ = await http.GetByteArrayAsync("state", ending);
         _ = await http.GetByteArrayAsync("roles", ending);
 
-        // The times of a process come in steps of 10 ms; those of its threads in nanoseconds.
+        // The CPU times of a process come in steps of 10 ms; those of its threads in nanoseconds.
         return Directory.GetDirectories($"/proc/{mock.Id}/task").Sum(
             thread => long.Parse(File.ReadAllText($"{thread}/schedstat").Split(' ')[0])) / 1e6;
     }
@@ -134,7 +134,8 @@ internal static class InputsCommand
             """;
     }
 
-    /// <summary>A file for the start, and what is sent after it.</summary>
+    /// <summary>A file that the mock starts with, and the calls that are sent after the
+    /// start.</summary>
     private sealed record Input(string File)
     {
         public string[] Flags { get; init; } = ["--config"];

@@ -4,10 +4,8 @@ using MesosMock.Load.Targets;
 
 namespace MesosMock.Load.Commands;
 
-/// <summary>
-/// Moves through the list of tasks, or over the board, and tells how soon the screen shows it; by
-/// turns with the console of another version, if one is given.
-/// </summary>
+/// <summary>Moves through the task list or over the board, and reports how soon the screen updates.
+/// Alternates with the console of another version, if one is given.</summary>
 internal static class KeysCommand
 {
     private const int Agents = 10_000;
@@ -55,7 +53,7 @@ internal static class KeysCommand
         return 0;
     }
 
-    /// <summary>A mock with its tasks, and somebody who looks at them.</summary>
+    /// <summary>A mock with its tasks, and the keyboard for its console.</summary>
     private sealed record Side(ConsoleProcess Mock, LoadSession Session, Keyboard Keyboard)
         : IAsyncDisposable
     {

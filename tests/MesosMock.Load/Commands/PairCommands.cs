@@ -4,13 +4,14 @@ using MesosMock.Load.Targets;
 
 namespace MesosMock.Load.Commands;
 
-/// <summary>Loads two mocks by turns, and prints how the first does beside the second.</summary>
+/// <summary>Loads two mocks alternately, and prints how the first compares with the
+/// second.</summary>
 internal static class PairCommands
 {
     private static readonly string[] Names =
         ["--server", "--rows", "--pairs", "--seconds", "--warm-up"];
 
-    /// <summary>With the linter and without.</summary>
+    /// <summary>Compares the load results of a mock with the linter and one without.</summary>
     public static Task<int> RunLintAsync(IReadOnlyList<string> words, CancellationToken ending)
     {
         var arguments = new Arguments(words, Names);
@@ -23,7 +24,8 @@ internal static class PairCommands
             ending);
     }
 
-    /// <summary>After an action, from which on stories are recorded, and without one.</summary>
+    /// <summary>Compares a mock after an action, which starts the recording of stories, with a mock
+    /// without one.</summary>
     public static Task<int> RunStoriesAsync(IReadOnlyList<string> words, CancellationToken ending)
     {
         var arguments = new Arguments(words, Names);
@@ -42,7 +44,7 @@ internal static class PairCommands
         }
     }
 
-    /// <summary>One build and another.</summary>
+    /// <summary>Compares two builds.</summary>
     public static Task<int> RunCompareAsync(IReadOnlyList<string> words, CancellationToken ending)
     {
         var arguments = new Arguments(words, [.. Names, "--other"]);

@@ -71,7 +71,7 @@ internal static class RealCommand
             _id = $"{(await ReadAsync()).GetProperty("subscribed").GetProperty("framework_id")}";
         }
 
-        /// <returns>Milliseconds until all run.</returns>
+        /// <returns>Milliseconds until all tasks are running.</returns>
         public async Task<double> LaunchAsync(int count)
         {
             while (_offers.Count == 0)

@@ -4,8 +4,8 @@ using MesosMock.Load.Targets;
 
 namespace MesosMock.Load.Commands;
 
-/// <summary>Crashes the Python sample, mends it, and tells how soon a replay shows its pass.
-/// </summary>
+/// <summary>Crashes the Python sample, fixes it, and reports how soon a replay shows that it
+/// passes.</summary>
 internal static class ReplayCommand
 {
     private static readonly string[] CalmTimes = ["5s", "1s"];
@@ -49,7 +49,8 @@ internal static class ReplayCommand
             mock.Press("d");
             await mock.WaitForAsync("exited with code 1", ending);
 
-            // For a moment the exit stands alone, and is not yet a part of the story.
+            // For a moment the console shows the framework's exit alone, and not yet as a part of
+            // the story.
             await mock.WaitForAsync("told sample-python", ending);
             await File.WriteAllTextAsync(script, source, ending);
 

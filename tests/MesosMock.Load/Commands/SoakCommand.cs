@@ -4,10 +4,8 @@ using MesosMock.Load.Targets;
 
 namespace MesosMock.Load.Commands;
 
-/// <summary>
-/// Runs half of what a mock can bear for long, beside frameworks that come and go and connections
-/// that are slow or stop halfway, and prints how it fares.
-/// </summary>
+/// <summary>Runs a mock at half its maximum load for a long time, with frameworks that come and go
+/// and connections that are slow or stop halfway, and prints the results.</summary>
 internal static class SoakCommand
 {
     private const double Share = 0.5;

@@ -58,7 +58,8 @@ internal static class StateCommand
         return table;
     }
 
-    /// <summary>Lets readers start together, again and again.</summary>
+    /// <summary>Measures a load while readers request the state at the same moment, again and
+    /// again.</summary>
     private static async Task<LoadFigures> MeasureAsync(
         StateReader[] readers,
         LoadSession launching,

@@ -20,7 +20,7 @@ internal sealed class StateReader(IPEndPoint server, StateRequest request) : IDi
 
     public string Name => request.Name;
 
-    /// <summary>Reads it once.</summary>
+    /// <summary>Reads the state once.</summary>
     public async Task ReadAsync(CancellationToken cancellation)
     {
         var watch = Stopwatch.StartNew();

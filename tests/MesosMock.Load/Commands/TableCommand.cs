@@ -5,7 +5,8 @@ using MesosMock.Load.Yardstick;
 
 namespace MesosMock.Load.Commands;
 
-/// <summary>Loads a published mock and both yardsticks by turns, and prints them.</summary>
+/// <summary>Loads a published mock and both baseline servers in rotation, and prints the
+/// results.</summary>
 internal static class TableCommand
 {
     public static async Task<int> RunAsync(IReadOnlyList<string> words, CancellationToken ending)
@@ -58,7 +59,7 @@ internal static class TableCommand
         return (rates, times);
     }
 
-    /// <summary>The rows with these names, which have commas between; all for none.</summary>
+    /// <summary>The rows with these comma-separated names; all rows if no name is given.</summary>
     public static IEnumerable<LoadRow> Choose(string names)
     {
         var wanted = names.Split(',', StringSplitOptions.RemoveEmptyEntries);
@@ -96,7 +97,8 @@ internal static class TableCommand
         List<LoadFigures> runs, Func<LoadFigures, double> figure, string format) =>
         Spread.Of(runs, figure).Median.ToString(format);
 
-    /// <summary>The runs of one row, for each of the three servers.</summary>
+    /// <summary>The load-test runs of one row of the results table, for each of the three
+    /// servers.</summary>
     private sealed class RowRuns(LoadRow row)
     {
         public LoadRow Row => row;

@@ -1,8 +1,7 @@
 namespace MesosMock.Load.Http;
 
-/// <summary>
-/// Finds a body's bytes between the lengths of its chunks, wherever they are cut.
-/// </summary>
+/// <summary>Extracts a body's bytes from its chunked encoding, wherever the input is
+/// split.</summary>
 internal sealed class BodyDecoder
 {
     private Part _part = Part.Complete;
@@ -23,7 +22,7 @@ internal sealed class BodyDecoder
     public bool IsComplete => _part == Part.Complete;
 
     /// <summary>Begins a body.</summary>
-    /// <param name="length">Its length; null for chunks.</param>
+    /// <param name="length">The body's length; null for a chunked body.</param>
     public void Begin(long? length)
     {
         _isChunked = length is null;
@@ -32,8 +31,8 @@ internal sealed class BodyDecoder
         _part = _isChunked ? Part.Size : length == 0 ? Part.Complete : Part.Data;
     }
 
-    /// <summary>Takes bytes apart until they or the body end.</summary>
-    /// <returns>How many of them belong to the body and its frame.</returns>
+    /// <summary>Decodes bytes until the input or the body ends.</summary>
+    /// <returns>How many input bytes belong to the body and its framing.</returns>
     public int Decode(ReadOnlySpan<byte> input, IBodySink sink)
     {
         var position = 0;

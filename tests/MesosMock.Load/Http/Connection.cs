@@ -25,10 +25,10 @@ internal sealed class Connection : IDisposable
         _closing = cancellation.Register(socket.Dispose);
     }
 
-    /// <summary>What the head of an event stream says; empty for operators.</summary>
+    /// <summary>The stream id from the event stream's headers; empty for operators.</summary>
     public string StreamId { get; private set; } = "";
 
-    /// <param name="server">Where to.</param>
+    /// <param name="server">The server to connect to.</param>
     /// <param name="cancellation">Closes the connection, whatever it is doing.</param>
     public static async Task<Connection> OpenAsync(
         IPEndPoint server, CancellationToken cancellation)

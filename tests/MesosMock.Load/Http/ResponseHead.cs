@@ -3,7 +3,7 @@ using System.Text;
 
 namespace MesosMock.Load.Http;
 
-/// <summary>What matters of a response's head.</summary>
+/// <summary>The relevant fields of a response's head.</summary>
 /// <param name="Status">The status code.</param>
 /// <param name="Length">The body's length; null if it comes in chunks.</param>
 /// <param name="StreamId">The Mesos-Stream-Id; empty if there is none.</param>
@@ -13,7 +13,7 @@ internal readonly record struct ResponseHead(int Status, long? Length, string St
     private const int StatusEnd = 12;
 
     /// <summary>Reads a head without the empty line at its end.</summary>
-    /// <exception cref="IOException">It is not one of HTTP/1.1.</exception>
+    /// <exception cref="IOException">The head is not valid HTTP/1.1.</exception>
     public static ResponseHead Parse(ReadOnlySpan<byte> head)
     {
         if (head.Length < StatusEnd

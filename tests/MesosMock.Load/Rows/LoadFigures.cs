@@ -3,14 +3,17 @@ using MesosMock.Load.Targets;
 
 namespace MesosMock.Load.Rows;
 
-/// <summary>What one run came to.</summary>
-/// <param name="Seconds">How long it was measured.</param>
-/// <param name="Tally">What was counted in that time.</param>
-/// <param name="Times">Times that were recorded in it.</param>
-/// <param name="HungCalls">Calls without an answer for a second, at its end.</param>
-/// <param name="ServerCpuSeconds">Processor time that the server used in it.</param>
-/// <param name="Server">The server at its end.</param>
-/// <param name="ClientCpuSeconds">Processor time that this client used in it.</param>
+/// <summary>The results of one load-test run.</summary>
+/// <param name="Seconds">The duration of the measurement.</param>
+/// <param name="Tally">The counts during the measurement.</param>
+/// <param name="Times">The times recorded during the measurement.</param>
+/// <param name="HungCalls">Calls without an answer for a second, at the end of the
+/// measurement.</param>
+/// <param name="ServerCpuSeconds">Processor time that the server used during the
+/// measurement.</param>
+/// <param name="Server">The server's resource usage at the end of the measurement.</param>
+/// <param name="ClientCpuSeconds">Processor time that this client used during the
+/// measurement.</param>
 internal sealed record LoadFigures(
     double Seconds,
     Tally Tally,
@@ -20,12 +23,13 @@ internal sealed record LoadFigures(
     ProcessUsage Server,
     double ClientCpuSeconds)
 {
-    /// <summary>What the client took of one processor.</summary>
+    /// <summary>The share of one processor that the client used.</summary>
     public double ClientShare => ClientCpuSeconds / Seconds;
 
     public double PerSecond(LoadUnit unit) => Count(unit) / Seconds;
 
-    /// <summary>The server's processor time for one of a unit, in microseconds.</summary>
+    /// <summary>The server's processor time per unit of load, such as a task, in
+    /// microseconds.</summary>
     public double CpuMicroseconds(LoadUnit unit) =>
         ServerCpuSeconds * 1e6 / Math.Max(1, Count(unit));
 
@@ -38,7 +42,7 @@ internal sealed record LoadFigures(
     };
 }
 
-/// <summary>The middle and the ends of what several runs came to.</summary>
+/// <summary>The median, minimum and maximum of several runs.</summary>
 internal readonly record struct Spread(double Median, double Least, double Most)
 {
     public static Spread Of(IEnumerable<LoadFigures> runs, Func<LoadFigures, double> figure) =>

@@ -3,7 +3,7 @@ using MesosMock.Load.Targets;
 
 namespace MesosMock.Load.Rows;
 
-/// <summary>The rows of the table, and what each of them is.</summary>
+/// <summary>The rows of the load-test table, and the load of each.</summary>
 internal static class LoadRows
 {
     private static readonly TargetOptions Small = new() { Agents = 100 };
@@ -54,7 +54,8 @@ internal static class LoadRows
         Calls("calls-32", 32),
     ];
 
-    /// <summary>Nobody acknowledges, and the mock is told not to wait for it.</summary>
+    /// <summary>No framework acknowledges updates, and the mock is configured not to wait for
+    /// acknowledgements.</summary>
     private static LoadRow Relaxed(string name, int frameworks) => new(
         name,
         LoadUnit.Task,
@@ -71,15 +72,17 @@ internal static class LoadRows
 /// <summary>One row of the table: a load, and how the servers are set up for it.</summary>
 internal sealed record LoadRow(string Name, LoadUnit Unit, TargetOptions Target, LoadOptions Load)
 {
-    /// <summary>Whether its units come about once a second, ten thousand at a time.</summary>
+    /// <summary>Whether this load's units arrive in bursts: about once a second, ten thousand at a
+    /// time.</summary>
     public bool ComesInWaves { get; init; }
 
-    /// <summary>Waves need a longer run, or one more or less of them decides.</summary>
+    /// <summary>A load that comes in bursts needs a longer run, or one burst more or less decides
+    /// the result.</summary>
     public RunLength Fit(RunLength length) =>
         ComesInWaves ? length with { Measured = 4 * length.Measured } : length;
 }
 
-/// <summary>What a load is counted in.</summary>
+/// <summary>The unit in which a load is counted.</summary>
 internal enum LoadUnit
 {
     /// <summary>Tasks that ended.</summary>

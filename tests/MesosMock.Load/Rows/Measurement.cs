@@ -4,7 +4,7 @@ using MesosMock.Load.Targets;
 
 namespace MesosMock.Load.Rows;
 
-/// <summary>Runs a load for a while and says what it came to.</summary>
+/// <summary>Runs a load for a while and returns the results.</summary>
 internal static class Measurement
 {
     /// <summary>Starts a load, lets it warm up and measures it.</summary>
@@ -46,6 +46,6 @@ internal static class Measurement
 }
 
 /// <summary>How long a load runs.</summary>
-/// <param name="WarmUp">Before it is measured.</param>
-/// <param name="Measured">While it is measured.</param>
+/// <param name="WarmUp">The time before the measurement.</param>
+/// <param name="Measured">The duration of the measurement.</param>
 internal readonly record struct RunLength(TimeSpan WarmUp, TimeSpan Measured);

@@ -6,8 +6,8 @@ using System.Net.Sockets;
 namespace MesosMock.Load.Targets;
 
 /// <summary>
-/// A mock on a terminal of 200x60, which tmux provides. Also without a console: systems share the
-/// processors out by terminal, and a server that shared one with its clients would fare otherwise.
+/// A mock on a 200x60 terminal, which tmux provides. A headless mock gets one, too: systems share
+/// processor time by terminal, so a server on its clients' terminal would perform differently.
 /// </summary>
 internal sealed class ConsoleProcess : ITarget
 {
@@ -32,17 +32,18 @@ internal sealed class ConsoleProcess : ITarget
     private string Socket => _configuration + ".tmux";
 
     /// <summary>Starts a published mock and waits until it listens.</summary>
-    /// <param name="path">Its executable.</param>
-    /// <param name="options">How it is configured; the port is chosen here.</param>
-    /// <param name="isHeadless">Whether it draws nothing.</param>
+    /// <param name="path">The mock's executable.</param>
+    /// <param name="options">The mock's configuration; the port is chosen here.</param>
+    /// <param name="isHeadless">Whether the mock runs without a console.</param>
     /// <param name="more">Further arguments of the mock.</param>
     /// <exception cref="IOException">There is no tmux.</exception>
-    /// <exception cref="TimeoutException">It does not listen in time.</exception>
+    /// <exception cref="TimeoutException">The mock does not listen in time.</exception>
     public static Task<ConsoleProcess> StartAsync(
         string path, TargetOptions options, bool isHeadless, params string[] more) =>
         StartAsync(path, port => $"{options with { Port = port }}", isHeadless, more);
 
-    /// <summary>The same with any configuration, which is written for a port.</summary>
+    /// <summary>Starts a published mock with any configuration, which is generated for the chosen
+    /// port.</summary>
     public static async Task<ConsoleProcess> StartAsync(
         string path, Func<int, string> configure, bool isHeadless, params string[] more)
     {
@@ -87,7 +88,7 @@ internal sealed class ConsoleProcess : ITarget
         }
     }
 
-    /// <summary>Takes a keyboard that times what it does.</summary>
+    /// <summary>Attaches a keyboard that times its key presses.</summary>
     public Keyboard Attach() => new(StartOf("-C", "attach-session"));
 
     public ValueTask DisposeAsync()
@@ -128,7 +129,8 @@ internal sealed class ConsoleProcess : ITarget
 
     private void End(object? sender, EventArgs arguments)
     {
-        // Without a console it outlives its terminal: SIGHUP has it read its configuration again.
+        // Without a console the mock outlives its terminal: SIGHUP makes it reload its
+        // configuration.
         if (Id != 0)
         {
             using var kill = Process.Start("kill", ["-KILL", $"{Id}"]);
@@ -166,11 +168,12 @@ internal sealed class ConsoleProcess : ITarget
     }
 }
 
-/// <summary>Presses keys in a terminal of tmux and tells how long its screen took to change.
-/// </summary>
+/// <summary>Presses keys in a tmux terminal and measures how long the screen takes to
+/// change.</summary>
 internal sealed class Keyboard : IDisposable
 {
-    // Clocks and graphs that go on by themselves write less, and rows of a list more.
+    // Clocks and graphs that update by themselves write fewer characters than this, and list rows
+    // write more.
     private const int CharactersOfChange = 300;
     private const string Written = "%output ";
 
@@ -193,7 +196,7 @@ internal sealed class Keyboard : IDisposable
     }
 
     /// <returns>The time until the screen has changed.</returns>
-    /// <exception cref="TimeoutException">It does not change.</exception>
+    /// <exception cref="TimeoutException">The screen does not change.</exception>
     public async Task<TimeSpan> PressAsync(string key)
     {
         var change = new TaskCompletionSource<TimeSpan>(

@@ -2,10 +2,10 @@ using System.Diagnostics;
 
 namespace MesosMock.Load.Targets;
 
-/// <summary>What a process used so far.</summary>
-/// <param name="CpuSeconds">Processor time of all its threads.</param>
-/// <param name="Bytes">Its resident memory.</param>
-/// <param name="PeakBytes">The most that its resident memory has been.</param>
+/// <summary>A process's resource usage so far.</summary>
+/// <param name="CpuSeconds">Processor time of all the process's threads.</param>
+/// <param name="Bytes">The process's resident memory.</param>
+/// <param name="PeakBytes">The process's peak resident memory.</param>
 internal readonly record struct ProcessUsage(double CpuSeconds, long Bytes, long PeakBytes)
 {
     public static ProcessUsage Of(int processId)

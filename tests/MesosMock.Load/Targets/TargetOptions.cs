@@ -20,7 +20,7 @@ internal sealed record TargetOptions
     /// <summary>File for the journal. Default null: none.</summary>
     public string? JournalFile { get; init; }
 
-    /// <summary>Whether what tasks use is gone from the offers.</summary>
+    /// <summary>Whether the resources that tasks use are subtracted from offers.</summary>
     public bool IsFinite { get; init; }
 
     /// <summary>Whether the linter judges the clients. Default true.</summary>
@@ -29,7 +29,7 @@ internal sealed record TargetOptions
     /// <summary>Whether a mock may use only the first core. Needs taskset.</summary>
     public bool HasOneCore { get; init; }
 
-    /// <summary>The configuration file of a mock: no delays, no chance.</summary>
+    /// <summary>The configuration file of a mock: no delays, no randomness.</summary>
     public override string ToString() =>
         $$"""
         seed = 1

@@ -9,7 +9,7 @@ namespace MesosMock.Load.Targets;
 /// <summary>A server in a process of its own, which ends with this object.</summary>
 internal sealed class TargetProcess : ITarget
 {
-    /// <summary>How the line begins with which a server is ready.</summary>
+    /// <summary>The prefix of the line that a server prints when it is ready.</summary>
     public const string Ready = "listening on http://127.0.0.1:";
 
     private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(30);
@@ -36,8 +36,8 @@ internal sealed class TargetProcess : ITarget
     public ProcessUsage Usage => ProcessUsage.Of(_process.Id);
 
     /// <summary>Starts a published mock on a free port.</summary>
-    /// <param name="path">Its executable.</param>
-    /// <param name="options">How it is configured.</param>
+    /// <param name="path">The mock's executable.</param>
+    /// <param name="options">The mock's configuration.</param>
     public static async Task<TargetProcess> StartMockAsync(string path, TargetOptions options)
     {
         var configuration = Path.GetTempFileName();
@@ -49,9 +49,9 @@ internal sealed class TargetProcess : ITarget
     }
 
     /// <summary>Starts a published mock with one file as its input.</summary>
-    /// <param name="path">Its executable.</param>
+    /// <param name="path">The mock's executable.</param>
     /// <param name="text">The content of the file.</param>
-    /// <param name="flags">Its flags; the last one takes the file.</param>
+    /// <param name="flags">The mock's flags; the last one takes the file.</param>
     public static async Task<TargetProcess> StartWithFileAsync(
         string path, string text, IEnumerable<string> flags)
     {
@@ -69,9 +69,9 @@ internal sealed class TargetProcess : ITarget
         },
         null);
 
-    /// <summary>Starts the yardstick on a free port.</summary>
-    /// <param name="options">How it is set up.</param>
-    /// <param name="work">What it sends, and when.</param>
+    /// <summary>Starts the baseline server on a free port.</summary>
+    /// <param name="options">The server's configuration.</param>
+    /// <param name="work">Which events the server sends, and when.</param>
     public static Task<TargetProcess> StartYardstickAsync(
         TargetOptions options, YardstickWork work)
     {
@@ -83,11 +83,13 @@ internal sealed class TargetProcess : ITarget
                 "--period", Text(options.AllocationInterval.TotalMilliseconds),
                 "--work", $"{work}",
             ]);
-        // Kestrel at its best: with the collector of this program it would be slower.
+        // Gives Kestrel its best conditions: it would be slower with this program's garbage
+        // collector.
         start.Environment["DOTNET_gcServer"] = "1";
         start.Environment["DOTNET_gcConcurrent"] = "1";
 
-        // All its code is optimised at the first call, so no compiler runs while it is measured.
+        // All the server's code is optimised at the first call, so the JIT compiler does not run
+        // during the measurement.
         start.Environment["DOTNET_TieredCompilation"] = "0";
         start.Environment["DOTNET_ReadyToRun"] = "0";
         return StartAsync(start, null);

@@ -1,8 +1,7 @@
 namespace MesosMock.Load.Yardstick;
 
-/// <summary>
-/// Events with the fields that the mock sends for the load's tasks, and ids as long as its ones.
-/// </summary>
+/// <summary>Events with the fields that the mock sends for the load's tasks, and ids as long as the
+/// mock's.</summary>
 internal sealed class EqualEvents : YardstickEvents
 {
     private const int Finished = 3;

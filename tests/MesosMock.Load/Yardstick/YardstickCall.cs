@@ -3,13 +3,13 @@ using System.Text.Json;
 
 namespace MesosMock.Load.Yardstick;
 
-/// <summary>What a call says, read with the plain token walk and checked for nothing.</summary>
+/// <summary>The content of a call, read token by token without validation.</summary>
 internal sealed class YardstickCall
 {
     [ThreadStatic]
     private static YardstickCall? kept;
 
-    /// <summary>The thread's own, to be filled again and again.</summary>
+    /// <summary>The current thread's instance, which is reused for each call.</summary>
     public static YardstickCall OfThread => kept ??= new();
 
     /// <summary>Whether an event stream is wanted.</summary>
@@ -21,10 +21,8 @@ internal sealed class YardstickCall
     /// <summary>The agents of the offers, which are free again.</summary>
     public List<int> Agents { get; } = [];
 
-    /// <summary>
-    /// Where in the call each task's id and its agent's stand: of the tasks that are launched, or
-    /// of the one whose update is acknowledged.
-    /// </summary>
+    /// <summary>The positions of each task id and agent id in the call: for the launched tasks, or
+    /// for the task whose update is acknowledged.</summary>
     public List<(Range Id, Range AgentId)> Tasks { get; } = [];
 
     /// <summary>The next state of the task whose update is acknowledged; 0 for a launch.</summary>
@@ -81,7 +79,7 @@ internal sealed class YardstickCall
 
         if (NextState > 0)
         {
-            // The agent may stand before the task there.
+            // The agent id may come before the task id in this call.
             Tasks.Clear();
             Tasks.Add((taskId, agentId));
         }

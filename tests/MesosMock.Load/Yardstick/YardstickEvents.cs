@@ -4,16 +4,18 @@ using System.Text.Json;
 
 namespace MesosMock.Load.Yardstick;
 
-/// <summary>How much of a master's work the yardstick does.</summary>
+/// <summary>How much of a master's work the baseline server does.</summary>
 internal enum YardstickWork
 {
-    /// <summary>The events of the mock; an update waits for the last acknowledgement.</summary>
+    /// <summary>The baseline server sends the same events as the mock; an update waits until the
+    /// previous one is acknowledged.</summary>
     Equal,
 
-    /// <summary>The events of the mock; a task's updates leave at once.</summary>
+    /// <summary>The baseline server sends the same events as the mock, but all of a task's updates
+    /// at once.</summary>
     Relaxed,
 
-    /// <summary>Three short updates at once, and short offers.</summary>
+    /// <summary>The baseline server sends three short updates at once, and short offers.</summary>
     Plain,
 }
 
@@ -38,10 +40,10 @@ internal abstract class YardstickEvents
     /// <summary>The states that every task goes through.</summary>
     public abstract byte[][] States { get; }
 
-    /// <summary>The first of them that is acknowledged, and that operators are told.</summary>
+    /// <summary>The first state that is acknowledged and reported to operators.</summary>
     public abstract int FirstOfAgent { get; }
 
-    // What tells in an acknowledgement which state was acknowledged.
+    // The uuid in an acknowledgement identifies the acknowledged state.
     protected static byte[][] Uuids { get; } =
     [
         "AAAAAAAAAAAAAAAAAAAAAA=="u8.ToArray(),
@@ -52,12 +54,12 @@ internal abstract class YardstickEvents
 
     protected Utf8JsonWriter Json { get; }
 
-    /// <summary>The thread's own.</summary>
+    /// <summary>The current thread's instance.</summary>
     public static YardstickEvents OfThread(YardstickWork work) => work == YardstickWork.Plain
         ? plain ??= new PlainEvents()
         : equal ??= new EqualEvents();
 
-    /// <summary>Which of the states an update with this uuid told.</summary>
+    /// <summary>The state that an update with this uuid reported.</summary>
     public static int StateOf(ReadOnlySpan<byte> uuid) => uuid[0] - 'A';
 
     /// <summary>The id of a framework; it ends with its number.</summary>

@@ -10,11 +10,12 @@ using Microsoft.Extensions.Logging;
 namespace MesosMock.Load.Yardstick;
 
 /// <summary>
-/// A server that keeps nothing and checks nothing: it parses every call and answers each task of
-/// an ACCEPT with its updates. What it reaches is what the machine, Kestrel and the client allow.
+/// A server that stores nothing and validates nothing: it parses every call and answers each task
+/// of an ACCEPT with its updates. Its speed is the limit set by the machine, Kestrel and the
+/// client.
 /// </summary>
-/// <param name="agents">How many are offered to each framework.</param>
-/// <param name="work">What it sends, and when.</param>
+/// <param name="agents">How many agents are offered to each framework.</param>
+/// <param name="work">Which events the server sends, and when.</param>
 internal sealed class YardstickServer(int agents, YardstickWork work)
 {
     private static readonly TimeSpan FirstOffer = TimeSpan.FromMilliseconds(10);
@@ -25,10 +26,10 @@ internal sealed class YardstickServer(int agents, YardstickWork work)
     private int _frameworkCount;
 
     /// <summary>Serves on a free port of 127.0.0.1 until the process is told to end.</summary>
-    /// <param name="agents">How many are offered to each framework.</param>
-    /// <param name="work">What it sends, and when.</param>
+    /// <param name="agents">How many agents are offered to each framework.</param>
+    /// <param name="work">Which events the server sends, and when.</param>
     /// <param name="period">Time between two rounds of offers.</param>
-    /// <param name="cancellation">Ends it.</param>
+    /// <param name="cancellation">Stops the server.</param>
     public static async Task RunAsync(
         int agents, YardstickWork work, TimeSpan period, CancellationToken cancellation)
     {
@@ -175,7 +176,7 @@ internal sealed class YardstickServer(int agents, YardstickWork work)
         }
         catch (OperationCanceledException)
         {
-            // The client went: that is how every stream ends.
+            // The client disconnected, which is how every stream ends.
         }
     }
 }

@@ -17,7 +17,7 @@ internal sealed class YardstickStream
     private ArrayBufferWriter<byte> _waiting = new();
     private ArrayBufferWriter<byte> _leaving = new();
 
-    /// <summary>Writes an event as a RecordIO record; it leaves with the next wake-up.</summary>
+    /// <summary>Writes an event as a RecordIO record, which is sent at the next wake-up.</summary>
     public void Append(ReadOnlySpan<byte> json)
     {
         lock (_lock)
@@ -35,10 +35,10 @@ internal sealed class YardstickStream
         }
     }
 
-    /// <summary>Lets everything leave that waits.</summary>
+    /// <summary>Wakes the sender to send all pending records.</summary>
     public void Wake() => _ = _signal.Writer.TryWrite(true); // one wake-up is as good as two
 
-    /// <summary>Sends what is appended until the client goes.</summary>
+    /// <summary>Sends the appended records until the client disconnects.</summary>
     public async Task PumpAsync(PipeWriter output, CancellationToken cancellation)
     {
         while (await _signal.Reader.WaitToReadAsync(cancellation))

@@ -1,9 +1,9 @@
 namespace MesosMock.SystemTests.Bindings;
 
 /// <summary>How the tests of one language are installed and run, as lines of a shell.</summary>
-/// <param name="Name">Its folder in <c>bindings</c>.</param>
-/// <param name="Language">The fence of its code in the manual.</param>
-/// <param name="Sample">Its framework, below <c>samples</c>.</param>
+/// <param name="Name">The binding's folder in <c>bindings</c>.</param>
+/// <param name="Language">The language of the binding's code fences in the manual.</param>
+/// <param name="Sample">The binding's sample framework, below <c>samples</c>.</param>
 /// <param name="FirstTest">The file that the manual shows.</param>
 internal sealed record Binding(string Name, string Language, string Sample, string FirstTest)
 {
@@ -18,7 +18,7 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
     private const string RunJUnit = $"java -cp {JUnit}.. org.junit.platform.console.ConsoleLauncher"
         + " --fail-if-no-tests --details=summary -c";
 
-    // The environment is not activated, so the program is not on PATH.
+    // Python's virtual environment is not activated, so the program is not on PATH.
     private const string RunPytest = "../venv/bin/python3 -m pytest";
 
     public static CodeBlock[] Blocks { get; } =
@@ -108,8 +108,8 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
 
     public required string Install { get; init; }
 
-    /// <summary>Installs today's package as the last release said; null if that is unchanged.
-    /// </summary>
+    /// <summary>Installs the current package by the last release's instructions; null if they are
+    /// unchanged.</summary>
     public string? InstallAsReleased { get; init; }
 
     public bool NeedsProgramOnPath { get; init; }
@@ -118,10 +118,11 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
 
     public required string RunSteps { get; init; }
 
-    /// <summary>What <c>{sample}</c> in a step stands for.</summary>
+    /// <summary>The command that <c>{sample}</c> stands for in a step of a binding's test
+    /// case.</summary>
     public required string RunSample { get; init; }
 
-    /// <summary>This binding as a release had it, with today's program.</summary>
+    /// <summary>A released version of this binding, with the current program.</summary>
     public Binding ReleasedIn(string folder) =>
         this with { Root = folder, Install = InstallSources, NeedsProgramOnPath = true };
 

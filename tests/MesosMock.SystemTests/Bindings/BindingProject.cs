@@ -9,7 +9,8 @@ internal sealed class BindingProject(Binding binding) : IDisposable
         "as cp curl cut gcc go grep gzip java javac ld ln ls mkdir node npm rm setsid sh sleep tar "
         + "touch tr uname";
 
-    // Over all languages and test classes. More would miss their own timeouts on two cores.
+    // A limit across all languages and test classes. More samples at once would time out on two
+    // cores.
     private const int SamplesAtOnceMax = 6;
 
     private static readonly SemaphoreSlim SamplePlaces = new(SamplesAtOnceMax);

@@ -3,10 +3,8 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.SystemTests.Bindings;
 
-/// <summary>
-/// Each binding is installed in the words of docs/TESTING.md, and plays bindings/cases.json in its
-/// language's test runner.
-/// </summary>
+/// <summary>Each binding is installed with the commands of docs/TESTING.md, and runs
+/// bindings/cases.json in its language's test runner.</summary>
 public sealed class BindingTests
 {
     internal static readonly BindingCase[] Cases = CasesIn(Checkout.Root);
@@ -36,7 +34,8 @@ public sealed class BindingTests
         }
     }
 
-    /// <summary>Today's list has the long cases, too. Java has no package.</summary>
+    /// <summary>The current list of cases covers the long ones, so they are left out here. Java has
+    /// no package.</summary>
     [FactAfterPacking]
     public async Task Released_tests_pass_with_the_new_packages()
     {
@@ -53,8 +52,8 @@ public sealed class BindingTests
         File.ReadAllText(Path.Combine(root, "bindings", "cases.json")),
         JsonSerializerOptions.Web)!; // it is a list
 
-    /// <summary>Leaves out what today's binding plays with the same files. One short case stays,
-    /// so that the installation is always tried.</summary>
+    /// <summary>Leaves out the cases that the current binding runs with the same files. One short
+    /// case stays, so that the installation is always tested.</summary>
     private static BindingCase[] ChooseCases(Binding released)
     {
         var cases = CasesIn(released.Root);
@@ -159,7 +158,7 @@ internal sealed record BindingCase(
     /// <summary>Patterns that the output must not have.</summary>
     public string[] Lacks { get; init; } = [];
 
-    /// <summary>The bindings that do not have its calls.</summary>
+    /// <summary>The bindings that lack the calls which the case needs.</summary>
     public string[] Except { get; init; } = [];
 
     /// <summary>Whether <c>MESOSMOCK_TOKEN</c> is set.</summary>

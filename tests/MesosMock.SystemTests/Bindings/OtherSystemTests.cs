@@ -1,7 +1,7 @@
 namespace MesosMock.SystemTests.Bindings;
 
-/// <summary>The bindings as on macOS and Windows: no package has a program that runs there, and
-/// a signal does not end the mock in order.</summary>
+/// <summary>The bindings as on macOS and Windows: no package has a program that runs there, and a
+/// signal does not shut the mock down cleanly.</summary>
 public sealed class OtherSystemTests
 {
     private const string AsOnMacOS = """

@@ -11,14 +11,14 @@ internal static class NodeClient
 
     public static bool IsInstalled => Path.Exists(Path.Combine(Folder, "node_modules"));
 
-    /// <summary>Runs tasks through it and returns what it says of them.</summary>
+    /// <summary>Runs tasks through the scheduler and returns its report on them.</summary>
     public static async Task<JsonElement> RunAsync(int port, int tasks)
     {
         var (_, output, _) = await Programs.RunAsync(StartOf(port, tasks));
         return JsonDocument.Parse(output).RootElement;
     }
 
-    /// <summary>Starts it; it ends when all of its tasks have ended.</summary>
+    /// <summary>Starts the scheduler, which exits when all of its tasks have ended.</summary>
     public static Process Start(int port, int tasks) =>
         Process.Start(StartOf(port, tasks))!; // a program that cannot be started throws
 

@@ -75,7 +75,7 @@ public sealed class StartedProgramTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    /// <summary>The first text of a failure that has these words.</summary>
+    /// <summary>The message of the first failed expectation that has these words.</summary>
     private static async Task<string> FailUntilAsync(MockCluster cluster, string words)
     {
         using var patience = new CancellationTokenSource(Patience.Max);

@@ -3,7 +3,7 @@ using MesosMock.EndToEndTests.Production;
 
 namespace MesosMock.SystemTests.Clients;
 
-/// <summary>What curl and promtool make of the mock.</summary>
+/// <summary>How curl and promtool work with the mock.</summary>
 public sealed class StockToolTests
 {
     private const string Subscribe =

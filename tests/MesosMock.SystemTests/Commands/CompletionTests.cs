@@ -3,7 +3,7 @@ using MesosMock.SystemTests.Terminal;
 
 namespace MesosMock.SystemTests.Commands;
 
-/// <summary>Real shells complete words after the lines of the page on the command line.</summary>
+/// <summary>Real shells complete words when set up as the command line page describes.</summary>
 public sealed class CompletionTests
 {
     [FactWith("tmux", "bash")]

@@ -19,7 +19,7 @@ public sealed class GradeRunTests : IDisposable
     {
         await File.WriteAllTextAsync(PathOf("known.toml"), GradeTests.BlockOf("toml"));
 
-        // Without its folder the sample forgets its id.
+        // Without its state folder the sample framework forgets its id.
         string[] check =
         [
             "--only", "scheduler-restart", "--kind", "service", "--",

@@ -4,10 +4,8 @@ using MesosMock.Scenarios.Processes;
 
 namespace MesosMock.SystemTests.Commands;
 
-/// <summary>
-/// <c>mesosmock scenario</c> with the sample in Python. What must come has minutes; a short limit
-/// stands only where the thing never comes.
-/// </summary>
+/// <summary><c>mesosmock scenario</c> with the Python sample. Expected events have timeouts of
+/// minutes; a short timeout is used only where the event never happens.</summary>
 public sealed class ScenarioTests : IDisposable
 {
     private const string Recovery = """
@@ -60,7 +58,7 @@ public sealed class ScenarioTests : IDisposable
     {
         Write("a.toml", Recovery);
 
-        // The orphan has no parent by which it could be found.
+        // The orphaned process has no parent by which it could be found.
         var (exitCode, output, _) = await RunAsync(
             "run", "a.toml", "--json", "a.json", "--junit", "a.xml", "--", "sh", "-c",
             "(sleep 600 & echo $! > pids); echo $$ >> pids; exec python3 framework.py");
@@ -121,7 +119,8 @@ public sealed class ScenarioTests : IDisposable
     {
         Write("a.toml", Recovery);
 
-        // The framework gets its output read, and so the run has got far enough to guard it.
+        // The framework's output is being read, so the run has got far enough to guard the
+        // framework.
         await RunAsync(
             "run", "a.toml", "--", "sh", "-c",
             "echo $$ > pids; head -c 200000 /dev/zero; kill -KILL $PPID; exec sleep 600");
@@ -226,7 +225,8 @@ public sealed class ScenarioTests : IDisposable
         Assert.Contains("unclear: the computer was too slow", output);
     }
 
-    /// <summary>In a container nobody may collect an orphan that has ended.</summary>
+    /// <summary>In a container there may be no process that reaps an orphan after it
+    /// exits.</summary>
     private void AssertNoProcessIsLeft() => Assert.All(
         Read("pids").Split('\n', StringSplitOptions.RemoveEmptyEntries),
         pid =>
@@ -237,7 +237,7 @@ public sealed class ScenarioTests : IDisposable
             }
             catch (IOException)
             {
-                // It is gone.
+                // The process is gone.
             }
         });
 

@@ -3,7 +3,7 @@ namespace MesosMock.SystemTests.Documentation;
 /// <summary>The command of docs/GRADE.md, in real time.</summary>
 public sealed class GradeTests
 {
-    /// <summary>The block of the page in a language.</summary>
+    /// <summary>The code block of docs/GRADE.md in a given language.</summary>
     public static string BlockOf(string language) => Pages.Blocks.Single(block =>
         block is { Page: "docs/GRADE.md", OtherTest: nameof(GradeTests) }
         && block.Language == language).Text;

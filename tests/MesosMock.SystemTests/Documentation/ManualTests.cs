@@ -5,8 +5,9 @@ using MesosMock.SystemTests.Terminal;
 namespace MesosMock.SystemTests.Documentation;
 
 /// <summary>
-/// Runs the blocks that one shell beside one mock cannot run: those that start a mock, need a
-/// terminal, or install something. Only ports and the paths of built programs are replaced.
+/// Runs the manual's code blocks that one shell beside one mock cannot run: those that start a
+/// mock, need a terminal, or install something. Only ports and the paths of built programs are
+/// replaced.
 /// </summary>
 public sealed class ManualTests : IDisposable
 {
@@ -102,7 +103,8 @@ public sealed class ManualTests : IDisposable
 
     private static bool IsOurs(CodeBlock block) => block.OtherTest == nameof(ManualTests);
 
-    /// <summary>The count makes a test fail when its page gains a block that nobody runs.</summary>
+    /// <summary>The expected count of code blocks makes a test fail when its documentation page
+    /// gains a block that nobody runs.</summary>
     private static string[] BlocksOf(string page, int count)
     {
         string[] blocks =
@@ -125,7 +127,8 @@ public sealed class ManualTests : IDisposable
     private static Task EnterAsync(TmuxScreen screen, string line) => screen.EnterAsync(
         $"PATH='{Path.GetDirectoryName(MockProgram.Path)}':$PATH; {line}");
 
-    /// <summary>Starts the mock of a line, headless and on a free port.</summary>
+    /// <summary>Starts a mock by a command line of the manual, headless and on a free
+    /// port.</summary>
     private static Task<MockProcess> StartAsync(string line)
     {
         var words = line.Split(' ');
@@ -133,7 +136,8 @@ public sealed class ManualTests : IDisposable
         return MockProcess.StartAsync([.. words[1..].Where(word => word != "--headless")]);
     }
 
-    /// <summary>Starts the mock of a line in the folder of the test and reads its state.</summary>
+    /// <summary>Starts a mock by a command line of the manual in the test's folder, and reads its
+    /// state.</summary>
     private async Task<JsonElement> StateOfAsync(string line) => JsonDocument.Parse(
         await RunAsync(
             $$"""

@@ -9,7 +9,7 @@ namespace MesosMock.SystemTests.Documentation;
 /// </summary>
 public sealed class PageCommandTests
 {
-    // What the pages call the port; the test takes a free one.
+    // The port that the pages use; the test takes a free one.
     private const string Port = "5050";
 
     public static TheoryData<string> PagesWithCommands =>
@@ -42,8 +42,8 @@ public sealed class PageCommandTests
         }
     }
 
-    /// <summary>A folder that has links to all in the checkout, and keeps what is written.
-    /// </summary>
+    /// <summary>A folder with links to everything in the checkout; new files stay in the
+    /// folder.</summary>
     private static TemporaryFolder LikeCheckout()
     {
         var folder = new TemporaryFolder();

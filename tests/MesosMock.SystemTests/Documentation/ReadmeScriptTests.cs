@@ -14,7 +14,8 @@ public sealed class ReadmeScriptTests
         RecipeRun.AssertFindsAsync(SampleBug.ReplacesNoTask, run => BreakAsync(run, "90s")),
         RecipeRun.AssertFindsAsync(SampleBug.ForgetsId, run => BreakAsync(run, "2m")));
 
-    /// <summary>A process that is left keeps the output open, and this would not return.</summary>
+    /// <summary>A process that the script leaves running would keep the output open, and this test
+    /// would not return.</summary>
     [FactWith("sh", "python3")]
     public Task The_script_fails_a_framework_that_forgets_its_id_and_leaves_no_process() =>
         RecipeRun.AssertFindsAsync(

@@ -2,7 +2,7 @@ using System.Net;
 
 namespace MesosMock.SystemTests.Load;
 
-/// <summary>The load client, for a moment: what it counts has to have happened.</summary>
+/// <summary>Short runs of the load client: everything that it counts must have happened.</summary>
 public sealed class LoadClientTests
 {
     private const int TasksEnough = 20;

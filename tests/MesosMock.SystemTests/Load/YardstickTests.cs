@@ -8,7 +8,8 @@ using LoadConnection = MesosMock.Load.Http.Connection;
 
 namespace MesosMock.SystemTests.Load;
 
-/// <summary>The yardstick's work is only equal as long as its events are the mock's.</summary>
+/// <summary>The load tests' baseline server does the same work as the mock only as long as its
+/// events match the mock's.</summary>
 public sealed class YardstickTests : IDisposable
 {
     private const string Subscribe =
@@ -44,7 +45,7 @@ public sealed class YardstickTests : IDisposable
             JsonElement update, status;
             do
             {
-                // An update comes again when its acknowledgement takes long.
+                // An update is resent when its acknowledgement is slow.
                 update = await NextAsync(sent, "UPDATE");
                 status = update.GetProperty("update").GetProperty("status");
             }

@@ -53,7 +53,7 @@ internal sealed class BrokenFrameworks(ReaderFolder reader)
         Assert.True(Regex.IsMatch(report, symptom), $"Broken{i} lacks '{symptom}':\n{output}");
     });
 
-    /// <summary>Limits the expectation in the last line of each test.</summary>
+    /// <summary>Shortens the timeout of the expectation in the last line of each test.</summary>
     private static string ShortenLastWaits(string code)
     {
         const string End = ");\n    }\n";

@@ -3,7 +3,7 @@ namespace MesosMock.SystemTests.Packages;
 /// <summary>A stock generator makes a working client, as docs/BINDINGS.md describes.</summary>
 public sealed class GeneratedClientTests
 {
-    // Goes on where the program of the page ends.
+    // This code is appended to the program in docs/TESTING.md.
     private const string More =
         """
 

@@ -6,7 +6,7 @@ using MesosMock.Simulation.Transfer;
 
 namespace MesosMock.SystemTests.Packages;
 
-/// <summary>The ways to install, in the words of the pages, outside the checkout.</summary>
+/// <summary>The installation methods, exactly as documented, outside the checkout.</summary>
 public sealed class InstallTests : IDisposable
 {
     // What every installed program has to do, with no source at hand.
@@ -30,7 +30,8 @@ public sealed class InstallTests : IDisposable
 
     private readonly PackageFolder _folder = new();
 
-    /// <summary>One test, since all three share the build of one clone.</summary>
+    /// <summary>One test, since the tool, the archive and the image's program share the build of
+    /// one clone.</summary>
     [FactWith("git", "bash", "tar")]
     public async Task Tool_archive_and_the_program_of_the_image_are_made_from_a_git_url()
     {
@@ -102,7 +103,8 @@ public sealed class InstallTests : IDisposable
             """);
     }
 
-    /// <summary>Today's package under the old number stands in, which saves a build.</summary>
+    /// <summary>The current package under the old version number stands in for the old release,
+    /// which saves a build.</summary>
     private void MakeOlderPackage()
     {
         var artifacts = Path.Combine(_folder.Path, "mesosmock", "artifacts");
@@ -137,7 +139,8 @@ public sealed class InstallTests : IDisposable
         return PackageFolder.RunAsync(start);
     }
 
-    /// <summary>A global tool must not replace the user's own. NuGet keeps its sources.</summary>
+    /// <summary>Uses another home folder, since a global .NET tool must not replace the user's own.
+    /// NuGet keeps its sources.</summary>
     private void LeaveHome(ProcessStartInfo start)
     {
         var settings = Path.Combine(_folder.Path, ".nuget", "NuGet", "NuGet.Config");

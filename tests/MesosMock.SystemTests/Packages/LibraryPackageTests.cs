@@ -3,10 +3,8 @@ using System.Xml.Linq;
 
 namespace MesosMock.SystemTests.Packages;
 
-/// <summary>
-/// The test library as its users meet it: packed from what is built, installed from a local
-/// folder without a network, and used.
-/// </summary>
+/// <summary>The test library as its users get it: packed from the build output, installed from a
+/// local folder without a network, and used.</summary>
 [Collection(PackedLibrary.Users)]
 public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
 {
@@ -85,9 +83,9 @@ public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
     }
 
     /// <summary>
-    /// The samples as they were released, so that tests of those times still compile and run. They
-    /// share one project, each in its own namespace, with the package in the place of the source.
-    /// They get more patience, because this machine is busy with many other tests.
+    /// The samples as they were released, so that tests written for those releases still compile
+    /// and run. They share one project, each in its own namespace, with the package instead of the
+    /// source. They get longer timeouts, because this machine is busy with many other tests.
     /// </summary>
     private string CopySamples()
     {
@@ -142,7 +140,8 @@ public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
         return target;
     }
 
-    /// <summary>Later samples set their own patience.</summary>
+    /// <summary>Gives a sample longer timeouts; the samples of later releases set their
+    /// own.</summary>
     private static string WithPatience(string code) =>
         code.Contains("Patience =", StringComparison.Ordinal)
             ? code

@@ -2,17 +2,17 @@ using System.Diagnostics;
 
 namespace MesosMock.SystemTests.Packages;
 
-/// <summary>A folder outside the checkout, with packages made from what is built.</summary>
+/// <summary>A folder outside the checkout, with packages made from the build output.</summary>
 internal sealed class PackageFolder : IDisposable
 {
-    /// <summary>A version that nobody else has, so that no cache answers instead.</summary>
+    /// <summary>A unique version, so that no cached package is used instead.</summary>
     public static readonly string Version = $"0.0.1-test.{Environment.ProcessId}";
 
     private readonly TemporaryFolder _folder = new();
 
     public string Path => _folder.Path;
 
-    /// <summary>Where NuGet keeps what was restored on this machine.</summary>
+    /// <summary>NuGet's cache of the packages restored on this machine.</summary>
     public static string MachineCache =>
         Environment.GetEnvironmentVariable("NUGET_PACKAGES") is { Length: > 0 } set
             ? set
@@ -21,7 +21,7 @@ internal sealed class PackageFolder : IDisposable
                 ".nuget",
                 "packages");
 
-    /// <summary>The one that these tests were built in: …/bin/Debug/net10.0.</summary>
+    /// <summary>The configuration that these tests were built in: …/bin/Debug/net10.0.</summary>
     public static string Configuration =>
         new DirectoryInfo(AppContext.BaseDirectory).Parent?.Name ?? "Debug";
 

@@ -2,13 +2,14 @@ using MesosMock.Simulation.Transfer;
 
 namespace MesosMock.SystemTests.Packages;
 
-/// <summary>The test library, packed once from what is built for all tests that need it.</summary>
+/// <summary>The test library, packed once from the build output for all tests that need
+/// it.</summary>
 public sealed class PackedLibrary : IAsyncLifetime, IDisposable
 {
-    /// <summary>The collection of those tests.</summary>
+    /// <summary>The collection of the tests that use the packed library.</summary>
     public const string Users = "packed library";
 
-    /// <summary>Nobody else has it, and it is no prerelease, which NuGet would pass over.</summary>
+    /// <summary>A unique version that is not a prerelease, which NuGet would skip.</summary>
     public static readonly string Version = $"{ProgramVersion.Text}.{Environment.ProcessId}";
 
     private readonly PackageFolder _folder = new();
@@ -25,7 +26,8 @@ public sealed class PackedLibrary : IAsyncLifetime, IDisposable
 
     public Task DisposeAsync() => Task.CompletedTask;
 
-    /// <summary>Also takes it out of the machine's cache, where restores have put it.</summary>
+    /// <summary>Also removes the package from the machine's cache, where restores have put
+    /// it.</summary>
     public void Dispose()
     {
         _folder.Dispose();

@@ -2,10 +2,8 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.SystemTests.Packages;
 
-/// <summary>
-/// An empty folder outside the checkout, in which the commands of a page are typed. It needs no
-/// shell. What the machine has not restored yet comes from its NuGet feed.
-/// </summary>
+/// <summary>An empty folder outside the checkout, in which the commands of a page are run. It needs
+/// no shell. Packages that the machine has not restored yet come from its NuGet feed.</summary>
 internal sealed partial class ReaderFolder : IDisposable
 {
     private readonly PackageFolder _root = new();
@@ -13,10 +11,11 @@ internal sealed partial class ReaderFolder : IDisposable
     public ReaderFolder() =>
         Current = Directory.CreateDirectory(Path.Combine(_root.Path, "a clone")).FullName;
 
-    /// <summary>Where the reader is.</summary>
+    /// <summary>The current directory for the documentation's commands.</summary>
     public string Current { get; private set; }
 
-    /// <summary>What stands in for <c>dotnet pack</c>; null if the page packs nothing.</summary>
+    /// <summary>The packed library that stands in for <c>dotnet pack</c>; null if the page packs
+    /// nothing.</summary>
     public PackedLibrary? Library { get; init; }
 
     /// <summary>The blocks of the manual that a test class runs.</summary>
@@ -31,7 +30,7 @@ internal sealed partial class ReaderFolder : IDisposable
         File.WriteAllText(Path.Combine(Current, name), text);
 
     /// <summary>Runs commands that must succeed.</summary>
-    /// <returns>The output of the last one.</returns>
+    /// <returns>The output of the last command.</returns>
     public async Task<string> TypeAsync(string lines)
     {
         var last = "";

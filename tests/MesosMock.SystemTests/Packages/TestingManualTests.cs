@@ -52,7 +52,7 @@ public sealed partial class TestingManualTests(PackedLibrary library)
         var repeat = Repeat().Match(all).Groups[1].Value;
         var (_, again) = await reader.TryAsync($"{repeat} --no-build");
 
-        // The template has a test, too.
+        // The project template has a test of its own, too.
         Assert.NotEmpty(blocks);
         broken.AssertEachFailed(all);
         AssertCounts(all, failed: 1 + broken.Count, passed: blocks.Length + (isLeftOut ? 0 : 1));
@@ -69,7 +69,8 @@ public sealed partial class TestingManualTests(PackedLibrary library)
         .Replace("[Fact]", attribute, StringComparison.Ordinal)
         .Replace("public class", $"{ofClass}public class", StringComparison.Ordinal);
 
-    /// <summary>The computer may be busy with many other tests.</summary>
+    /// <summary>Lengthens the timeouts in the code, since the computer may be busy with many other
+    /// tests.</summary>
     private static string WithPatience(string code) => code.Replace(
         "LikeMesos = true",
         "LikeMesos = true, Timeout = TimeSpan.FromMinutes(2)",

@@ -4,7 +4,7 @@ using YamlDotNet.Serialization;
 
 namespace MesosMock.SystemTests.Recipes;
 
-/// <summary>The files of the recipes, and what stands in them.</summary>
+/// <summary>The files of the recipes, and their contents.</summary>
 internal static class Recipe
 {
     public const string Dockerfile = "Dockerfile";
@@ -27,7 +27,7 @@ internal static class Recipe
         new DeserializerBuilder().WithDuplicateKeyChecking().Build()
             .Deserialize<object>(TextOf(file)))!; // no recipe is empty
 
-    /// <summary>What stands at a path of keys and indexes, such as <c>jobs.0.run</c>.</summary>
+    /// <summary>The node at a path of keys and indexes, such as <c>jobs.0.run</c>.</summary>
     public static JsonNode At(this JsonNode node, string path) => path.Split('.').Aggregate(
         node, (parent, key) => (parent is JsonArray ? parent[int.Parse(key)] : parent[key])
             ?? throw new KeyNotFoundException($"{parent.GetPath()} has no {key}"));
@@ -35,7 +35,7 @@ internal static class Recipe
     public static string[] Words(this JsonNode list) =>
         [.. list.AsArray().Select(word => $"{word}")];
 
-    /// <summary>What follows an instruction of the Dockerfile, each time it stands there.</summary>
+    /// <summary>The arguments of each occurrence of a Dockerfile instruction.</summary>
     public static IEnumerable<string> Instructions(string name) =>
         TextOf(Dockerfile).Replace("\\\n", "").Split('\n')
             .Where(line => line.StartsWith(name + " ", StringComparison.Ordinal))

@@ -49,8 +49,8 @@ internal sealed class RecipeRun : IDisposable
 
     public void Save(string name, string text) => File.WriteAllText(Folder.PathOf(name), text);
 
-    /// <summary>Returns when the program has ended, and so has all that shares its output.
-    /// </summary>
+    /// <summary>Returns when the program and all processes that share its output have
+    /// ended.</summary>
     public async Task<(int ExitCode, string Output)> RunAsync(params string[] command)
     {
         var start = new ProcessStartInfo(command[0], command[1..])

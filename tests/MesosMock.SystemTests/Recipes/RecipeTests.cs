@@ -16,7 +16,7 @@ public sealed class RecipeTests : IAsyncLifetime, IDisposable
     private readonly TemporaryFolder _folder = new();
     private readonly ConcurrentStack<BackgroundProgram> _programs = [];
 
-    /// <summary>Another address of the loopback stands for all addresses.</summary>
+    /// <summary>Another loopback address stands in for the wildcard address.</summary>
     [FactWith("bash", "setsid")]
     public async Task The_image_listens_where_its_variable_says_whatever_its_arguments_are()
     {
@@ -138,7 +138,8 @@ public sealed class RecipeTests : IAsyncLifetime, IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    /// <summary>Runs a script, and ends the framework that it leaves, as a runner does.</summary>
+    /// <summary>Runs a script, and ends the framework that it leaves running, as a CI runner
+    /// does.</summary>
     private static Task<(int ExitCode, string Output)> RunJobAsync(
         RecipeRun run, string script, params string[] variables)
     {
@@ -166,7 +167,8 @@ public sealed class RecipeTests : IAsyncLifetime, IDisposable
         return program;
     }
 
-    /// <summary>Starts the image's entry point, and tells the address that it listens on.</summary>
+    /// <summary>Starts the image's entry point, and returns the address that it listens
+    /// on.</summary>
     private async Task<Uri> StartImageAsync(
         string[] arguments, Dictionary<string, string>? variables = null)
     {

@@ -2,7 +2,7 @@ namespace MesosMock.SystemTests.Recipes;
 
 /// <summary>A bug that is put into a sample by replacing one condition.</summary>
 /// <param name="Condition">The text in the sample.</param>
-/// <param name="Replacement">The text that takes its place.</param>
+/// <param name="Replacement">The text that replaces the condition.</param>
 /// <param name="Symptom">A pattern for what a test that finds the bug reports.</param>
 internal sealed record SampleBug(string Condition, string Replacement, string Symptom)
 {

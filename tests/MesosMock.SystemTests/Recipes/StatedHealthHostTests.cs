@@ -1,6 +1,7 @@
 namespace MesosMock.SystemTests.Recipes;
 
-/// <summary>The real hosts give the verdicts of the simulated one, with a real probe.</summary>
+/// <summary>With real processes and a real probe, the verdicts are the same as in the simulated
+/// tests.</summary>
 public sealed class StatedHealthHostTests
 {
     private const string Partition =

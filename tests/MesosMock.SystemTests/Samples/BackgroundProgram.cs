@@ -4,8 +4,8 @@ using System.Diagnostics;
 namespace MesosMock.SystemTests.Samples;
 
 /// <summary>
-/// A program that goes on until it is stopped. It has a process group of its own, as a job in a
-/// terminal has, so that a signal also reaches what <c>go run</c> or a script has started.
+/// A program that runs until it is stopped. It has its own process group, as a job in a terminal
+/// has, so that a signal also reaches the processes that <c>go run</c> or a script has started.
 /// </summary>
 internal sealed class BackgroundProgram : IAsyncDisposable
 {
@@ -37,7 +37,7 @@ internal sealed class BackgroundProgram : IAsyncDisposable
         _process.BeginErrorReadLine();
     }
 
-    /// <summary>What it wrote so far, to both outputs.</summary>
+    /// <summary>The program's standard output and standard error so far.</summary>
     public string Output => string.Join('\n', _lines);
 
     /// <summary>Waits for a line that has the text; a compiler may have to run first.</summary>
@@ -48,7 +48,7 @@ internal sealed class BackgroundProgram : IAsyncDisposable
         return _lines.First(Has);
     }
 
-    /// <summary>Waits for its end; what it started in the background may go on.</summary>
+    /// <summary>Waits for the program to exit; its background processes may keep running.</summary>
     public Task SucceedsAsync() => ExitsWithAsync(0);
 
     public async Task ExitsWithAsync(int code)
@@ -84,7 +84,7 @@ internal sealed class BackgroundProgram : IAsyncDisposable
         return Patience.UntilAsync(
             () =>
             {
-                // Asked first, so that the last line is looked at.
+                // The exit is checked first, so that the last line is not missed.
                 hasEnded = _process.HasExited && Volatile.Read(ref _openOutputs) == 0;
                 return Task.FromResult(holds() ? null : $"waited in vain for {what}:\n{Output}");
             },

@@ -65,7 +65,7 @@ public sealed class SampleScenarioTests
     private static Task FailoverAsync(string scenario) =>
         RecipeRun.AssertFindsAsync(SampleBug.ForgetsId, run => run.RunScenarioAsync(scenario));
 
-    /// <summary>The broken job takes a lost task for a finished one.</summary>
+    /// <summary>The broken job mistakes a lost task for a finished one.</summary>
     private static Task NightlyAsync(string scenario) => RecipeRun.AssertFindsAsync(
         new("state != \"TASK_FINISHED\"", "False", "because: a lost launch is to be repeated"),
         run =>

@@ -21,7 +21,7 @@ public sealed class SampleTests
         delay_task_next_state = 0.1
         """;
 
-    /// <summary>What follows each action of the page, in its order.</summary>
+    /// <summary>The expected recovery after each action of the page, in the page's order.</summary>
     private static readonly string[] Recoveries =
     [
         "event(UPDATE, task=web-*.2, state=TASK_RUNNING)",
@@ -87,7 +87,8 @@ public sealed class SampleTests
         }
     }
 
-    /// <summary>In the checkout it has the settings of all projects; a copy has none.</summary>
+    /// <summary>In the checkout the sample inherits the settings shared by all projects; a copy has
+    /// none.</summary>
     [FactWith("bash", "setsid")]
     public async Task The_C_sharp_sample_builds_outside_the_checkout()
     {
@@ -104,7 +105,8 @@ public sealed class SampleTests
     private static string CommandOf(string start) =>
         Commands.Single(line => line.StartsWith(start + " ", StringComparison.Ordinal));
 
-    /// <summary>A node of MSBuild would serve other tests, and end with this one.</summary>
+    /// <summary>A reusable MSBuild node would serve other tests, and be killed when this test
+    /// ends.</summary>
     private static Dictionary<string, string> NoServers() => new()
     {
         ["MSBUILDDISABLENODEREUSE"] = "1",

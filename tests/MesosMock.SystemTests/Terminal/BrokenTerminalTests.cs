@@ -28,13 +28,13 @@ public sealed class BrokenTerminalTests
 
         await screen.FreezeAsync(isFrozen: true);
 
-        // Every size is drawn anew, until the line holds no more.
+        // Every resize causes a redraw, until the terminal's buffer is full.
         for (var i = 0; i < 40; i++)
         {
             await screen.ResizeFrozenAsync(200, 50 + (i % 2));
         }
 
-        // The master does not care.
+        // The master is not affected.
         var answer = await RawConnection.AskAsync(screen.Url.Port, "GET", "/health");
         Assert.Equal((200, ""), (answer.Status, answer.Body));
 

@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace MesosMock.SystemTests.Terminal;
 
-/// <summary>What somebody does within a minute, with a stock framework connected.</summary>
+/// <summary>A one-minute user session, with a stock framework connected.</summary>
 public sealed class ConsoleSessionTests
 {
     private const string LongLives =
@@ -49,7 +49,7 @@ public sealed class ConsoleSessionTests
         await screen.PressAsync("f", "f");
         await screen.WaitForAsync("forced to TASK_FAILED");
 
-        // The wire has it.
+        // The traffic pane shows the update.
         await screen.PressAsync("7", "/");
         await screen.TypeAsync("type:UPDATE state:FAILED");
         await screen.PressAsync("Enter");
@@ -71,7 +71,7 @@ public sealed class ConsoleSessionTests
 
     private static async Task RescindAndKillAsync(TmuxScreen screen, Process node)
     {
-        // A framework that stands still keeps its offers.
+        // A framework whose process is suspended keeps its offers.
         using var stop = Process.Start("kill", ["-STOP", $"{node.Id}"]);
         await screen.PressAsync("5");
         _ = await screen.WaitForMatchAsync(@"▸ \w{4}-O\d");

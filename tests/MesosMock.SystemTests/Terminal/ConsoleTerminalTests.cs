@@ -35,7 +35,8 @@ public sealed class ConsoleTerminalTests
 
         using var kill = Process.Start("kill", [$"-{signal}", $"{screen.MockId}"]);
 
-        // After SIGKILL the shell may write its prompt before the guard has left the other screen.
+        // After SIGKILL the shell may write its prompt before the guard has left the alternate
+        // screen.
         if (signal != "KILL")
         {
             await screen.WaitForPromptAsync();
@@ -64,7 +65,7 @@ public sealed class ConsoleTerminalTests
     {
         await using var screen = await TmuxScreen.OpenMockAsync(option);
 
-        // Both at once: the second one counts only for a while.
+        // Both key presses are sent at once: the second counts only within a short time.
         await screen.PressAsync("C-z", "C-z");
         await screen.WaitForAsync("Stopped");
         await screen.WaitUntilLeftAsync();

@@ -1,6 +1,6 @@
 namespace MesosMock.SystemTests.Terminal;
 
-/// <summary>Red tests and debuggers in the console, with the Python sample at 80x24.</summary>
+/// <summary>Failing tests and debuggers in the console, with the Python sample at 80x24.</summary>
 public sealed class DebugTerminalTests
 {
     private const string Sample = "-- python3 framework.py {url}";

@@ -1,6 +1,6 @@
 namespace MesosMock.SystemTests.Terminal;
 
-/// <summary>A scenario file from the console.</summary>
+/// <summary>Exporting a scenario file from the console.</summary>
 public sealed class ExportTerminalTests
 {
     [FactWith("tmux")]

@@ -2,7 +2,7 @@ using MesosMock.SystemTests.Packages;
 
 namespace MesosMock.SystemTests.Terminal;
 
-/// <summary>The README's first command with its keys.</summary>
+/// <summary>The README's first command, with the key presses that the README suggests.</summary>
 public sealed class FirstCommandTests
 {
     [FactWith("tmux")]

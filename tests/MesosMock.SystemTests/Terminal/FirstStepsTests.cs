@@ -1,6 +1,6 @@
 namespace MesosMock.SystemTests.Terminal;
 
-/// <summary>What somebody meets who has only started the program.</summary>
+/// <summary>What a user sees right after starting the program.</summary>
 public sealed class FirstStepsTests
 {
     [FactWith("tmux")]
@@ -13,7 +13,7 @@ public sealed class FirstStepsTests
 
         await screen.PressAsync("D");
 
-        // Without the demo's rules a task would have finished by then.
+        // Without the demo's task rules a task would have finished by then.
         using var control = new RawControl(screen.Url.Port);
         var (status, _) = await control.PostAsync("wait", """
             {"expr":"event(UPDATE, task=batch-*, state=FINISHED)","after":0,"timeout":"2m"}

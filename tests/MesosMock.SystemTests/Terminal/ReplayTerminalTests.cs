@@ -62,7 +62,7 @@ public sealed class ReplayTerminalTests
         await screen.WaitForAsync("replay, pass");
     }
 
-    /// <summary>The README's picture, after it was written anew if that was asked for.</summary>
+    /// <summary>The README's picture, regenerated first if that was requested.</summary>
     private static string PathOf(string picture)
     {
         if (Environment.GetEnvironmentVariable("MESOSMOCK_PICTURE") is not { Length: > 0 } path)

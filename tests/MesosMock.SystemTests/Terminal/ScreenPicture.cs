@@ -5,7 +5,7 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.SystemTests.Terminal;
 
-/// <summary>Makes a moving picture (SVG) of screens that a terminal has shown.</summary>
+/// <summary>Makes an animated SVG of screens that a terminal has shown.</summary>
 internal sealed class ScreenPicture
 {
     private const double CellWidth = 8.4;
@@ -29,11 +29,9 @@ internal sealed class ScreenPicture
     {
     }
 
-    /// <summary>
-    /// Draws screens that follow each other without end. Who wants no motion sees the last one.
-    /// </summary>
-    /// <param name="scenes">Each screen with the sequences for colours, and what to say below it.
-    /// </param>
+    /// <summary>Draws screens in an endless loop. Viewers who prefer reduced motion see the last
+    /// screen.</summary>
+    /// <param name="scenes">Each screen with its colour escape sequences, and its caption.</param>
     public static string Draw(IReadOnlyList<(string Screen, string Caption)> scenes)
     {
         var frames = new StringBuilder();

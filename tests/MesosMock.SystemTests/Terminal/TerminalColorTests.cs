@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.SystemTests.Terminal;
 
-/// <summary>A terminal is sent only colours and letters that it has.</summary>
+/// <summary>A terminal is sent only colours and characters that it supports.</summary>
 public sealed class TerminalColorTests
 {
     [TheoryWith("tmux")]

@@ -80,7 +80,7 @@ public sealed class TerminalInputTests
         await screen.TypeAsync(noise);
         await screen.PressAsync("F12");
 
-        // The end of a sequence that was cut may take the first key with it.
+        // The end of a truncated escape sequence may swallow the first key.
         await screen.PressAsync("3");
         await screen.WaitForAsync("[3 Agents]");
         _ = await screen.WaitForMatchAsync("S0 .*● registered");

@@ -16,10 +16,10 @@ internal sealed class TmuxScreen : IAsyncDisposable
     /// <summary>Files that the shell writes, and the socket of its tmux.</summary>
     public string Folder => _folder.Path;
 
-    /// <summary>Where the mock in it listens.</summary>
+    /// <summary>Where the mock in the terminal listens.</summary>
     public Uri Url { get; private set; } = new("http://127.0.0.1");
 
-    /// <summary>The process of the mock in it.</summary>
+    /// <summary>The process id of the mock in the terminal.</summary>
     public int MockId { get; private set; }
 
     public static async Task<TmuxScreen> OpenAsync(int width = 120, int height = 35)
@@ -49,8 +49,9 @@ internal sealed class TmuxScreen : IAsyncDisposable
             await File.ReadAllTextAsync(Path.Combine(Folder, "pid")), CultureInfo.InvariantCulture);
     }
 
-    /// <param name="options">More of its options.</param>
-    /// <param name="variables">Variables for it, as env takes them.</param>
+    /// <param name="options">Further options for the mock.</param>
+    /// <param name="variables">Environment variables for the mock, in the form that env
+    /// takes.</param>
     public async Task EnterMockAsync(string options, string variables = "")
     {
         _settings = await SettingsAsync();
@@ -103,7 +104,7 @@ internal sealed class TmuxScreen : IAsyncDisposable
         return match;
     }
 
-    /// <summary>The screen with its colours, as a terminal would be told it.</summary>
+    /// <summary>The screen with its colours as escape sequences.</summary>
     public Task<string> CaptureAsync() => RunAsync("capture-pane", "-p", "-e");
 
     /// <summary>Stops the terminal itself, which then reads nothing, or lets it go on.</summary>
@@ -114,16 +115,17 @@ internal sealed class TmuxScreen : IAsyncDisposable
         _ = await Programs.RunAsync(new("kill", [isFrozen ? "-STOP" : "-CONT", _server]));
     }
 
-    /// <summary>Changes the size behind the back of a terminal that is frozen.</summary>
+    /// <summary>Resizes a frozen terminal without its knowledge.</summary>
     public Task ResizeFrozenAsync(int width, int height) => Programs.RunAsync(
         new("stty", ["-F", _device ?? "", "cols", $"{width}", "rows", $"{height}"]));
 
-    /// <summary>Waits until the shell asks for the next line, with nothing else in it.</summary>
+    /// <summary>Waits until the shell shows an empty prompt.</summary>
     public Task WaitForPromptAsync() => WaitForMatchAsync(@"\n\$\s*$");
 
     /// <summary>
-    /// Waits until the mock has left the terminal, and asserts that it is as it was: the other
-    /// screen and the mouse are off, the cursor is on, and the line has its settings.
+    /// Waits until the mock has left the terminal, and asserts that the terminal is restored: the
+    /// alternate screen and the mouse are off, the cursor is on, and the line settings are as
+    /// before.
     /// </summary>
     public async Task WaitUntilLeftAsync()
     {
@@ -149,7 +151,7 @@ internal sealed class TmuxScreen : IAsyncDisposable
         _folder.Dispose();
     }
 
-    /// <summary>The line settings, as the shell's next command finds them.</summary>
+    /// <summary>The terminal's line settings, as the shell's next command finds them.</summary>
     private async Task<string> SettingsAsync()
     {
         var file = Path.Combine(Folder, $"settings-{_settingsTaken++}");

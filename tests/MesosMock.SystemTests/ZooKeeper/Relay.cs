@@ -27,7 +27,8 @@ internal sealed class Relay : IAsyncDisposable
     /// <summary>Whether connections are closed at the next packet.</summary>
     public bool IsDown { get => _isDown; set => _isDown = value; }
 
-    /// <summary>Gives what the client gets for an answer; null closes the connection.</summary>
+    /// <summary>Maps a server response to the bytes that the client gets; null closes the
+    /// connection.</summary>
     public Func<byte[], Task<byte[]?>> OnAnswer { get => _onAnswer; set => _onAnswer = value; }
 
     public async ValueTask DisposeAsync()

@@ -15,9 +15,9 @@ public sealed class FactWithZooKeeperAttribute : FactAttribute
 }
 
 /// <summary>A node as Kazoo reads it.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Data">Its data.</param>
-/// <param name="Owner">Its session; 0 if it is not ephemeral.</param>
+/// <param name="Name">The node's name.</param>
+/// <param name="Data">The node's data.</param>
+/// <param name="Owner">The session that owns the node; 0 if the node is not ephemeral.</param>
 /// <param name="Acl">Scheme and permissions of each entry.</param>
 public sealed record Node(string Name, string Data, long Owner, string Acl);
 
@@ -28,7 +28,8 @@ public sealed class ZooKeeperServer : IAsyncLifetime, IDisposable
 {
     private const string Jar = "/usr/share/java/zookeeper.jar";
 
-    // Answers each line with one line. "leader" tells what a detector has found by its watch.
+    // Answers each line with one line. "leader" reports what a detector has found through its
+    // watch.
     private const string Client = """
         import json, sys
         from kazoo.client import KazooClient
@@ -88,7 +89,7 @@ public sealed class ZooKeeperServer : IAsyncLifetime, IDisposable
             return;
         }
 
-        // ZooKeeper takes port 0, but does not tell which one it got.
+        // ZooKeeper accepts port 0, but does not report which port it got.
         using (var probe = new TcpListener(IPAddress.Loopback, 0))
         {
             probe.Start();

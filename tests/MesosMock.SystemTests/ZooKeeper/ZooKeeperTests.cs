@@ -94,7 +94,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     [Trait("Fact", "P-056")]
     public async Task A_stock_watcher_finds_the_new_leader_after_a_failover()
     {
-        // A line of the log could come before the one that tells the port.
+        // A log line could come before the line that announces the port.
         using var file = new TemporaryFile("[master]\ncount = 3\n[log]\nlevel = 'error'");
         await using var mock = await MockProcess.StartAsync(
             "-c", file.Path, "--zk", $"zk://127.0.0.1:{server.Port}{_path}");
@@ -326,7 +326,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
         TimeProvider.System,
         _log);
 
-    /// <summary>The ids in the order of the nodes' numbers.</summary>
+    /// <summary>The masters' ids in the order of the numbers of their ZooKeeper nodes.</summary>
     private async Task<string> MastersAsync() => string.Join(
         ' ',
         from node in await server.AskAsync("nodes", _path)

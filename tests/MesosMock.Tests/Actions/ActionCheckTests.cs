@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Actions;
 
-/// <summary>What a menu asks beforehand keeps the cluster no longer than one line does.</summary>
+/// <summary>Checking all action lines of a console menu in advance blocks the cluster no longer
+/// than checking one line.</summary>
 public sealed class ActionCheckTests
 {
     private const int Tasks = 5_000;
@@ -17,7 +18,8 @@ public sealed class ActionCheckTests
         string[] lines = [.. ChaosMenus.States.Select(one => $"tasks force all {one.State}")];
         _ = Collected(cluster, lines);
 
-        // Whoever looks for all tasks makes a list of them: their bytes count the searches.
+        // Each search for all tasks allocates a list, so the allocated bytes show the number of
+        // searches.
         var once = Collected(cluster, lines[..1]);
         Assert.InRange(once, Tasks * IntPtr.Size, long.MaxValue);
         Assert.InRange(Collected(cluster, lines), once, 2 * once);

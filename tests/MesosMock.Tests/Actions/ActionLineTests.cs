@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Actions;
 
-/// <summary>Lines of the action language: what they mean, and what is said of wrong ones.</summary>
+/// <summary>Lines of the action language: their meaning, and the error messages for invalid
+/// ones.</summary>
 public sealed class ActionLineTests
 {
     [Theory]

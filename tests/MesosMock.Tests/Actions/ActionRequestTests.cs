@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Actions;
 
-/// <summary>Words that a shell has cut become one line again.</summary>
+/// <summary>Words that a shell has split are joined into one line again.</summary>
 public sealed class ActionRequestTests
 {
     [Theory]

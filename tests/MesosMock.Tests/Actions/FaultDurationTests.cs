@@ -2,7 +2,7 @@ using System.Text;
 
 namespace MesosMock.Tests.Actions;
 
-/// <summary>Both a rule and some faults have a parameter <c>for</c>.</summary>
+/// <summary>Both a fault rule and some faults have a parameter <c>for</c>.</summary>
 public sealed class FaultDurationTests
 {
     private readonly TestCluster _cluster = new();

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Actions;
 
-/// <summary>What a line is going to do, said before it is done.</summary>
+/// <summary>Forecasts of what an action line will do.</summary>
 public sealed class ForecastTests
 {
     private readonly TestCluster _cluster = new(TestCluster.Options(agents: 2) with

@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Actions;
 
-/// <summary>Whatever a line said of ratios, an undo gives what was there before it.</summary>
+/// <summary>However an action changed the ratios, an undo restores their previous values.</summary>
 public sealed class RatioUndoTests
 {
     private readonly TestCluster _cluster = new();

@@ -72,7 +72,7 @@ public sealed class UndoTests
     private static ActionResult Result(CallReply reply) =>
         Assert.IsType<ReplyContent.Action>(reply.Content).Result;
 
-    /// <summary>Has a line done; returns its number.</summary>
+    /// <summary>Runs an action line; returns its number.</summary>
     private long Do(string line) => Result(Act(line)).Sequence;
 
     private string? WhyNot(string line) => Assert.Single(Assert.IsType<ReplyContent.Checks>(

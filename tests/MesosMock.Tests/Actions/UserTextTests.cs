@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Actions;
 
-/// <summary>A text is parsed as the user gave it, however its line was written.</summary>
+/// <summary>A text in an action is parsed as the user gave it, however the action line was
+/// written.</summary>
 public sealed class UserTextTests
 {
     [Fact]

@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.CommandLine;
 
-/// <summary>What has no effect is told, in words that cannot harm the terminal.</summary>
+/// <summary>Input that has no effect is reported, in text that is safe for the terminal.</summary>
 public sealed class IgnoredInputTests
 {
     [Theory]

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace MesosMock.Tests.CommandLine;
 
-/// <summary>Which signals stop a run in good order, and which end the process at once.</summary>
+/// <summary>Which signals stop a run cleanly, and which end the process at once.</summary>
 public sealed class ShutdownSignalsTests
 {
     /// <summary>timeout(1) sends its signal twice: to the process, and to its group.</summary>

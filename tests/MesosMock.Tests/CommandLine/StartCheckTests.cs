@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.CommandLine;
 
-/// <summary>The commands that check refuse what a start refuses, and keep secrets.</summary>
+/// <summary>The commands that only validate refuse the same input as starting the mock does, and
+/// reveal no secrets.</summary>
 public sealed class StartCheckTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

@@ -2,7 +2,7 @@ using System.Text;
 
 namespace MesosMock.Tests.Configuration;
 
-/// <summary>What is told of a file that changed.</summary>
+/// <summary>How changes to a configuration file are reported.</summary>
 public sealed class ConfigurationChangesTests
 {
     [Theory]

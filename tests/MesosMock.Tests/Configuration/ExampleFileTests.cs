@@ -33,8 +33,8 @@ public sealed partial class ExampleFileTests
             Read("like_mesos = true").Rows.Select(row => (row.Path, row.Value)),
             loaded.Rows.Select(row => (row.Path, row.Value)));
 
-        // A file ranks above MESOSMOCK_IP, by which an image listens on all addresses. The two
-        // delays would override like_mesos.
+        // A configuration file takes precedence over MESOSMOCK_IP, which makes the Docker image
+        // listen on all addresses. The two delays would override like_mesos.
         string[] unset =
         [
             "ip", "emulation.task_state.delay_task_starting",

@@ -5,7 +5,7 @@ using Serilog.Events;
 
 namespace MesosMock.Tests.Configuration;
 
-/// <summary>The log tells what became of the configuration file.</summary>
+/// <summary>The log reports what happened to the configuration file.</summary>
 public sealed class FileTroubleTests
 {
     [Fact]

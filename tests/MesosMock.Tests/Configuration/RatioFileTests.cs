@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Configuration;
 
-/// <summary>Saving ratios changes what differs, and nothing else of the file.</summary>
+/// <summary>Saving ratios changes only the values that differ, and nothing else in the
+/// file.</summary>
 public sealed class RatioFileTests
 {
     private const string Key = "emulation.task_state.ratio_task_failed";

@@ -3,7 +3,8 @@ using MesosMock.Testing;
 
 namespace MesosMock.Tests.Configuration;
 
-/// <summary>A value is written the same way in files, in lines and in labels.</summary>
+/// <summary>A value is written the same way in configuration files, in action lines and in task
+/// labels.</summary>
 public sealed class ValueFormTests
 {
     private readonly TestCluster _cluster = new();

@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>One list has all that is active, and a key for each ends it.</summary>
+/// <summary>One list in the console shows all active failures and changed settings, each with a key
+/// press that ends it.</summary>
 public sealed class ActiveChangeTests
 {
     [Theory]

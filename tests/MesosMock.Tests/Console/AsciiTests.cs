@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>The console on terminals that have only ASCII. The library's signs hold for the whole
+/// <summary>The console on terminals that have only ASCII. The library's glyphs apply to the whole
 /// process, so nothing else is drawn meanwhile.</summary>
 [Collection(nameof(AsciiTests))]
 [CollectionDefinition(nameof(AsciiTests), DisableParallelization = true)]

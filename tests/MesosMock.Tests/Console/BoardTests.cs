@@ -2,7 +2,7 @@ using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>The first screen: what it shows, and what its keys do.</summary>
+/// <summary>The console's first screen, the board: what it shows, and what its keys do.</summary>
 public sealed class BoardTests
 {
     [Theory]

@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>The list of checks, with a runner whose verdicts the test gives.</summary>
+/// <summary>The console's list of <c>grade</c> checks, with a fake runner whose verdicts the test
+/// gives.</summary>
 public sealed class CheckListTests
 {
     private const string Recovered = "recovered 2.0 s after the failure";

@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>Clicks on notes, on what lies over them, and on the last line.</summary>
+/// <summary>Mouse clicks in the console: on notes, on views that cover them, and on the screen's
+/// last line.</summary>
 public sealed class ClickTests
 {
     [Fact]
@@ -67,7 +68,7 @@ public sealed class ClickTests
         return console.Click(x, y);
     }
 
-    /// <summary>Where a text stands, the lowest if there are several.</summary>
+    /// <summary>The position of a text on the screen; the lowest if there are several.</summary>
     private static (int X, int Y) PlaceOf(HeadlessConsole console, string text)
     {
         var rows = console.Screen().Split('\n');

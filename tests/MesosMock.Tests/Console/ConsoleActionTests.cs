@@ -2,8 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>Every action of the catalogue is reached by keys; a new one is tested with them.
-/// </summary>
+/// <summary>Every action of the catalogue can be reached by console keys; a new action is tested
+/// automatically.</summary>
 public sealed class ConsoleActionTests
 {
     public static TheoryData<string> NamesInMenus => [.. ActionCatalogue.Infos
@@ -306,13 +306,14 @@ public sealed class ConsoleActionTests
         var (line, reply) = Assert.Single(console.Answers);
         Assert.StartsWith(name, line, StringComparison.Ordinal);
         Assert.True(reply.IsSuccess, reply.Body);
-        // It was answered, so there is a last action.
+        // The action got a reply, so there is a last action.
         Assert.False(console.App.Context.LastAction!.IsRefused);
         Assert.Contains("✓", console.Screen(), StringComparison.Ordinal);
         TheJournalHasIt(console, name, reply);
     }
 
-    /// <summary>What was asked for is an entry, and what was done follows from it.</summary>
+    /// <summary>The request is a journal entry, and the action's effects have that entry as their
+    /// cause.</summary>
     private static void TheJournalHasIt(DrivenConsole console, string name, CallReply reply)
     {
         var action = console.Journal.Last(entry => entry.Kind == JournalKind.Action);
@@ -325,7 +326,7 @@ public sealed class ConsoleActionTests
         Assert.Contains(action.Sequence, CausesOf(done, console.Journal));
     }
 
-    /// <summary>What led to an entry, step by step.</summary>
+    /// <summary>The chain of causes of an entry.</summary>
     private static IEnumerable<long> CausesOf(
         JournalEntry entry, IReadOnlyList<JournalEntry> journal)
     {

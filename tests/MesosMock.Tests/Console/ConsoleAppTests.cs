@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>Keys, and what they come to.</summary>
+/// <summary>The console's keys and their effects.</summary>
 public sealed class ConsoleAppTests
 {
     [Fact]

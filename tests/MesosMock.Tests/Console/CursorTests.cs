@@ -3,7 +3,7 @@ using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>Where the cursor goes by itself, and what it stands for.</summary>
+/// <summary>Where the console's cursor goes by itself, and which target it selects.</summary>
 public sealed class CursorTests
 {
     [Theory]

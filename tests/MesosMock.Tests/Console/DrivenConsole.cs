@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>A console whose lines are done by a cluster, as in a run.</summary>
+/// <summary>A console whose action lines are executed by a cluster, as in a run.</summary>
 internal sealed class DrivenConsole : IDisposable
 {
     private readonly HeadlessConsole _console;
@@ -38,7 +38,7 @@ internal sealed class DrivenConsole : IDisposable
     /// <summary>Lines that were sent, with their answers.</summary>
     public List<(string Line, CallReply Reply)> Answers { get; } = [];
 
-    /// <summary>What the cluster told of itself, oldest first.</summary>
+    /// <summary>The cluster's journal entries, oldest first.</summary>
     public IReadOnlyList<JournalEntry> Journal => _journal.Entries;
 
     /// <summary>A console on a cluster in which the action of that name can succeed.</summary>
@@ -88,7 +88,7 @@ internal sealed class DrivenConsole : IDisposable
         return this;
     }
 
-    /// <summary>Launches tasks beside the one that is there.</summary>
+    /// <summary>Launches tasks in addition to the existing one.</summary>
     public void LaunchMany(int count)
     {
         var offer = Framework.Offers.Last();

@@ -3,7 +3,8 @@ using MesosMock.Simulation.Emulation;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>The console edits all emulation, and shows what it takes.</summary>
+/// <summary>The console edits all emulation settings, and shows the resources that the emulation
+/// takes.</summary>
 public sealed class EmulationConsoleTests
 {
     private const string Shortage = "resources shortage";

@@ -1,7 +1,7 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>Key e tells what led to what is, however often the framework asks for its tasks.
-/// </summary>
+/// <summary>The e key explains what led to the current state, however often the framework
+/// reconciles its tasks.</summary>
 public sealed class ExplanationTests : IDisposable
 {
     private readonly DrivenConsole _console = new();

@@ -1,9 +1,10 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>Menus and the palette lead to each failure that this run can have.</summary>
+/// <summary>The console's menus and palette lead to each failure that the cluster can
+/// have.</summary>
 public sealed class FailureSearchTests
 {
-    // These need a rule, a message or a story that exists already, or break nothing.
+    // These actions need an existing fault rule, held message or story, or break nothing.
     private static readonly string[] NoFailures =
         ["time", "record", "fault", "messages send", "messages drop", "scheduler replay"];
 
@@ -115,7 +116,8 @@ public sealed class FailureSearchTests
             console.Press("R").Screen());
     }
 
-    /// <summary>Chooses a hit, and returns the line that the console then sends.</summary>
+    /// <summary>Chooses a search result, and returns the line that the console then
+    /// sends.</summary>
     private static string Choose(DrivenConsole console, string term, string name)
     {
         var context = console.App.Context;

@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>A short conversation that never changes by itself.</summary>
+/// <summary>A short list of calls and events that never changes by itself.</summary>
 internal sealed class FakeTraffic : IClusterTraffic
 {
     private static readonly Bytes Uuid = Bytes.FromBase64("n8Vh3mR1TzyXkQoBAgMEBQ==");
@@ -65,7 +65,7 @@ internal sealed class FakeTraffic : IClusterTraffic
 
     public void Watch() => IsWatched = true;
 
-    /// <summary>Keeps none of what has come so far.</summary>
+    /// <summary>Discards all captured calls and events so far.</summary>
     public void Forget() => _records.Clear();
 
     public IReadOnlyList<TrafficRecord> Read(long after) =>

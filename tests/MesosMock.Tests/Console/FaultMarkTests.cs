@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>What is broken on an agent or a task is told where it is listed.</summary>
+/// <summary>A failure of an agent or a task is shown in its row.</summary>
 public sealed class FaultMarkTests
 {
     [Theory]

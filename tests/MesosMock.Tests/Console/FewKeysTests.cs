@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>What people want most takes eight keys at most.</summary>
+/// <summary>The most common operations take at most eight key presses.</summary>
 public sealed class FewKeysTests
 {
     [Theory]

@@ -11,10 +11,8 @@ using Command = MesosMock.Simulation.Command;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>
-/// The console on a screen of the library's that nobody sees: keys in through the library's own
-/// test input, text and intents out.
-/// </summary>
+/// <summary>The console on an invisible screen of the UI library. Keys go in through the library's
+/// own test input; text and intents come out.</summary>
 internal sealed class HeadlessConsole : IDisposable
 {
     private readonly IApplication _gui;
@@ -74,8 +72,8 @@ internal sealed class HeadlessConsole : IDisposable
         return this;
     }
 
-    /// <summary>Has the library draw on an empty screen, as it does when sizes change, before the
-    /// console could show what is new.</summary>
+    /// <summary>Makes the library draw on an empty screen, as it does after a resize, before the
+    /// console has shown its latest changes.</summary>
     public void DrawAnew()
     {
         _gui.ClearScreenNextIteration = true;
@@ -91,7 +89,8 @@ internal sealed class HeadlessConsole : IDisposable
     /// <summary>Presses a key, and lets no frame follow.</summary>
     public void PressFast(string name) => _gui.InjectKey(KeyOf(name));
 
-    /// <summary>Lets a cluster do and answer what was asked for, and shows it.</summary>
+    /// <summary>Lets a cluster execute and answer the console's requests, and shows the
+    /// result.</summary>
     /// <returns>The lines that were run, with their answers.</returns>
     public List<(string Line, CallReply Reply)> Obey(
         Func<Command, CallReply> apply, Cluster? cluster = null)
@@ -120,10 +119,10 @@ internal sealed class HeadlessConsole : IDisposable
         return answers;
     }
 
-    /// <summary>What was asked for since the last time.</summary>
+    /// <summary>The console's requests since the last call.</summary>
     public IReadOnlyList<Intent> Intents() => App.Context.TakeIntents();
 
-    /// <summary>What was asked to be done or wanted, without the questions of menus.</summary>
+    /// <summary>The console's requests, without the queries that menus make.</summary>
     public IReadOnlyList<Intent> Wishes() =>
         [.. Intents().Where(intent => intent is not Intent.Check)];
 
@@ -134,7 +133,7 @@ internal sealed class HeadlessConsole : IDisposable
         return string.Join('\n', Rows().Select(row => row.TrimEnd())) + "\n";
     }
 
-    /// <summary>Each row with the columns where its look changes, and to what.</summary>
+    /// <summary>Each row with the columns where its style changes, and the new styles.</summary>
     public string StyledScreen()
     {
         Show();
@@ -170,7 +169,8 @@ internal sealed class HeadlessConsole : IDisposable
         }
     }
 
-    /// <summary>The library writes to no terminal, also where the tests have one.</summary>
+    /// <summary>Keeps the UI library from writing to a terminal, even where the tests have
+    /// one.</summary>
     [ModuleInitializer]
     internal static void LeaveTheTerminalAlone() =>
         Environment.SetEnvironmentVariable("DisableRealDriverIO", "1");
@@ -213,7 +213,8 @@ internal sealed class HeadlessConsole : IDisposable
         return parts.Contains("Shift") ? key.WithShift : key;
     }
 
-    /// <summary>All that a frame does but the drawing, which takes most of the time.</summary>
+    /// <summary>Does all the work of a frame except drawing, which takes most of the
+    /// time.</summary>
     private void Settle()
     {
         _screen.Show();
@@ -225,7 +226,7 @@ internal sealed class HeadlessConsole : IDisposable
         _screen.Show();
         _gui.LayoutAndDraw();
 
-        // A terminal is seen after what its layout has changed is drawn, too.
+        // A user sees the terminal only after the layout's changes are drawn, too.
         _screen.Show();
         _gui.LayoutAndDraw();
     }

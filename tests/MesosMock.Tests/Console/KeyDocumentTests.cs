@@ -40,7 +40,8 @@ public sealed class KeyDocumentTests
     private static string KeysOf(KeyBinding binding) =>
         binding is { Keys: "", MenuLetter: { } letter } ? $"menu: `{letter}`" : Code(binding.Keys);
 
-    /// <summary>One row for each meaning, with all places that have it; then the menus.</summary>
+    /// <summary>The table of console keys: one row for each meaning, with all places that have it;
+    /// then the menus.</summary>
     private static string Table()
     {
         var panes = PaneTable.Create(new());
@@ -85,7 +86,8 @@ public sealed class KeyDocumentTests
             return "everywhere";
         }
 
-        // Every page has the keys of the plain one, and only Ratios lacks those of a list.
+        // Every console page has the keys of the plain page, and only the Ratios pane lacks those
+        // of a list.
         var isOfPages = places.Contains("a page");
         var isOfLists = lists.Except(places).Count() <= 1;
         return string.Join(", ", places.Select(Generalize).Distinct());

@@ -1,8 +1,7 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>
-/// A list of two hundred thousand rows: no key and no frame does more than the screen has rows.
-/// </summary>
+/// <summary>A list of two hundred thousand rows: the work per key press or frame is bounded by the
+/// number of rows on the screen.</summary>
 public sealed class LargeListTests
 {
     private const int Rows = 200_000;

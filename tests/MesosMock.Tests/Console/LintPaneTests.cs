@@ -3,7 +3,7 @@ using MesosMock.Simulation.Lint;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>Pane 9, and the other places that show findings.</summary>
+/// <summary>The Lint pane, and the console's other places that show findings.</summary>
 public sealed class LintPaneTests : IDisposable
 {
     private readonly KeptJournal _journal = new();

@@ -2,7 +2,7 @@ using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>The screen needs no explaining.</summary>
+/// <summary>The demo's console screen can be understood without an explanation.</summary>
 public sealed class LiveDemoTests
 {
     [Fact]

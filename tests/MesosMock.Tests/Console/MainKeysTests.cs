@@ -2,7 +2,7 @@ using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>A key has one verb in every pane.</summary>
+/// <summary>A console key means the same verb in every pane.</summary>
 public sealed class MainKeysTests
 {
     private static readonly MainKey[] All = [.. MainKeys.Groups.SelectMany(group => group.Keys)];

@@ -37,7 +37,7 @@ public sealed class PaneGoldenTests
         Assert.Contains("agents partition", why);
     }
 
-    /// <summary>Compares all panes with how they looked.</summary>
+    /// <summary>Compares all panes with their golden files.</summary>
     internal static void Verify(string name, HeadlessConsole console, bool isColored)
     {
         using var journal = new JournalStore(1_000, null, new FakeTimeProvider());

@@ -19,7 +19,7 @@ internal sealed class PlayedConsole
 
     public HeadlessConsole Terminal { get; }
 
-    /// <summary>The lines that the cluster has carried out.</summary>
+    /// <summary>The action lines that the cluster has carried out.</summary>
     public List<string> Lines { get; } = [];
 
     public string Screen => Terminal.Screen();

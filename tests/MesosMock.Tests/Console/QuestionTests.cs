@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>What is asked about before it is done, and that it hits what was meant.</summary>
+/// <summary>Which actions ask for confirmation, and that they hit the intended targets.</summary>
 public sealed class QuestionTests
 {
     [Theory]
@@ -144,7 +144,7 @@ public sealed class QuestionTests
     public void The_menu_of_states_begins_with_the_last_one_that_was_forced(
         string last, string expected)
     {
-        // The form of a force, and an action that is none.
+        // The last action is either the form that forces a state, or an action that forces none.
         using var console = new DrivenConsole().Press("4", "x", last);
         if (last == "f")
         {

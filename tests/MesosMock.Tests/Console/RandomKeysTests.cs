@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>No order of keys, sizes and changes of the cluster makes the console fail.</summary>
+/// <summary>No sequence of key presses, terminal sizes and changes of the cluster makes the console
+/// fail.</summary>
 [Trait(Tier.Name, Tier.Fuzz)]
 public sealed class RandomKeysTests
 {

@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>Shares of one sum: whatever keys do to them, they stay exact.</summary>
+/// <summary>Ratios that are shares of one sum stay exact, whatever key presses change
+/// them.</summary>
 public sealed class RatioSharesTests
 {
     private static readonly bool[] None = new bool[6];

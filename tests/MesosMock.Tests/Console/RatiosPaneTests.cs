@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>The sliders: what they send, and what they show.</summary>
+/// <summary>The sliders of the Ratios pane: the actions that they send, and what they
+/// show.</summary>
 public sealed class RatiosPaneTests
 {
     private const int StagingRow = 24;

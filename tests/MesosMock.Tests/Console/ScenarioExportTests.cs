@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>The keys and the command that ask for a scenario file.</summary>
+/// <summary>The console's keys and command that export a scenario file.</summary>
 public sealed class ScenarioExportTests : IDisposable
 {
     private readonly KeptJournal _journal = new();

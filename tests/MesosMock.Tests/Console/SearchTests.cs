@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>n and N, in lists and in texts.</summary>
+/// <summary>The console's search keys n and N, in lists and in texts.</summary>
 public sealed class SearchTests
 {
     [Fact]

@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>Lists as files.</summary>
+/// <summary>Saving the console's lists as files.</summary>
 public sealed class TableFileTests
 {
     [Fact]

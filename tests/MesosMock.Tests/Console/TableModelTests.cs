@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>Lists of any length.</summary>
+/// <summary>The model behind the console's lists, at any length.</summary>
 public sealed class TableModelTests
 {
     private static readonly TableColumn<int>[] Columns =

@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>What the frame of a list says where there is little room.</summary>
+/// <summary>What the frame of a list shows when space is tight.</summary>
 public sealed class TableNoteTests
 {
     [Theory]

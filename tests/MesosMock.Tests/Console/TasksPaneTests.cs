@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>The list of tasks shows what became of them.</summary>
+/// <summary>The task list shows what happened to each task.</summary>
 public sealed class TasksPaneTests
 {
     [Fact]

@@ -5,8 +5,8 @@ public sealed class ThemeTests
 {
     private const double ContrastMin = 4.5;
 
-    // The web's limit for frames and signs. No colour has more against both dark grey and white
-    // than 4.1, so the theme for all terminals has this limit, too.
+    // WCAG's minimum contrast for frames and signs. No colour has more against both dark grey and
+    // white than 4.1, so the theme for all terminals has this limit, too.
     private const double ContrastOfSignsMin = 3;
 
     private static readonly ThemeColor Black = new(ThemeColorKind.Rgb);

@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>What of the journal gets a row of the timeline.</summary>
+/// <summary>Which journal entries get a row in the timeline.</summary>
 public sealed class TimelineFeedTests
 {
     private readonly TimelineFeed _feed = new(100);

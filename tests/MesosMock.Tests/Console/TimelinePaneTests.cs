@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>Pane 8: how it reads the journal.</summary>
+/// <summary>How the Timeline pane reads the journal.</summary>
 public sealed class TimelinePaneTests : IDisposable
 {
     private readonly ShortJournal _journal = new();

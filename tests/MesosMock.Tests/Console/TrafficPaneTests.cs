@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>Pane 7: what it shows of messages.</summary>
+/// <summary>What the Traffic pane shows of calls and events.</summary>
 public sealed class TrafficPaneTests : IDisposable
 {
     private readonly FakeTraffic _traffic = new();

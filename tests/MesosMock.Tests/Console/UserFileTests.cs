@@ -3,7 +3,7 @@ using System.Text;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>What was in a user's file stays until the new content is there.</summary>
+/// <summary>A user's file keeps its old content until the new content is written.</summary>
 public sealed class UserFileTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

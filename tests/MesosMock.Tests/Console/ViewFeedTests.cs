@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>How often the console asks for the cluster.</summary>
+/// <summary>How often the console asks for a snapshot of the cluster.</summary>
 public sealed class ViewFeedTests
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);

@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>What waits for a framework is said in words, where one looks for it.</summary>
+/// <summary>The console explains what the cluster waits for a framework to do, where a user would
+/// look for it.</summary>
 public sealed class WaitTests
 {
     [Fact]

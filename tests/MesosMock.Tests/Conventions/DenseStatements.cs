@@ -6,7 +6,7 @@ namespace MesosMock.Tests.Conventions;
 /// <summary>Finds the forms of statements that hide a branch or an assignment.</summary>
 internal static class DenseStatements
 {
-    /// <summary>A line for each such statement of a file, with what to write instead.</summary>
+    /// <summary>A line for each dense statement of a file, with what to write instead.</summary>
     public static IEnumerable<string> Find(SourceFile file)
     {
         foreach (var node in file.Syntax.DescendantNodes())

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.Tests.Conventions;
 
-/// <summary>Holds tests/FACTS.md against the tests that name its facts.</summary>
+/// <summary>Checks tests/FACTS.md against the tests that name its facts.</summary>
 public sealed partial class FactsTests
 {
     /// <summary>
@@ -18,7 +18,7 @@ public sealed partial class FactsTests
         ['P'] = 163,
     };
 
-    /// <summary>The families of which every fact has its row.</summary>
+    /// <summary>The families of facts of which every fact has its row in tests/FACTS.md.</summary>
     private const string Complete = "SOE";
 
     private static readonly string[] Statuses = ["proven", "differs", "absent", "exempt"];
@@ -91,8 +91,8 @@ public sealed partial class FactsTests
                 && attribute.ConstructorArguments[0].Value is "Fact")
             .SelectMany(attribute => FactsIn((string)attribute.ConstructorArguments[1].Value!));
 
-    /// <summary>This project does not refer to those assemblies, so it reads their sources.
-    /// </summary>
+    /// <summary>This project does not reference the other test assemblies, so it reads their
+    /// sources.</summary>
     private static IEnumerable<string> FactsInOtherProjects() =>
         SourceTree.Files
             .Where(file =>
@@ -101,7 +101,8 @@ public sealed partial class FactsTests
             .SelectMany(line => FactTrait().Matches(line))
             .SelectMany(match => FactsIn(match.Groups["facts"].Value));
 
-    /// <summary>A story names a fact right before the line that would differ without it.</summary>
+    /// <summary>A transcript names a fact of tests/FACTS.md right before the line that would differ
+    /// without it.</summary>
     private static IEnumerable<string> FactsInStories() =>
         Directory.GetFiles(
                 Path.Combine(Checkout.Root, "tests", "MesosMock.Tests", "Transcripts"), "*.txt")

@@ -38,7 +38,8 @@ public sealed partial class LayerTests
     }
 
     /// <param name="project">The project.</param>
-    /// <param name="order">All its folders from the lowest on; a dot is the project's own.</param>
+    /// <param name="order">All the project's folders, lowest layer first; a dot is the project's
+    /// own folder.</param>
     [Theory]
     [InlineData("MesosMock", "Hosting Manual CommandLine .")]
     [InlineData("MesosMock.Client", "Access Control")]
@@ -66,7 +67,8 @@ public sealed partial class LayerTests
         Assert.Equal("", string.Join('\n', offenders));
     }
 
-    /// <summary>A name that is no member of another, or a text in quotes, which has none.</summary>
+    /// <summary>Matches a name that is not a member of another name, or a quoted string, which
+    /// contains no names.</summary>
     [GeneratedRegex("""
         "(\\.|[^"\\])*"|(?<![\w.])[A-Z]\w*
         """)]

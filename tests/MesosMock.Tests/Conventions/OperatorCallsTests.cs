@@ -3,12 +3,11 @@ using MesosMock.Protocol.V1.Master;
 
 namespace MesosMock.Tests.Conventions;
 
-/// <summary>Every type of operators' calls has somebody who carries it out.</summary>
+/// <summary>Every type of operator call has a handler.</summary>
 public sealed class OperatorCallsTests
 {
-    /// <summary>
-    /// SUBSCRIBE opens a stream and never reaches the table; the views are added by themselves.
-    /// </summary>
+    /// <summary>SUBSCRIBE opens a stream and never reaches the table of handlers; the calls that
+    /// read the state are answered from snapshots.</summary>
     public static TheoryData<CallType> HandledTypes =>
     [
         .. Enum.GetValues<CallType>().Where(type => type is not (

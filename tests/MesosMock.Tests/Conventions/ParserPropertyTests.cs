@@ -2,16 +2,14 @@ using System.Text;
 
 namespace MesosMock.Tests.Conventions;
 
-/// <summary>
-/// What must hold for every text that our own parsers get: they answer, say why when they refuse,
-/// and what they write they read again.
-/// </summary>
+/// <summary>Properties of our own parsers for any text: they return, give a reason when they
+/// refuse, and can read back what they write.</summary>
 public sealed class ParserPropertyTests
 {
     private const int Texts = 3_000;
     private const int Seed = 20;
 
-    /// <summary>Right texts; cut, doubled and mixed they are nearly right ones.</summary>
+    /// <summary>Valid texts; cutting, doubling and mixing them gives nearly valid ones.</summary>
     private static readonly string[] Good =
     [
         "agents partition agent(S1,S2) --return-after 60s --mode 30%",
@@ -106,7 +104,7 @@ public sealed class ParserPropertyTests
             }
         }
 
-        // Neither all right nor all wrong, else it would be a test of nothing.
+        // The texts must be neither all valid nor all invalid, or the test would prove nothing.
         Assert.InRange(refused, 1, Texts - 1);
     }
 

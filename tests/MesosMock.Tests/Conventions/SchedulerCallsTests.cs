@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Conventions;
 
-/// <summary>Every type of call has somebody who carries it out.</summary>
+/// <summary>Every type of scheduler call has a handler.</summary>
 public sealed class SchedulerCallsTests
 {
     private const string Stream = "stream";

@@ -4,10 +4,8 @@ using System.Xml.Linq;
 
 namespace MesosMock.Tests.Conventions;
 
-/// <summary>
-/// THIRD_PARTY.md lists what is published along with the product, from what was restored.
-/// <c>MESOSMOCK_REWRITE=1</c> writes its table anew.
-/// </summary>
+/// <summary>THIRD_PARTY.md lists the packages that ship with the product, based on the restored
+/// packages. <c>MESOSMOCK_REWRITE=1</c> regenerates its table.</summary>
 public sealed class ThirdPartyTests
 {
     private const string TextsHeading = "\n## Licence texts\n";
@@ -73,7 +71,7 @@ public sealed class ThirdPartyTests
         return text.ToString();
     }
 
-    /// <summary>Packages that bring assemblies to a project, also through others.</summary>
+    /// <summary>Packages that bring assemblies to a project, directly or transitively.</summary>
     private static IEnumerable<Package> Packages(string project)
     {
         var path = Path.Combine(Checkout.Root, "src", project, "obj", "project.assets.json");

@@ -8,7 +8,8 @@ public sealed partial class TidyTests
     private const int ColumnsMax = 100;
     private const int LinesMax = 600;
 
-    /// <summary>Wire strings and only wire strings: one file for each layer.</summary>
+    /// <summary>The files that may have Mesos's old words, in wire strings only: one file for each
+    /// layer.</summary>
     private static readonly string[] FilesWithOldWords =
     [
         "src/MesosMock.Simulation/WireNames.cs", "src/MesosMock.Server/Common/WireText.cs",
@@ -24,7 +25,7 @@ public sealed partial class TidyTests
     public void No_file_has_more_than_six_hundred_lines() => Refuse(
         file => file.Lines.Count > LinesMax ? [$"{file.Path}: {file.Lines.Count} lines"] : []);
 
-    /// <summary>Where several types stand together, the topic may give the name.</summary>
+    /// <summary>A file with several types may be named after their topic.</summary>
     [Fact]
     public void A_file_with_one_type_is_named_after_it() => Refuse(
         file => file.Types is [var only] && only != file.Name
@@ -42,7 +43,7 @@ public sealed partial class TidyTests
             : Matching(
                 file.Lines.Index().Select(line => (line.Index + 1, line.Item)), file, Refused()));
 
-    /// <summary>Editors check this and the next rule, but a build does not.</summary>
+    /// <summary>Editors check this style rule and the next, but a build does not.</summary>
     [Fact]
     public void Using_lines_are_sorted_with_those_of_System_first() => Refuse(file =>
     {
@@ -86,7 +87,8 @@ public sealed partial class TidyTests
             ? Matching(file.Code, file, Sleep())
             : []);
 
-    /// <summary>Times belong to the benchmarks. Seeds are constants.</summary>
+    /// <summary>Measuring time belongs to the benchmarks, not to tests. Random seeds are
+    /// constants.</summary>
     [Fact]
     public void Tests_measure_no_time() => Refuse(
         file => file.Path.Split('/')[1].EndsWith("Tests", StringComparison.Ordinal)
@@ -106,10 +108,8 @@ public sealed partial class TidyTests
             ? Matching(file.Code, file, AmbientSource())
             : []);
 
-    /// <summary>
-    /// The full path is the older form. A public type keeps the namespace it was released with,
-    /// wherever its file lies.
-    /// </summary>
+    /// <summary>A namespace made of the full folder path is the older form. A public type keeps the
+    /// namespace it was released with, wherever its file lies.</summary>
     [Fact]
     public void A_namespace_is_the_project_and_its_first_folder() => Refuse(
         file => file.Namespace is not { } declared

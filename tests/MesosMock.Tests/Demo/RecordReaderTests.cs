@@ -3,7 +3,7 @@ using RecordReader = MesosMock.Demo.MesosApi.RecordReader;
 
 namespace MesosMock.Tests.Demo;
 
-/// <summary>The demo's own way to take a stream apart.</summary>
+/// <summary>The demo's own parser for a stream of records.</summary>
 public sealed class RecordReaderTests
 {
     private const string Records = "5\nhello3\n{é0\n";

@@ -4,7 +4,7 @@ using MesosMock.Demo.MesosApi;
 
 namespace MesosMock.Tests.Demo;
 
-/// <summary>How the demo's framework keeps its books.</summary>
+/// <summary>How the demo's framework tracks its tasks.</summary>
 public sealed class TaskTrackerTests : IDisposable
 {
     private readonly List<JsonObject> _calls = [];

@@ -16,7 +16,7 @@ internal static class Golden
 
     /// <summary>Compares line by line and names the first line that differs.</summary>
     /// <param name="name">The file's path below this folder.</param>
-    /// <param name="actual">What the code says today; ends with a line feed.</param>
+    /// <param name="actual">The code's current output; ends with a line feed.</param>
     public static void Verify(string name, string actual)
     {
         var path = Path.Combine(Folder(), name);

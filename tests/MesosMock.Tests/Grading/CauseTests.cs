@@ -4,7 +4,7 @@ using static MesosMock.Tests.Grading.SimulatedGrade;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>One bug reads as one, and two bugs read as two.</summary>
+/// <summary>A grade reports one bug as one cause, and two bugs as two.</summary>
 public sealed class CauseTests
 {
     // The checks that a bug fails, its mistake, and the last entry of its evidence.

@@ -7,16 +7,16 @@ public enum Purpose
 {
     Service,
 
-    /// <summary>Six jobs, and then it exits.</summary>
+    /// <summary>The framework runs six jobs, and then exits.</summary>
     Batch,
 
-    /// <summary>Jobs without an end.</summary>
+    /// <summary>The framework runs an endless queue of jobs.</summary>
     Queue,
 
-    /// <summary>Six jobs when it is asked to, and then it stays.</summary>
+    /// <summary>The framework runs six jobs on request, and then keeps running.</summary>
     OnDemand,
 
-    /// <summary>Nobody ever asks it.</summary>
+    /// <summary>The framework is never asked to do work.</summary>
     Idle,
 
     /// <summary>The same three jobs every 20 s, without retries.</summary>

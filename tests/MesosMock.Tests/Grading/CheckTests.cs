@@ -3,7 +3,8 @@ using static MesosMock.Tests.Grading.SimulatedGrade;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>Each check is failed by its bug, and passed without it.</summary>
+/// <summary>Each check of <c>grade</c> fails a framework with the matching bug, and passes one
+/// without it.</summary>
 public sealed class CheckTests
 {
     private static readonly Dictionary<Bug, string> OfServices = new()
@@ -89,7 +90,7 @@ public sealed class CheckTests
         var hit = OfServices.Values.SelectMany(text => text.Split(", "))
             .Select(one => one.Split(' ')[0]);
 
-        // These have tests of their own.
+        // These checks have their own tests.
         Assert.Equal(
             ["baseline", "task-finished", "executor-message"],
             Plain().Checks.Select(check => check.Id).Except(hit));

@@ -2,8 +2,8 @@ using static MesosMock.Tests.Grading.SimulatedGrade;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>Redirects, refused connections and cut records, the first time and the second.
-/// </summary>
+/// <summary>The checks of <c>grade</c> for redirects, refused connections and cut RecordIO records,
+/// at their first and second occurrence.</summary>
 public sealed class ConnectionCheckTests
 {
     [Theory]

@@ -12,7 +12,7 @@ public sealed class DatabaseTests
             IdOf = (work, launch) => $"{work}.k{launch}x",
         };
 
-        // The task that fails at the end of the check moves.
+        // The task that fails at the end of the check is relaunched away from its volume.
         var grade = await SimulatedGrade.RunAsync(traits, SimulatedGrade.Only("stream-closed"));
 
         Assert.Equal("VOLUME-ABANDONED", grade.Checks[0].Rule);

@@ -7,7 +7,7 @@ public sealed class DeepBugTests
 {
     public const Bug First = Bug.SavesLaunchAfterAccept;
 
-    // One check that finds each, and its damage.
+    // For each bug, one check that finds it, and the damage.
     private static readonly Dictionary<Bug, string> Found = new()
     {
         [Bug.SavesLaunchAfterAccept] = "crash-accept wrong",

@@ -3,7 +3,8 @@ using static MesosMock.Tests.Grading.SimulatedGrade;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>What is allowed for a design does not excuse a bug that resembles it.</summary>
+/// <summary>Behaviour that a grade allows for a framework design does not excuse a bug that
+/// resembles it.</summary>
 public sealed class DesignLimitTests
 {
     private const string Cut = "agents partition agent({agent}) --detect 1s --return-after never";

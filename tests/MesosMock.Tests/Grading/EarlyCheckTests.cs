@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Grading;
 
-/// <summary>With stated health, checks play while the baseline is still observed.</summary>
+/// <summary>With stated health, a grade's checks already play while the framework is still observed
+/// without faults.</summary>
 public sealed class EarlyCheckTests
 {
     private static GradePlan Stated =>

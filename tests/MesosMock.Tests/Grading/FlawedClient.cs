@@ -54,7 +54,7 @@ internal abstract class FlawedClient(
             Meet(Mishap.Silence);
             if (Has(Bug.DropsIdAtSilence))
             {
-                // Its old stream stays open, as one does whose end is lost, too.
+                // The framework's old stream stays open, like a stream whose close is lost.
                 Id = null;
                 Subscribe();
                 return;
@@ -86,7 +86,7 @@ internal abstract class FlawedClient(
 
         if (isUnknown)
         {
-            // That is a record of its own before the event.
+            // The unknown event is a separate record before this event.
             CrashAt(EventType.Unknown);
         }
 
@@ -149,7 +149,8 @@ internal abstract class FlawedClient(
         _ => false,
     };
 
-    /// <summary>Whether it does not handle a message, at which it may also exit.</summary>
+    /// <summary>Whether the framework fails to handle a message, which may also make it
+    /// exit.</summary>
     protected bool Misses(object? message)
     {
         CrashAt(message);
@@ -219,7 +220,7 @@ internal abstract class FlawedClient(
     private bool IsGap(object? message) => traits.Gap is { } gap && gap.Message.Equals(message)
         && !master.Cluster.Simulator.Observers.Stories.IsEmpty;
 
-    /// <summary>An answer that it does not handle ends its attempts.</summary>
+    /// <summary>A response that the framework does not handle ends its attempts.</summary>
     private bool TakeAnswer(int status)
     {
         _hasGivenUp |= Misses(new HttpAnswer(status, IsToSubscribe: true));
@@ -236,7 +237,7 @@ internal abstract class FlawedClient(
         }
     }
 
-    /// <summary>It is given only the first master.</summary>
+    /// <summary>The framework is given only the first master.</summary>
     private bool TryReachLeader()
     {
         if (master.RefusesConnections)

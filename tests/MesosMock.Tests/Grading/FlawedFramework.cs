@@ -90,7 +90,7 @@ internal sealed partial class FlawedFramework(
         .DefaultIfEmpty(-1)
         .Max() + 1;
 
-    /// <summary>Writes what a restart finds.</summary>
+    /// <summary>Saves the state that a restarted framework reads.</summary>
     private void Save()
     {
         var slots = _slots.Where(slot => slot.Task is not null || !Has(Bug.SavesOnlyLaunchedWork));
@@ -154,7 +154,7 @@ internal sealed partial class FlawedFramework(
             }
         }
 
-        // A new master may not know all agents yet, so it asks a second time.
+        // A new master may not know all agents yet, so the framework reconciles a second time.
         _askAllAt = _launches > 0 ? Now + (2 * AskAgain) : Never;
         AskForAll();
     }

@@ -27,7 +27,7 @@ public enum Design
     Reserving,
 }
 
-/// <summary>What only some correct designs do.</summary>
+/// <summary>Behaviour that only some correct designs have.</summary>
 internal sealed partial class FlawedFramework
 {
     private double? _warmAt;

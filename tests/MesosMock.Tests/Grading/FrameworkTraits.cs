@@ -2,12 +2,12 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>What a <see cref="FlawedFramework"/> is like.</summary>
+/// <summary>The traits of a <see cref="FlawedFramework"/>.</summary>
 internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Purpose.Service)
 {
     public string Name { get; init; } = "flawed";
 
-    /// <summary>The name of its tasks; null if each has its own.</summary>
+    /// <summary>The name of the framework's tasks; null if each task has its own.</summary>
     public string? TaskName { get; init; }
 
     /// <summary>Makes the name of a task from its work.</summary>
@@ -18,63 +18,67 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
 
     public Design Design { get; init; }
 
-    /// <summary>The only piece of work that has the design and the gap; null for all.</summary>
+    /// <summary>The only piece of work that has the design and misses the unhandled message; null
+    /// for all.</summary>
     public string? OddWork { get; init; }
 
-    /// <summary>The one message that it does not handle; null for none.</summary>
+    /// <summary>The one message that the framework does not handle; null for none.</summary>
     public Gap? Gap { get; init; }
 
-    /// <summary>Whether it asks for TASK_KILLING, and answers inverse offers.</summary>
+    /// <summary>Whether the framework asks for TASK_KILLING, and answers inverse offers.</summary>
     public bool HasExtras { get; init; }
 
-    /// <summary>Whether it suppresses offers while it needs none.</summary>
+    /// <summary>Whether the framework suppresses offers while it needs none.</summary>
     public bool Suppresses { get; init; }
 
-    /// <summary>How many unneeded offers it neither keeps nor declines.</summary>
+    /// <summary>How many unneeded offers the framework neither keeps nor declines.</summary>
     public int ForgottenOffers { get; init; }
 
-    /// <summary>Whether its calls have the id of its first stream.</summary>
+    /// <summary>Whether the framework's calls carry the id of its first stream.</summary>
     public bool KeepsFirstStreamId { get; init; }
 
-    /// <summary>Seconds after which it kills a task, and runs the work again.</summary>
+    /// <summary>Seconds after which the framework kills a task, and runs the work again.</summary>
     public double TimeLimit { get; init; } = double.MaxValue;
 
-    /// <summary>Whether it exits when its stream ends.</summary>
+    /// <summary>Whether the framework exits when its stream ends.</summary>
     public bool NeedsSupervisor { get; init; }
 
-    /// <summary>What makes it exit, and at which occurrence; null for nothing.</summary>
+    /// <summary>The problem that makes the framework exit, and at which occurrence; null for
+    /// none.</summary>
     public (Mishap Mishap, int Time)? DiesAt { get; init; }
 
-    /// <summary>Whether it exits if another copy of it runs.</summary>
+    /// <summary>Whether the framework exits if another copy of it runs.</summary>
     public bool HasFixedPort { get; init; }
 
-    /// <summary>State that all its copies share; null if each mock gives it a folder.</summary>
+    /// <summary>State that all copies of the framework share; null if each mock gives its copy a
+    /// folder.</summary>
     public FrameworkStore? SharedStore { get; init; }
 
     /// <summary>The finished work of a job, kept outside its folder until the job ends.</summary>
     public HashSet<string>? Checkpoint { get; init; }
 
-    /// <summary>The check before which its state cannot be deleted; null for none.</summary>
+    /// <summary>The check before which the framework's state cannot be deleted; null for
+    /// none.</summary>
     public string? ResetFailsAt { get; init; }
 
     /// <summary>The seconds of <see cref="Bug.RelaunchesLate"/>.</summary>
     public double Lateness { get; init; } = 40;
 
-    /// <summary>Seconds from one piece of work to the next at its start.</summary>
+    /// <summary>Seconds from one piece of work to the next when the framework starts.</summary>
     public double Ramp { get; init; }
 
     public bool IsPartitionAware { get; init; } = true;
 
-    /// <summary>Whether the mock does not know its process.</summary>
+    /// <summary>Whether the mock does not know the framework's process.</summary>
     public bool IsByHand { get; init; }
 
-    /// <summary>How long it gets no processor after the first action.</summary>
+    /// <summary>How long the framework gets no CPU time after the first action.</summary>
     public TimeSpan StarvedFor { get; init; }
 
-    /// <summary>Seconds from each start of its process to its SUBSCRIBE.</summary>
+    /// <summary>Seconds from each start of the framework's process to its SUBSCRIBE.</summary>
     public double Boot { get; init; }
 
-    /// <summary>Seconds from the end of its stream to its next SUBSCRIBE.</summary>
+    /// <summary>Seconds from the end of the framework's stream to its next SUBSCRIBE.</summary>
     public double ReconnectPause { get; init; } = 0.5;
 
     /// <summary>Seconds for which a new process waits for the lease of the one before.</summary>
@@ -83,22 +87,22 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// <summary>Seconds from the first subscription of a process to its first launch.</summary>
     public double WarmUp { get; init; }
 
-    /// <summary>Seconds for which it waits for an unreachable task.</summary>
+    /// <summary>Seconds for which the framework waits for an unreachable task.</summary>
     public double Patience { get; init; }
 
     /// <summary>Seconds from one rolling update to the next.</summary>
     public double UpdateEvery { get; init; } = double.MaxValue;
 
-    /// <summary>Seconds for which a new task of an update runs beside the old one.</summary>
+    /// <summary>Seconds for which a new task of a rolling update runs beside the old one.</summary>
     public double Overlap { get; init; } = 2;
 
-    /// <summary>Whether an update kills its new task, and not the old one.</summary>
+    /// <summary>Whether a rolling update kills its new task, and not the old one.</summary>
     public bool WithdrawsUpdates { get; init; }
 
-    /// <summary>Seconds after which it closes a healthy stream.</summary>
+    /// <summary>Seconds after which the framework closes a healthy stream.</summary>
     public double StreamLife { get; init; } = double.MaxValue;
 
-    /// <summary>Whether it sends a KILL for a task that has failed.</summary>
+    /// <summary>Whether the framework sends a KILL for a task that has failed.</summary>
     public bool KillsFailedTask { get; init; }
 
     /// <summary>Stands for <c>--probe</c>; null for none. It returns null while it hangs.</summary>
@@ -107,7 +111,7 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     public double WaitAtStart(FrameworkStore store) => store.Id is null ? Boot : Boot + Lease;
 }
 
-/// <summary>What every HTTP client meets.</summary>
+/// <summary>Problems that every HTTP client runs into.</summary>
 public enum Mishap
 {
     Redirect,
@@ -117,7 +121,7 @@ public enum Mishap
     Silence,
 }
 
-/// <summary>Each is a few lines of <see cref="FlawedFramework"/> or its base class.</summary>
+/// <summary>Each bug is a few lines of <see cref="FlawedFramework"/> or its base class.</summary>
 public enum Bug
 {
     None,
@@ -177,11 +181,11 @@ public enum Bug
     LeavesAfterReplacing,
     CrashesAtExecutorFailure,
 
-    // These hide in work that flows, or has several instances.
+    // These bugs hide in work that comes and goes, or has several instances.
     DropsFailedWork,
     ReplacesWithOtherApp,
 
-    // These need two things at once, or a crash at one moment.
+    // These bugs need two things at once, or a crash at a particular moment.
     SavesLaunchAfterAccept,
     TrustsSavedLaunch,
     AcknowledgesBeforeSaving,
@@ -195,7 +199,7 @@ public enum Bug
     DropsIdAtBadRequest,
     HangsAtUnauthorized,
 
-    // The same kind, written by a model that did not know the checks.
+    // More bugs that need a coincidence, written by a model that did not know the checks.
     SavesIdAtFirstUpdate,
     SavesOnlyLaunchedWork,
     SparesTaskWithoutReplacement,
@@ -207,7 +211,7 @@ public enum Bug
     DropsRepeatedUpdates,
     CountsRepeatedFinish,
 
-    // A second such set, written after the checks had been extended for the first.
+    // A second set of model-written bugs, written after the checks had been extended for the first.
     SavesOnlyItsFirstId,
     DropsIdWhenRefusedAtStart,
     HasNoHandshakeTimeout,
@@ -219,7 +223,7 @@ public enum Bug
     ClearsStoreBeforeTeardown,
     CountsJobsFromSavedWork,
 
-    // A third such set.
+    // A third set of model-written bugs.
     ExpungesUnknownTasks,
     OrdersUpdatesByTimestamp,
     CrashesAtSubscribeWithWaitingWork,
@@ -232,7 +236,7 @@ public enum Bug
     RerunsJobFinishedWhileAway,
 }
 
-/// <summary>What outlives the framework's process.</summary>
+/// <summary>The state that outlives the framework's process.</summary>
 internal sealed class FrameworkStore
 {
     public FrameworkId? Id { get; set; }
@@ -254,22 +258,23 @@ internal sealed record WorkSlot(string Name)
 {
     public TaskId? Task { get; set; }
 
-    /// <summary>Whether an update of its task has come.</summary>
+    /// <summary>Whether an update for the slot's task has arrived.</summary>
     public bool IsConfirmed { get; set; }
 
-    /// <summary>Whether a task has run on its volume, which may still exist.</summary>
+    /// <summary>Whether a task has run on the slot's volume, which may still exist.</summary>
     public bool HasData { get; set; }
 
-    /// <summary>Whether the agent of its volume is gone for good.</summary>
+    /// <summary>Whether the agent with the slot's volume is gone for good.</summary>
     public bool HasLostVolume { get; set; }
 
-    /// <summary>The id of its last task, if that has finished or was lost.</summary>
+    /// <summary>The id of the slot's last task, if that task has finished or was lost.</summary>
     public TaskId? EndedId { get; set; }
 
-    /// <summary>The id of its task that was last reported unreachable, until it is back.</summary>
+    /// <summary>The id of the slot's task that was last reported unreachable, until that task is
+    /// back.</summary>
     public TaskId? UnreachableId { get; set; }
 
-    /// <summary>The RESERVE whose status it waits for; null for none.</summary>
+    /// <summary>The RESERVE whose status the slot waits for; null for none.</summary>
     public OperationId? Operation { get; set; }
 
     public bool IsReserved { get; set; }
@@ -280,10 +285,11 @@ internal sealed record WorkSlot(string Name)
 
     public double Pause { get; set; }
 
-    /// <summary>Without a task, when to launch; with one, when to ask for it.</summary>
+    /// <summary>Without a task, when to launch; with a task, when to reconcile it.</summary>
     public double Due { get; set; }
 
-    /// <summary>When it was asked for without an answer; null after one.</summary>
+    /// <summary>When the task's unanswered reconciliation was requested; null after an
+    /// answer.</summary>
     public double? AskedAt { get; set; }
 
     /// <summary>Timers do not outlive the process.</summary>

@@ -6,7 +6,7 @@ using static MesosMock.Tests.Grading.SimulatedGrade;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>Reports and baselines of a framework with an awkward name.</summary>
+/// <summary>The grade reports and baseline files of a framework with an awkward name.</summary>
 public sealed class GradeReportTests
 {
     private const string Name = "<script>]]>\"\u001b[2J\uFFFF%\n::error::x";

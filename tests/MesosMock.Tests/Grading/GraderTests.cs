@@ -2,7 +2,7 @@ using static MesosMock.Tests.Grading.SimulatedGrade;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>How a framework is got to know, and what happens between the checks.</summary>
+/// <summary>How the grader learns about a framework, and what happens between the checks.</summary>
 public sealed class GraderTests
 {
     [Theory]

@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Grading;
 
-/// <summary>The linter does not blame a framework for the kills of a scenario.</summary>
+/// <summary>The linter does not blame a framework when a scenario kills its process.</summary>
 public sealed class OwnKillTests
 {
     [Theory]

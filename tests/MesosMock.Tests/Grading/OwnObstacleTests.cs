@@ -3,7 +3,7 @@ using static MesosMock.Tests.Grading.SimulatedGrade;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>A framework that keeps offers away from itself is told so.</summary>
+/// <summary>The report says so if a framework blocks its own offers.</summary>
 public sealed class OwnObstacleTests
 {
     [Fact]

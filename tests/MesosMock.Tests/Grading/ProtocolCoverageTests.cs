@@ -4,7 +4,8 @@ using static MesosMock.Tests.Grading.SimulatedGrade;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>All that a master can send reaches a framework in some check of <c>full</c>.</summary>
+/// <summary>All that a master can send reaches a framework in some check of the grade profile
+/// <c>full</c>.</summary>
 public sealed class ProtocolCoverageTests
 {
     private const string NotFinal = "a later state follows";
@@ -12,15 +13,15 @@ public sealed class ProtocolCoverageTests
     private const string ForbiddenFollows = "the next call or the missing heartbeats say the same";
     private const string OwnMistake = "it answers a wrong request, which no failure causes";
 
-    // The schema has no statuses. These are those of src/master/http.cpp, Master::Http::scheduler,
-    // and those that libprocess adds: 401, 404 and 500.
+    // The schema has no HTTP statuses. These are those of src/master/http.cpp,
+    // Master::Http::scheduler, and those that libprocess adds: 401, 404 and 500.
     private static readonly int[] Statuses =
         [200, 202, 307, 400, 401, 403, 404, 405, 406, 415, 500, 501, 503];
 
     private static readonly FrameworkTraits Usual = new() { HasExtras = true };
     private static readonly FrameworkTraits Reserving = new() { Design = Design.Reserving };
 
-    // It sends one REVIVE for new work, and another one only if that was refused.
+    // This framework sends one REVIVE for new work, and another only if the first was refused.
     private static readonly FrameworkTraits Suppressing = new() { Suppresses = true };
 
     private static readonly Row[] Rows =
@@ -212,7 +213,7 @@ public sealed class ProtocolCoverageTests
     {
         public FrameworkTraits Traits { get; init; } = Usual;
 
-        /// <summary>Why ignoring it fails no check; null if it does.</summary>
+        /// <summary>Why ignoring the message fails no check; null if it does fail one.</summary>
         public string? Harmless { get; init; }
     }
 }

@@ -6,15 +6,16 @@ namespace MesosMock.Tests.Grading;
 
 /// <summary>A message that a framework ignores or crashes at, once a failure has begun.</summary>
 /// <param name="Message">A state, an event type or an <see cref="HttpAnswer"/>.</param>
-/// <param name="Crashes">Whether it exits.</param>
+/// <param name="Crashes">Whether the framework exits.</param>
 internal sealed record Gap(object Message, bool Crashes = false);
 
 internal sealed record HttpAnswer(int Status, bool IsToSubscribe);
 
-/// <summary>Operations, inverse offers, and the states that a gap hides.</summary>
+/// <summary>How the test framework handles operations, inverse offers, and the states that it is
+/// set to miss.</summary>
 internal sealed partial class FlawedFramework
 {
-    // It has ignored their status, and so waits for another one.
+    // The framework has ignored the status of these operations, and so waits for another one.
     private readonly HashSet<OperationId?> _answered = [];
     private double _askForOperationsAt;
 

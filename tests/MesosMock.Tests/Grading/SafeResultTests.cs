@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Grading;
 
-/// <summary>The result of a long run is not lost, and costs the user no file.</summary>
+/// <summary>The result of a long run is not lost, and destroys none of the user's files.</summary>
 public sealed class SafeResultTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

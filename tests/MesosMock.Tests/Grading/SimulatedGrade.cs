@@ -62,10 +62,8 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
             .Select(check => $"{check.Check.Id} {check.Word}"));
     }
 
-    /// <summary>
-    /// The same without those that do not apply. It is also empty if no check applied, so a test
-    /// that expects no trouble counts the passes, too.
-    /// </summary>
+    /// <summary>The applicable checks that did not pass. The result is also empty if no check
+    /// applied, so a test that expects no problems counts the passes, too.</summary>
     public static string Problems(GradeResult grade) => string.Join(", ", grade.Checks
         .Where(check => check.Verdict is not (Verdict.Pass or Verdict.NotApplicable))
         .Select(check => $"{check.Check.Id} {check.Word}"));

@@ -4,8 +4,8 @@ using MesosMock.Simulation.Lint;
 namespace MesosMock.Tests.Grading;
 
 /// <summary>
-/// A mock and a <see cref="FlawedFramework"/> without sockets, in a time that takes none. It does
-/// what the server does: heartbeats, silence, refusals at the door and the linter's ticks.
+/// A mock and a <see cref="FlawedFramework"/> without sockets, in virtual time. The runner does
+/// what the server does: heartbeats, silence, refusals of incoming requests and the linter's ticks.
 /// </summary>
 internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
 {
@@ -58,12 +58,12 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     /// <summary>Whether the framework waits for a processor, and gets none.</summary>
     public bool IsStarved => _firstActionAt + _traits.StarvedFor > Now;
 
-    /// <summary>Whether the framework stands still, and the mock does not know that.</summary>
+    /// <summary>Whether the framework is paused without the mock knowing.</summary>
     public bool IsInDebugger { get; set; }
 
     public bool RefusesConnections => _cluster.HttpFaults.PortOutages > 0;
 
-    /// <summary>A person who sees a scenario after each stride; null for nobody.</summary>
+    /// <summary>An observer that sees the scenario after each time step; null for none.</summary>
     public Action<ScenarioProgress>? Watcher { get; set; }
 
     public bool IsWatched => Watcher is not null;

@@ -3,7 +3,7 @@ using static MesosMock.Tests.Grading.SimulatedGrade;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>One victim does not stand for all sorts of task.</summary>
+/// <summary>In a grade, failing one task is not representative of all kinds of task.</summary>
 public sealed class TaskSortTests
 {
     private static readonly FrameworkTraits Apps = new(Purpose: Purpose.Apps);

@@ -2,7 +2,7 @@ using static MesosMock.Tests.Grading.SimulatedGrade;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>A failure of some agents hits those that have the work.</summary>
+/// <summary>A check that fails some agents chooses those that run the framework's tasks.</summary>
 public sealed class VictimTests
 {
     [Theory]

@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Journal;
 
-/// <summary>Texts without their typed values are read as those values.</summary>
+/// <summary>An older mock's journal texts, which lack typed values, are parsed into those
+/// values.</summary>
 public sealed class OlderMockTextTests
 {
     private readonly WorkWorld _world = new();

@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Journal;
 
-/// <summary>What one can wait for.</summary>
+/// <summary>The conditions that a wait can use.</summary>
 public sealed class WaitExpressionTests
 {
     private static readonly JournalEntry Failed = new()

@@ -3,8 +3,8 @@ using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Judging;
 
-/// <summary>A story, its export, a scenario, a check and a wait say the same of each failure.
-/// </summary>
+/// <summary>A story, its export, a scenario, a check of <c>grade</c> and a wait give the same
+/// verdict on each failure.</summary>
 public sealed partial class AgreementTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
@@ -17,7 +17,7 @@ public sealed partial class AgreementTests
     private const string Unknown =
         "fault add wire.unknown --for 9s kind=event-type;tasks force task({task}) RUNNING";
 
-    // Three agents, each with room for one task.
+    // Three agents, each with resources for one task.
     private const string Full = """
         realistic = true
         master.heartbeat_interval = '3s'
@@ -143,7 +143,8 @@ public sealed partial class AgreementTests
         return (judgements, export);
     }
 
-    /// <summary>An export ends a doubt before it expects anything, so that it can pass.</summary>
+    /// <summary>An export removes the cause of a doubt before it expects anything, so that it can
+    /// pass.</summary>
     private static string WithoutCure(string export) =>
         string.Join('\n', export.Split('\n').Where(line => !line.Contains("do = [\"heal\"")));
 
@@ -180,7 +181,8 @@ public sealed partial class AgreementTests
     /// <param name="Bug">The framework.</param>
     /// <param name="Failure">Actions, with semicolons between them.</param>
     /// <param name="Expected">The verdict, and its problem or its doubt.</param>
-    /// <param name="Cluster">Its keys; null for those of <c>grade</c>.</param>
+    /// <param name="Cluster">The cluster's configuration keys; null for those of
+    /// <c>grade</c>.</param>
     private sealed record Row(Bug Bug, string Failure, string Expected, string? Cluster = null)
     {
         public int StarvedSeconds { get; init; }
@@ -188,7 +190,7 @@ public sealed partial class AgreementTests
         /// <summary>The seconds from the actions to the end of the failure.</summary>
         public int Lasts { get; init; }
 
-        /// <summary>Null for a service with three named tasks.</summary>
+        /// <summary>The framework's design; null for a service with three named tasks.</summary>
         public FrameworkTraits? Design { get; init; }
 
         public FrameworkTraits Traits => (Design ?? new()) with
@@ -215,8 +217,8 @@ public sealed partial class AgreementTests
         public MasterServerOptions Options =>
             ScenarioReader.Read("a.toml", Scenario, ScenarioOverrides.None).Scenario!.Server;
 
-        /// <summary>A story knows no process, so an exit and an absence only share their damage.
-        /// </summary>
+        /// <summary>A story does not see the framework's process, so an exit and an absence are
+        /// compared only by their damage.</summary>
         public string Describe(Judgement judgement)
         {
             var (verdict, problem, doubt) = judgement;

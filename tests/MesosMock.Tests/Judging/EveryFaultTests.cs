@@ -2,7 +2,8 @@ using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Judging;
 
-/// <summary>The judge blames a correct framework for no fault, however long it lasts.</summary>
+/// <summary>The judge never blames a correct framework for a fault, however long the fault
+/// lasts.</summary>
 public sealed class EveryFaultTests
 {
     public static TheoryData<string> Faults => [.. FaultCatalogue.All.Select(fault => fault.Id)];

@@ -3,7 +3,7 @@ using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Judging;
 
-/// <summary>A story counts the failures of a cause that lasts.</summary>
+/// <summary>A story counts the failures from a fault or a ratio that keeps hitting.</summary>
 public sealed class LastingCauseTests
 {
     private const string Loop = "tasks crash-loop task({task}) --for 100s";

@@ -7,7 +7,7 @@ public sealed class RecoveryTests
 {
     private static readonly Problem Missing = new(ProblemKind.WorkMissing, "a");
 
-    // Each letter is a look, and ten seconds follow it.
+    // Each letter is an observation, followed by ten seconds.
     private static readonly Dictionary<char, Observation> Looks = new()
     {
         ['h'] = new(Holds: true),

@@ -109,7 +109,7 @@ public sealed class SteadyWaitTests
     public void A_framework_without_tasks_is_not_steady() => Assert.Equal(
         "not steady: no task runs", Wait(new(new FrameworkTraits(Purpose: Purpose.Idle)), 60));
 
-    /// <returns>What was missing at the end; empty if it held.</returns>
+    /// <returns>What was missing at the end; empty if the framework was steady.</returns>
     private static string Wait(HandRun run, int seconds)
     {
         Assert.True(WaitExpression.TryParse("steady", out var steady, out _));

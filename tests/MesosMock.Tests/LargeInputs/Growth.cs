@@ -26,7 +26,8 @@ internal static class Growth
         return GC.GetAllocatedBytesForCurrentThread() - before;
     }
 
-    /// <summary>Runs a lazy search for excesses, and turns a hang into a failure.</summary>
+    /// <summary>Runs a lazy search for inputs whose cost grows too fast, and turns a hang into a
+    /// failure.</summary>
     public static async Task AssertNoneAsync(IEnumerable<string> excesses)
     {
         var found = await Task.Run(() => string.Join('\n', excesses)).WaitAsync(Patience.Max);
@@ -37,7 +38,7 @@ internal static class Growth
 /// <summary>A text that grows by the repetition of its middle.</summary>
 internal sealed record GrowingText(string Start, string Middle, string End)
 {
-    /// <summary>Takes a random part of a text for the middle, and often damages the end.</summary>
+    /// <summary>Takes a random part of a text for the middle, and often corrupts the end.</summary>
     public static GrowingText From(string text, int middleMax, Random random)
     {
         var start = random.Next(4) == 0 ? 0 : random.Next(text.Length);

@@ -19,7 +19,7 @@ internal sealed record LargeCall(SampleCall Sample, FieldDescriptor[] Path)
            select alike.First(),
     ];
 
-    /// <summary>The calls that create what this one names.</summary>
+    /// <summary>The calls that create the objects which this call refers to.</summary>
     public IEnumerable<LargeCall> Preparation
     {
         get

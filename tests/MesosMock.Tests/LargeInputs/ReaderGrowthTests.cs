@@ -2,7 +2,7 @@ using System.Text;
 
 namespace MesosMock.Tests.LargeInputs;
 
-/// <summary>Our readers get valid texts in which a random part is repeated many times.</summary>
+/// <summary>Our parsers get valid texts in which a random part is repeated many times.</summary>
 public sealed class ReaderGrowthTests
 {
     private const int Seed = 1;

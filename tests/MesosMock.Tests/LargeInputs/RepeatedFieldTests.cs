@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.LargeInputs;
 
-/// <summary>Each list of each call has a linear cost, or a limit.</summary>
+/// <summary>Each repeated field of each call has a linear cost, or a size limit.</summary>
 public sealed class RepeatedFieldTests
 {
     private const string Refusal = "The mock's limit is";

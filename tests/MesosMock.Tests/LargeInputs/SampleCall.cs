@@ -2,12 +2,12 @@ using System.Text.Json.Nodes;
 
 namespace MesosMock.Tests.LargeInputs;
 
-/// <summary>A call that passes validation, so that its lists reach the work.</summary>
-/// <param name="Api">The last word of its protobuf package.</param>
-/// <param name="Name">The field of its body.</param>
-/// <param name="Json">Its body, with single quotes.</param>
+/// <summary>A call that passes validation, so that its lists are actually processed.</summary>
+/// <param name="Api">The last word of the call's protobuf package.</param>
+/// <param name="Name">The field that holds the call's body.</param>
+/// <param name="Json">The call's body, with single quotes.</param>
 /// <param name="Lists">A pattern for the paths of the lists that are made long.</param>
-/// <param name="Variant">What tells it from other samples for these lists.</param>
+/// <param name="Variant">What distinguishes this sample from others for the same lists.</param>
 internal sealed record SampleCall(
     string Api, string Name, string Json, string Lists = "", string Variant = "")
 {

@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Lint;
 
-/// <summary>Findings quote the master, so neither may print a record of C#.</summary>
+/// <summary>Lint findings quote the master's errors, so neither may contain the default text of a
+/// C# record.</summary>
 public sealed class FindingTextTests
 {
     internal const string PrintedRecord =

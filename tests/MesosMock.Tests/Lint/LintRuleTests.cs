@@ -6,10 +6,10 @@ using MesosMock.Tests.Transcripts;
 namespace MesosMock.Tests.Lint;
 
 /// <summary>
-/// Each rule has a file beside this one, and each paragraph of it is a <see cref="LintStory"/> with
-/// a cluster of its own. Its first line says what must come of it: <c># Fires: …</c> the rule,
-/// <c># Spares: …</c> no finding at all, <c># Leaves to RULE: …</c> only that other rule.
-/// <c>MESOSMOCK_REWRITE=1</c> writes the lines below the steps anew.
+/// Each rule has a file beside this one, in which each paragraph is a <see cref="LintStory"/> with
+/// its own cluster. A paragraph's first line states the expected result: <c># Fires: …</c> the
+/// rule, <c># Spares: …</c> no finding at all, <c># Leaves to RULE: …</c> only that other rule.
+/// <c>MESOSMOCK_REWRITE=1</c> regenerates the lines below the steps.
 /// </summary>
 public partial class LintRuleTests
 {

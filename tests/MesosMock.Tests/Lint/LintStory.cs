@@ -8,10 +8,10 @@ using Finding = MesosMock.Simulation.Lint.Finding;
 namespace MesosMock.Tests.Lint;
 
 /// <summary>
-/// Plays steps before a linter, and writes below each what was unusual and what was found. It has
-/// the steps of <see cref="Transcript"/> and of <see cref="StoryFrameworks"/>. Several go into one
-/// line with <c>; </c>, and are repeated after <c>3 times: </c> or <c>for 1 2 4: </c>, where
-/// <c>$</c> is the number. Seconds that pass are real ones.
+/// Plays steps while a linter watches, and writes unusual effects and findings below each step.
+/// Supports the steps of <see cref="Transcript"/> and of <see cref="StoryFrameworks"/>. Several
+/// steps can share a line with <c>; </c>, and are repeated after <c>3 times: </c> or <c>for 1 2 4:
+/// </c>, where <c>$</c> is the number. Elapsed seconds count as real time.
 /// </summary>
 internal sealed partial class LintStory
 {
@@ -32,11 +32,11 @@ internal sealed partial class LintStory
 
     public IReadOnlyList<Finding> Findings => Cluster.Linter?.View.Findings ?? [];
 
-    /// <summary>All that the log would have been told.</summary>
+    /// <summary>Everything that would have been logged.</summary>
     public List<LintNews> News { get; } = [];
 
     /// <summary>Does the steps of one line.</summary>
-    /// <returns>The lines below it, each once.</returns>
+    /// <returns>The output lines below the given line, without duplicates.</returns>
     public IReadOnlyList<string> Do(string line)
     {
         var (values, steps) = Repetition().Match(line) is { Success: true } match

@@ -5,7 +5,8 @@ namespace MesosMock.Tests.Lint;
 /// <summary>A cluster with a linter that gets real time and ticks as from the server.</summary>
 internal sealed class LintedCluster
 {
-    /// <param name="options">The cluster; its tasks run 2 s after their launch, and on.</param>
+    /// <param name="options">The cluster; its tasks are running 2 s after their launch, and keep
+    /// running.</param>
     /// <param name="lint">Null for no linter.</param>
     public LintedCluster(ClusterOptions options, LintOptions? lint)
     {

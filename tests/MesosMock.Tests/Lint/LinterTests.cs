@@ -4,7 +4,7 @@ using MesosMock.Simulation.Lint;
 
 namespace MesosMock.Tests.Lint;
 
-/// <summary>What holds for all rules.</summary>
+/// <summary>Properties that hold for all lint rules.</summary>
 public class LinterTests
 {
     private const string OwesAcknowledgement =

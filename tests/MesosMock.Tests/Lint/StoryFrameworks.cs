@@ -7,10 +7,8 @@ using MesosMock.Tests.Transcripts;
 
 namespace MesosMock.Tests.Lint;
 
-/// <summary>
-/// The frameworks of a <see cref="LintStory"/>. They make no mistake that the story does not tell:
-/// they acknowledge each update, and decline an offer after 30 s.
-/// </summary>
+/// <summary>The frameworks of a <see cref="LintStory"/>. They make only the mistakes that the story
+/// specifies: they acknowledge each update, and decline an offer after 30 s.</summary>
 internal sealed class StoryFrameworks(
     LintedCluster cluster, Transcript scenario, Action<TimeSpan> pass)
 {
@@ -25,7 +23,7 @@ internal sealed class StoryFrameworks(
 
     private TestCluster Test => cluster.Test;
 
-    /// <returns>Whether it is a step of these frameworks.</returns>
+    /// <returns>Whether the words are a step that the story's frameworks handle.</returns>
     public bool TryDo(string[] words)
     {
         if (words is [var name, "subscribes", .. var how])
@@ -240,7 +238,7 @@ internal sealed class StoryFrameworks(
     private Offer[] OpenOffers(TestFramework framework) =>
         [.. framework.Offers.Where(offer => Test.Simulator.Offers.TryFind(offer.Id, out _))];
 
-    /// <summary>The executor takes one more processor when it starts.</summary>
+    /// <summary>Launches a task in an executor, which takes one more CPU when it starts.</summary>
     private static CallReply LaunchInExecutor(
         TestFramework framework, string id, string cpus, Offer offer, string executor) =>
         framework.Accept(offer, TestFramework.LaunchOf(

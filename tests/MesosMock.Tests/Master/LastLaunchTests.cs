@@ -3,7 +3,8 @@ using WireOffer = MesosMock.Protocol.V1.Offer;
 
 namespace MesosMock.Tests.Master;
 
-/// <summary>A task with the resources of the last one is judged as any other.</summary>
+/// <summary>A task with the same resources as the previous launch is validated like any
+/// other.</summary>
 public sealed class LastLaunchTests
 {
     private readonly TestCluster _cluster = new(TestCluster.Options(agents: 2));

@@ -3,8 +3,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Master;
 
-/// <summary>On random clusters, the reasons are compared with what the allocator then does.
-/// </summary>
+/// <summary>On random clusters, the reasons for missing offers are compared with what the allocator
+/// then does.</summary>
 public sealed class RandomOfferReasonTests
 {
     private const int Seeds = 150;

@@ -3,7 +3,7 @@ using WireFormat = MesosMock.Protocol.WireFormat;
 
 namespace MesosMock.Tests.Protocol;
 
-/// <summary>Another library's primitives read what ours wrote.</summary>
+/// <summary>Another protobuf library's primitives read what our codec wrote.</summary>
 public sealed class CrossCheckTests
 {
     [Fact]

@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Protocol;
 
-/// <summary>Mesos's words for every kind of bad JSON.</summary>
+/// <summary>Mesos's error messages for every kind of bad JSON.</summary>
 public sealed class JsonErrorTests
 {
     [Theory]

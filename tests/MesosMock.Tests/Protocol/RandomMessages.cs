@@ -46,7 +46,7 @@ internal sealed class RandomMessages(int seed)
     {
         FieldLabel.Required => 1,
 
-        // JSON shows it in any case and makes a given one of it, in Mesos as here.
+        // JSON always shows this field, so it counts as set when read back, in Mesos as here.
         _ when field.IsExplicit => 1,
         _ when depth >= DepthMax => 0,
         FieldLabel.Optional => random.Next(3) == 0 ? 1 : 0,

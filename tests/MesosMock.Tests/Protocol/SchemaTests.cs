@@ -7,7 +7,7 @@ namespace MesosMock.Tests.Protocol;
 
 public sealed class SchemaTests
 {
-    /// <summary>Types of calls and events that say everything by themselves.</summary>
+    /// <summary>Types of calls and events that need no body.</summary>
     private static readonly string[] Bare =
     [
         "UNKNOWN", "TEARDOWN", "HEARTBEAT", "GET_HEALTH", "GET_FLAGS", "GET_VERSION",

@@ -2,7 +2,8 @@ using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Released;
 
-/// <summary>Words that were released, and that the help no longer shows.</summary>
+/// <summary>Spellings from earlier releases that still work, although the help no longer shows
+/// them.</summary>
 public sealed class OlderWordTests
 {
     [Fact]

@@ -3,9 +3,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Released;
 
-/// <summary>
-/// Records hold the names of commands and their parts, and their digests those of effects.
-/// </summary>
+/// <summary>The files of <c>--record</c> contain the names of commands and their parts, and their
+/// digests contain the names of effects.</summary>
 public sealed class RecordedNameTests
 {
     [Fact]

@@ -2,7 +2,8 @@ using System.Text.Json;
 
 namespace MesosMock.Tests.Released;
 
-/// <summary>Lines that people wrote for a release, in scripts and from memory.</summary>
+/// <summary>Action lines that people wrote for an earlier release, in scripts and from
+/// memory.</summary>
 public sealed class ReleasedActionTests
 {
     public static TheoryData<string> Lines =>

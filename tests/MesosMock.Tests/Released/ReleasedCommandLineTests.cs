@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.Tests.Released;
 
-/// <summary>Commands and flags that stand in scripts.</summary>
+/// <summary>Commands and flags that users' scripts contain.</summary>
 public sealed partial class ReleasedCommandLineTests
 {
     private const string Header = "== mesosmock ";
@@ -45,7 +45,7 @@ public sealed partial class ReleasedCommandLineTests
     private static string WithoutBrackets(string word) =>
         Regex.Replace(word, "<(.+?)>", value => value.Groups[1].Value.ToUpperInvariant());
 
-    /// <summary>What the parser takes, also where the help hides it.</summary>
+    /// <summary>The words that the parser accepts, including those hidden from the help.</summary>
     private static IEnumerable<string> AcceptedWordsOf(string name)
     {
         var root = CommandLineHarness.CreateRoot();

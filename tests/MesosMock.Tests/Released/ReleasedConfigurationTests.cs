@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Released;
 
-/// <summary>Configuration files that people have.</summary>
+/// <summary>Configuration files that people wrote for earlier releases.</summary>
 public sealed class ReleasedConfigurationTests
 {
     public static IEnumerable<object?[]> Files =>

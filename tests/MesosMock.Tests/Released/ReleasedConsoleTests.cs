@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Released;
 
-/// <summary>Keys that people know. The letters of the menus are part of the actions.</summary>
+/// <summary>Console keys that people know from earlier releases. The letters of the menus are part
+/// of the actions.</summary>
 public sealed class ReleasedConsoleTests
 {
     private static readonly KeyMap Classic = new(new ConsoleFacts().Keys, isClassic: true);
@@ -75,7 +76,8 @@ public sealed class ReleasedConsoleTests
         });
     }
 
-    /// <summary>A key that <c>[keys]</c> gave to a name kept its meaning in other panes.</summary>
+    /// <summary>In earlier releases, a console key that <c>[keys]</c> bound to a name kept its
+    /// meaning in panes without that name.</summary>
     [Fact]
     public void A_released_name_takes_a_key_in_the_same_panes_as_before()
     {
@@ -149,6 +151,6 @@ public sealed class ReleasedConsoleTests
         return panes;
     }
 
-    /// <summary>The released keys of a pane, and its bindings of today.</summary>
+    /// <summary>The released keys of a pane, and its current bindings.</summary>
     private sealed record ReleasedPane((string Key, string Name)[] Keys, KeyBinding[] Bindings);
 }

@@ -2,7 +2,8 @@ using System.Text.Json;
 
 namespace MesosMock.Tests.Released;
 
-/// <summary>Programs that use the control API of a release find all that they know.</summary>
+/// <summary>Programs written for a released control API still find everything that they
+/// use.</summary>
 public sealed class ReleasedControlApiTests
 {
     [Theory]

@@ -3,7 +3,8 @@ using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Released;
 
-/// <summary>The scenario files and baselines that people keep, and the reports they read.</summary>
+/// <summary>The scenario files and baseline files that people keep from earlier releases, and the
+/// reports they read.</summary>
 public sealed class ReleasedGradeTests
 {
     [Theory]

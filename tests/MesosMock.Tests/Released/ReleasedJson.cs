@@ -2,17 +2,18 @@ using System.Text.Json;
 
 namespace MesosMock.Tests.Released;
 
-/// <summary>Looks for what a released document has and today's lacks.</summary>
+/// <summary>Finds content of a released document that the current one lacks.</summary>
 internal static class ReleasedJson
 {
-    /// <summary>Texts for people, which may change. Lines try what a range allows.</summary>
+    /// <summary>JSON members with texts for people, which may change. What a range allows is tested
+    /// with action lines.</summary>
     private static readonly string[] Prose = ["description", "help", "range", "summary", "title"];
 
     /// <summary>
     /// Today's document may have more. In a list an object is found by its name, its id or its
     /// number, and a value by itself.
     /// </summary>
-    /// <returns>One line for each loss, with its place; none when nothing is lost.</returns>
+    /// <returns>One line for each loss, with its path; none when nothing is lost.</returns>
     public static IEnumerable<string> FindLosses(
         JsonElement released, JsonElement today, string place = "")
     {
@@ -40,7 +41,7 @@ internal static class ReleasedJson
         };
     }
 
-    /// <summary>Resources were sorted then; now they keep their own order.</summary>
+    /// <summary>The earlier release sorted resources; now they keep their own order.</summary>
     private static bool AreSameResources(JsonElement released, JsonElement today) =>
         released.ValueKind == JsonValueKind.String
         && released.GetString()!.Split("; ").Order() // a string is not null

@@ -4,10 +4,8 @@ using Timer = MesosMock.Simulation.Common.Timer;
 
 namespace MesosMock.Tests.Released;
 
-/// <summary>
-/// Names in the code that users see. A type or a member may get another name, but what leaves the
-/// process stays.
-/// </summary>
+/// <summary>Names in the code that users see. A type or a member may be renamed, but the names in
+/// the output must stay.</summary>
 public sealed class ReleasedNameTests
 {
     private static readonly string[] AgentStates =
@@ -103,7 +101,7 @@ public sealed class ReleasedNameTests
             "Reversion", "ReviveTimer", "ShutdownTimer", "StarvationEnd", "TaskKill", "Temporary",
         ];
 
-        // A name says nothing of a single timer, so none has to be set up.
+        // A timer's name does not depend on the instance, so no timer has to be set up.
         var names = typeof(Timer).Assembly.GetTypes()
             .Where(type => type.IsSubclassOf(typeof(Timer)) && !type.IsAbstract)
             .Select(type => ((Timer)RuntimeHelpers.GetUninitializedObject(type)).Name);

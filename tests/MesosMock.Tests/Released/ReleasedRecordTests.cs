@@ -1,9 +1,7 @@
 namespace MesosMock.Tests.Released;
 
-/// <summary>
-/// Records that people keep, as for a bug that they reported. The record of failures has every
-/// fault and every ratio of its release in it.
-/// </summary>
+/// <summary>Files of <c>--record</c> that people keep from earlier releases, as for a bug that they
+/// reported. The record of failures has every fault and every ratio of its release in it.</summary>
 public sealed class ReleasedRecordTests
 {
     [Fact]
@@ -28,8 +26,9 @@ public sealed class ReleasedRecordTests
     }
 
     /// <summary>
-    /// Behaviour was corrected since, so their own digests cannot hold. These are the digests of a
-    /// replay by 8c392f7. Change one only together with <c>RecordJson.BehaviourVersion</c>.
+    /// Behaviour has been corrected since the release, so the records' own digests cannot match.
+    /// These are the digests of a replay by 8c392f7. Change one only together with
+    /// <c>RecordJson.BehaviourVersion</c>.
     /// </summary>
     [Theory]
     [InlineData(ReleasedFiles.First, "record.jsonl", 143, 2, "9b248aa5e5958cd2")]

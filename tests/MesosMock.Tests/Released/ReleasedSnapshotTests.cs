@@ -81,7 +81,8 @@ public sealed class ReleasedSnapshotTests
         Assert.All(snapshots, sent => Assert.Null(Difference.Find(sent, journey.Send(sent))));
     }
 
-    /// <summary>A released console reads by position, and skips what follows.</summary>
+    /// <summary>A console of an earlier release reads a snapshot's properties by position, and
+    /// skips those that follow.</summary>
     [Theory]
     [MemberData(nameof(Releases))]
     public void Every_released_property_is_still_written_in_its_place(string release)

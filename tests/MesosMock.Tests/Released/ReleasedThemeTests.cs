@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Released;
 
-/// <summary>Themes that people copied and changed.</summary>
+/// <summary>Console themes that people copied from earlier releases and changed.</summary>
 public sealed class ReleasedThemeTests
 {
     public static IEnumerable<object[]> Themes =>

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Resources;
 
-/// <summary>The ways for many items give what the plain ways give.</summary>
+/// <summary>The algorithms for large sets give the same results as the simple ones.</summary>
 public sealed class LargeSetTests
 {
     [Fact]

@@ -2,7 +2,7 @@ using MesosMock.Tests.Journal;
 
 namespace MesosMock.Tests.ScenarioFiles;
 
-/// <summary>Actions are exported, and the file is read back.</summary>
+/// <summary>Actions are exported as a scenario file, which is then read back.</summary>
 public sealed class ExportTests
 {
     private WorkWorld _world = new();

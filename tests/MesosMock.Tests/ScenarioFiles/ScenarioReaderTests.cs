@@ -2,7 +2,7 @@ using System.Net;
 
 namespace MesosMock.Tests.ScenarioFiles;
 
-/// <summary>What a scenario file may say, and how its mistakes are told.</summary>
+/// <summary>What a scenario file may contain, and how its errors are reported.</summary>
 public sealed class ScenarioReaderTests
 {
     private const string AnyStep = """step = [{ wait = "steady" }]""";

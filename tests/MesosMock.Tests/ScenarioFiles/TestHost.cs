@@ -9,7 +9,7 @@ internal sealed class TestHost : IScenarioHost
     private readonly ScenarioInterpreter _interpreter;
     private readonly Instant _start;
 
-    /// <param name="steps">What stands between the brackets of <c>step</c>.</param>
+    /// <param name="steps">The text between the brackets of <c>step</c>.</param>
     /// <param name="keys">Other keys of the file.</param>
     public TestHost(string steps, string keys = "")
     {
@@ -23,7 +23,8 @@ internal sealed class TestHost : IScenarioHost
 
     public WorkWorld World { get; }
 
-    /// <summary>The lines that were run, each after the second at which it was.</summary>
+    /// <summary>The action lines that were run, each prefixed with the second at which it
+    /// ran.</summary>
     public List<string> Done { get; } = [];
 
     public bool IsStarted { get; private set; }

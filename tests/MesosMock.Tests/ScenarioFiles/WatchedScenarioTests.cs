@@ -2,7 +2,8 @@ using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.ScenarioFiles;
 
-/// <summary>A scenario that a person watches, and stops for longer than all its limits.</summary>
+/// <summary>A scenario that a person watches, and pauses for longer than all its time
+/// limits.</summary>
 public sealed class WatchedScenarioTests
 {
     private const string Recovery = """

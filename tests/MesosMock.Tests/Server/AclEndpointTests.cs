@@ -222,7 +222,8 @@ public sealed class AclEndpointTests
         Assert.Empty(cluster.Warnings);
     }
 
-    /// <summary>All for <c>ops</c>, some objects for <c>dev</c>, and nothing for others.</summary>
+    /// <summary>ACL rules that allow everything for <c>ops</c>, some objects for <c>dev</c>, and
+    /// nothing for others.</summary>
     private static string Rules(string action, string key, string ofDev = """{"type":"NONE"}""") =>
         $$$"""
         "{{{action}}}":[
@@ -236,9 +237,8 @@ public sealed class AclEndpointTests
     private static async Task<JsonNode> ReadAsync(EndpointHarness endpoints, string path) =>
         JsonNode.Parse((await endpoints.AskAsAsync("dev", path)).Body)!;
 
-    /// <summary>
-    /// A cluster in which the names of all that <c>dev</c> may not see begin with "secret-".
-    /// </summary>
+    /// <summary>A cluster in which everything that <c>dev</c> may not see has a name beginning with
+    /// "secret-".</summary>
     private static TestCluster Busy()
     {
         var cluster = new TestCluster(

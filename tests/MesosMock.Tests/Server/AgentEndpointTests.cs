@@ -291,7 +291,7 @@ public sealed class AgentEndpointTests
         Assert.Equal(1, metrics.GetProperty("slave/executors_terminated").GetDouble());
     }
 
-    /// <summary>Mesos src/slave/metrics.cpp: counters are the process's.</summary>
+    /// <summary>Mesos src/slave/metrics.cpp: an agent's counters belong to its process.</summary>
     [Fact]
     public async Task A_restarted_agent_counts_from_nought()
     {
@@ -428,7 +428,8 @@ public sealed class AgentEndpointTests
             expected, agent.Frameworks[0].Executors[0].Info.ShutdownGracePeriod?.Nanoseconds);
     }
 
-    /// <summary>A task that ended, one of a command, one of an executor, and a pod.</summary>
+    /// <summary>A cluster with an ended task, a command task, a task of an executor, and a
+    /// pod.</summary>
     private static TestCluster Everything()
     {
         var cluster = new TestCluster(TestCluster.Options() with

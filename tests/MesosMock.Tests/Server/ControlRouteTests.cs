@@ -2,10 +2,10 @@ using System.Text.Json;
 
 namespace MesosMock.Tests.Server;
 
-/// <summary>What is said elsewhere of the control API's routes is true of them.</summary>
+/// <summary>Descriptions of the control API's routes elsewhere match the actual routes.</summary>
 public sealed class ControlRouteTests
 {
-    // A console and its mock speak a language of their own, which changes with each version.
+    // A console and its mock use a private protocol, which changes with each version.
     private const string NotDescribed = "/console";
 
     [Fact]
@@ -49,7 +49,8 @@ public sealed class ControlRouteTests
         });
     }
 
-    /// <summary>The operations of the description, with the names of what they take.</summary>
+    /// <summary>The operations of the API description, with the names of their
+    /// parameters.</summary>
     private static async Task<Dictionary<string, string[]>> DescribeAsync()
     {
         using var endpoints = new EndpointHarness(new TestCluster());

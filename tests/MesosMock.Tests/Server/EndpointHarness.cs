@@ -42,7 +42,8 @@ internal sealed class EndpointHarness : IDisposable
         _agentEndpoints = AgentEndpointTable.Create(services);
     }
 
-    /// <summary>The messages that are kept once somebody looks.</summary>
+    /// <summary>The calls and events that are kept once a reader starts watching the
+    /// traffic.</summary>
     public TrafficLog Traffic { get; } = new(new FakeTimeProvider());
 
     public JournalStore Journal { get; }

@@ -3,7 +3,7 @@ using System.Text;
 
 namespace MesosMock.Tests.Server;
 
-/// <summary>Long lists are encoded page by page.</summary>
+/// <summary>Long lists in the server's answers are encoded a page of items at a time.</summary>
 public sealed class ItemPagesTests
 {
     private readonly string[] _items = [.. Enumerable.Range(0, 1000).Select(item => $"{item}")];

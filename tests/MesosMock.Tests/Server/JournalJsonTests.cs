@@ -5,7 +5,7 @@ using MesosMock.Testing;
 
 namespace MesosMock.Tests.Server;
 
-/// <summary>The simulator and the client each have a public type for an entry.</summary>
+/// <summary>The simulator and the client each have a public type for a journal entry.</summary>
 public sealed class JournalJsonTests
 {
     private static readonly JournalEntry Full = new()

@@ -2,7 +2,7 @@ using System.Text;
 
 namespace MesosMock.Tests.Server;
 
-/// <summary>Lines that leave whole, or not at all.</summary>
+/// <summary>Lines are written to a file whole, or not at all.</summary>
 public sealed class LineFileTests
 {
     [Theory]
@@ -39,7 +39,7 @@ public sealed class LineFileTests
             File.GetUnixFileMode(folder.PathOf("record")));
     }
 
-    /// <summary>Takes what fits, and then fails.</summary>
+    /// <summary>Accepts the bytes that fit, and then fails.</summary>
     private sealed class SmallDisk(int size, Exception error) : MemoryStream
     {
         public override void Write(ReadOnlySpan<byte> buffer)

@@ -2,7 +2,7 @@ using MesosMock.Simulation.Lint;
 
 namespace MesosMock.Tests.Server;
 
-/// <summary>docs/LINT.md lists the rules as the catalogue has them.</summary>
+/// <summary>docs/LINT.md lists the lint rules as their catalogue has them.</summary>
 public sealed class LintPageTests
 {
     private const string Begin = "<!-- rules -->\n";

@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Server;
 
-/// <summary>Operators' older endpoints, carried out.</summary>
+/// <summary>The effects of requests to the older operator endpoints.</summary>
 public sealed class OperatorEndpointTests
 {
     private const string Resource =

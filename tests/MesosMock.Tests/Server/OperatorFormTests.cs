@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Server;
 
-/// <summary>What operators' older endpoints refuse before the machine hears of it.</summary>
+/// <summary>Requests that the older operator endpoints refuse before they reach the
+/// simulator.</summary>
 public sealed class OperatorFormTests
 {
     private const string InBody = "query parameter in the request body";

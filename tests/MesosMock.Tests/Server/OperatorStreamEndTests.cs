@@ -3,7 +3,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.Tests.Server;
 
-/// <summary>An operator's stream that ends while its client is behind in the snapshot.</summary>
+/// <summary>An operator's stream that ends before its client has read the whole initial
+/// snapshot.</summary>
 public sealed class OperatorStreamEndTests
 {
     [Fact]

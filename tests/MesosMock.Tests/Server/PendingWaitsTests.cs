@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Server;
 
-/// <summary>What those who wait get to know of the journal.</summary>
+/// <summary>Which journal entries pending waits get to see.</summary>
 public sealed class PendingWaitsTests
 {
     [Fact]

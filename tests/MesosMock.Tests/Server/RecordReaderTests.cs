@@ -4,7 +4,8 @@ using System.Text.Json.Nodes;
 
 namespace MesosMock.Tests.Server;
 
-/// <summary>Records of older versions open; broken ones are refused with the cause.</summary>
+/// <summary>Files of <c>--record</c> from older versions open; broken ones are refused with the
+/// cause.</summary>
 public sealed class RecordReaderTests
 {
     private const string Act =
@@ -27,7 +28,7 @@ public sealed class RecordReaderTests
         var end = option.LastIndexOf('.');
         var table = end < 0 ? cluster : Find(cluster, option[..end])!.AsObject();
 
-        // Options that came later are missing anyway.
+        // Options that were added after the record's release are missing from it anyway.
         table.Remove(option[(end + 1)..]);
 
         var options = Json(ReadHeader(HeaderOf(cluster.ToJsonString())));
@@ -54,7 +55,7 @@ public sealed class RecordReaderTests
         using var whole = FileOf(string.Join('\n', Released()));
         var result = Replay.Run(record);
 
-        // The release offered resources in another order, so both differ from what it recorded.
+        // The release offered resources in another order, so both replays differ from its record.
         var (now, expected) = (result.Difference!, Replay.Run(whole).Difference!);
         Assert.Equal((expected.Line, expected.Command), (now.Line, now.Command));
         Assert.Equal(expected.Now, now.Now);
@@ -149,7 +150,8 @@ public sealed class RecordReaderTests
     private static JsonObject Json(ClusterOptions options) => JsonSerializer
         .SerializeToNode(options, RecordContext.Default.ClusterOptions)!.AsObject(); // not null
 
-    /// <summary>Without sums, which follow from others, and without what every item has.</summary>
+    /// <summary>The names of the options, without sums, which follow from other options, and
+    /// without those that every list item must have.</summary>
     private static IEnumerable<string> NamesIn(JsonObject options) =>
         options.Select(option => option.Key)
             .Where(name => !name.EndsWith("Sum", StringComparison.Ordinal)

@@ -6,7 +6,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.Tests.Server;
 
-/// <summary>What is queued for a scheduler goes out once, in order, whoever writes it.</summary>
+/// <summary>Events queued for a scheduler are sent once and in order, whoever writes
+/// them.</summary>
 public sealed class SchedulerStreamTests
 {
     private readonly Pipe _pipe = new(new PipeOptions(pauseWriterThreshold: 0));

@@ -254,9 +254,8 @@ public sealed class StateEndpointTests
         Assert.Equal("f1", completed[0].GetProperty("name").GetString());
     }
 
-    /// <summary>
-    /// Tasks in all lists, with all that can be said of them, and what is beside them.
-    /// </summary>
+    /// <summary>Tasks in all lists, with all their details, and the cluster's other
+    /// objects.</summary>
     private static TestCluster Everything()
     {
         var cluster = new TestCluster(TestCluster.Options() with
@@ -356,7 +355,7 @@ public sealed class StateEndpointTests
         framework.Acknowledges = true;
         for (var number = 1; number <= 120; number++)
         {
-            // Nothing is refused, so the next offer comes with the next run.
+            // No filter is set, so the next offer comes with the next allocation run.
             var offer = framework.Offers.Last();
             var task = TestFramework.TaskOf(offer, $"t{number}", "cpus:0.01;mem:1");
             framework.Accept([offer.Id], [TestFramework.LaunchOf(task)], refuseSeconds: 0);
@@ -378,7 +377,7 @@ public sealed class StateEndpointTests
         return document.RootElement.Clone();
     }
 
-    /// <summary>Line by line; numbers stay as they were written.</summary>
+    /// <summary>Formats a JSON body line by line; numbers stay as they were written.</summary>
     private static string Lines(string body)
     {
         using var document = JsonDocument.Parse(body);

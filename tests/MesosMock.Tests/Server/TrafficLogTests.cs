@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Tests.Server;
 
-/// <summary>What the server keeps of messages for those who look.</summary>
+/// <summary>What the server keeps of messages for readers that watch the traffic.</summary>
 public sealed class TrafficLogTests
 {
     [Fact]

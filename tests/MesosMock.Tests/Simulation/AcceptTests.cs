@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>What several tasks of one ACCEPT have to do with each other.</summary>
+/// <summary>How several tasks of one ACCEPT affect each other.</summary>
 public sealed class AcceptTests
 {
     private readonly TestCluster _cluster = new();

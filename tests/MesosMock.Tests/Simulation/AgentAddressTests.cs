@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>Where agents say that they can be reached.</summary>
+/// <summary>The addresses that agents advertise.</summary>
 public sealed class AgentAddressTests
 {
     /// <summary>
@@ -123,7 +123,8 @@ public sealed class AgentAddressTests
                 $"{(one.IsOpen ? '+' : '-')}{one.AgentId}:{one.EndPoint.Port}"))));
     }
 
-    /// <summary>A record is replayed with fewer turns than it was made with.</summary>
+    /// <summary>The replay of a recorded run has fewer simulator turns than the original
+    /// run.</summary>
     [Fact]
     public void When_effects_are_taken_does_not_change_their_order()
     {

@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>Agents break away, are given up, come back, or leave for good.</summary>
+/// <summary>Agents disconnect, are given up by the master, come back, or leave for good.</summary>
 public sealed class AgentFailureTests
 {
     [Theory]

@@ -3,7 +3,7 @@ using static MesosMock.Tests.Simulation.TestFramework;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>What agents have, from the flag to the offer and back.</summary>
+/// <summary>Agents' resources, from the flag to the offer and back.</summary>
 public sealed class AgentResourceTests
 {
     private const string Disks =

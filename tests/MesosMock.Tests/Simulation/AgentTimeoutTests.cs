@@ -17,7 +17,8 @@ public sealed class AgentTimeoutTests
     private const string RestartFault = "fault add agent.restart mode=all down=1h";
     private const string NewIdFault = "fault add agent.return-new-id mode=all return_after=1h";
 
-    /// <summary>The action, and whether tasks outlive 14:59 and 15:01 minutes of it.</summary>
+    /// <summary>Each action that stops an agent, and whether tasks outlive an outage of 14:59 and
+    /// of 15:01 minutes.</summary>
     public static TheoryData<string, bool, bool> Stops => new()
     {
         { Restart, true, false },

@@ -88,7 +88,8 @@ public sealed class AwayAgentTests
         AssertSound(story, hasRebooted: first.Contains(Reboot) || (isDone && line == Reboot));
     }
 
-    /// <summary>A refusal changes nothing, and a state that it names is the agent's.</summary>
+    /// <summary>A refused action changes nothing, and a state that the refusal names is the agent's
+    /// actual state.</summary>
     private static bool TryAct(TaskStory story, string line)
     {
         story.Clear();

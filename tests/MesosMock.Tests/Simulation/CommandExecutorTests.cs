@@ -5,7 +5,7 @@ namespace MesosMock.Tests.Simulation;
 /// <summary>What a framework sees of the executor that an agent makes for a command task.</summary>
 public sealed class CommandExecutorTests
 {
-    // A task of a story finishes this long after its launch.
+    // The task of a TaskStory finishes this many seconds after its launch.
     private const double IdUse = 201;
 
     [Theory]

@@ -197,7 +197,7 @@ public sealed class ExecutorLifeTests
     [Fact]
     public void Executor_whose_first_tasks_are_killed_before_it_has_them_is_shut_down()
     {
-        // src/slave/slave.cpp, Slave::subscribe: it was never sent a task.
+        // src/slave/slave.cpp, Slave::subscribe: the executor was never sent a task.
         var story = Launch("e");
         story.Framework.Kill("t");
         Assert.Equal(TaskStatusReason.TaskKilledDuringLaunch, story.Last.Reason);

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>What a filter leaves behind when it ends before its time: nothing.</summary>
+/// <summary>An offer filter that ends early leaves no timer behind.</summary>
 public sealed class FilterTimersTests
 {
     private const double Year = 365 * 24 * 3600;

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>What the cluster waits for a framework to do, and how it is said.</summary>
+/// <summary>What the cluster waits for a framework to do, and how the waits are worded.</summary>
 public sealed class FrameworkWaitTests
 {
     [Fact]

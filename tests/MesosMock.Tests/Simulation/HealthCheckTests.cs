@@ -2,10 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>
-/// What becomes of tasks that are sick (src/checks/health_checker.cpp, and taskHealthUpdated of the
-/// executors in src/launcher). They run after 102 s.
-/// </summary>
+/// <summary>What happens to unhealthy tasks (src/checks/health_checker.cpp, and taskHealthUpdated
+/// of the executors in src/launcher). The tasks are running after 102 s.</summary>
 public sealed class HealthCheckTests
 {
     private const string Sick = "1h";
@@ -60,7 +58,8 @@ public sealed class HealthCheckTests
     [Trait("Fact", "P-121")]
     public void Success_in_between_makes_the_count_begin_anew()
     {
-        // Two checks of each turn of 20 s fail, and three in a row would kill.
+        // Two health checks fail in each unhealthy period of 20 s, and three in a row would kill
+        // the task.
         var story = Launch(new(), label: "flap:20s").Advance(200);
 
         Assert.Equal(

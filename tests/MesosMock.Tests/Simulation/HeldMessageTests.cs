@@ -4,7 +4,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>Events and calls that are held on their way, read, changed and sent on.</summary>
+/// <summary>Events and calls that are held in transit, read, changed and forwarded.</summary>
 public sealed class HeldMessageTests
 {
     private readonly TestCluster _cluster = new();
@@ -185,7 +185,7 @@ public sealed class HeldMessageTests
 
         _cluster.Subscribe(TestCluster.InfoOf("demo") with { Id = _framework.Id });
 
-        // Its agent sends it again, and it is held again.
+        // The agent resends the update, and it is held again.
         Assert.Equal([2], Held.Select(one => one.Number));
     }
 

@@ -3,7 +3,7 @@ namespace MesosMock.Tests.Simulation;
 /// <summary>A journal that keeps everything.</summary>
 internal sealed class KeptJournal : IJournal, IClusterJournal
 {
-    /// <summary>Oldest first.</summary>
+    /// <summary>The journal's entries, oldest first.</summary>
     public List<JournalEntry> Entries { get; } = [];
 
     public long Last => Entries.Count > 0 ? Entries[^1].Sequence : 0;

@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>Tasks share what is equal, and nothing else.</summary>
+/// <summary>Consecutive launches share their equal parts in memory, and nothing else.</summary>
 public sealed class LastLaunchTests
 {
     [Fact]

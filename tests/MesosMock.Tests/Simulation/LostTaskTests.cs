@@ -2,9 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>
-/// A task that a draw loses as soon as it ran for 100 s, and that is back after 10 s.
-/// </summary>
+/// <summary>A task that is lost by a random draw after running for 100 s, and is back after 10
+/// s.</summary>
 public sealed class LostTaskTests
 {
     private const double UntilLost = 202;

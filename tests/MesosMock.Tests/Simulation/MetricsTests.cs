@@ -4,7 +4,7 @@ using static MesosMock.Simulation.Master.MasterCounter;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>What is counted, and how it is spelled.</summary>
+/// <summary>What the metrics count, and how they are named.</summary>
 public sealed class MetricsTests
 {
     [Fact]

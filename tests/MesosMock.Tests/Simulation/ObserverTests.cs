@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>The linter, the stories and the judge cannot change a run.</summary>
+/// <summary>The linter, the stories and the judge cannot change what the simulator does.</summary>
 public sealed class ObserverTests
 {
     // Every fifth seed has no actions, and so no stories.

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>Operators' calls about agents and frameworks, and what came of them.</summary>
+/// <summary>Operator calls about agents and frameworks, and their effects.</summary>
 public sealed class OperatorAgentTests
 {
     private const string Ok = "";

@@ -5,7 +5,7 @@ using SchedulerCall = MesosMock.Protocol.V1.Scheduler.CallType;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>What operators are answered about the state of the cluster.</summary>
+/// <summary>The responses to operators about the state of the cluster.</summary>
 public sealed class OperatorAnswersTests
 {
     private readonly TestCluster _cluster = new(TestCluster.Options(agents: 2));

@@ -4,7 +4,7 @@ using SchedulerCall = MesosMock.Protocol.V1.Scheduler.CallType;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>What operators' streams are told, and what not.</summary>
+/// <summary>Which events are sent on operator streams, and which are not.</summary>
 public sealed class OperatorEventsTests
 {
     private readonly TestCluster _cluster = new(TestCluster.Options(agents: 2));

@@ -35,7 +35,8 @@ internal static class Preconditions
     {
         "offer.hoard-pressure" => [new("offer_timeout", "2s")],
 
-        // It ends the subscription, so a hit on any other call would change all that follows.
+        // This fault ends the subscription, so a hit on any other call would change all that
+        // follows.
         "call.stale" => [new("call", "accept")],
         _ => [],
     };
@@ -49,12 +50,12 @@ internal static class Preconditions
         },
         "tasks message" => TaskStory.WithExecutor(usual),
 
-        // These aim at the task's replacement, which they know by its name.
+        // These actions target the task's replacement, which they recognize by its name.
         "tasks stick" or "tasks drop" => usual with { Name = "web" },
         _ => usual,
     };
 
-    /// <summary>The actions that must come first.</summary>
+    /// <summary>The actions that must run before the tested action or fault.</summary>
     public static string[] LinesBefore(string name) => name switch
     {
         "agents heal" => ["agents partition all"],

@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>The journal has the calls that were refused, so that a test can ask for none.</summary>
+/// <summary>The journal records refused calls, so that a test can assert that there are
+/// none.</summary>
 public sealed class RefusalTests
 {
     [Fact]

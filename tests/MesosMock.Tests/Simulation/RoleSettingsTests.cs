@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>What operators set for a role shows, whoever uses it.</summary>
+/// <summary>The settings that operators give a role are shown, whoever uses the role.</summary>
 public sealed class RoleSettingsTests
 {
     [Fact]

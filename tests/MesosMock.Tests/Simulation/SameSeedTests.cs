@@ -91,7 +91,7 @@ public sealed partial class SameSeedTests
         }
     }
 
-    /// <returns>What was hit, without an order.</returns>
+    /// <returns>The targets that were hit, in no particular order.</returns>
     private static SortedSet<string> Play(
         string tested, (int Second, string Line)[] script, Random? noise)
     {
@@ -111,7 +111,7 @@ public sealed partial class SameSeedTests
             [new(cluster, "a", tested, noise), new(cluster, "b", tested, noise)];
         List<string> hit = [];
 
-        // It stays within a second, or a late acknowledgement would be another opportunity.
+        // The delay stays within a second, or a late acknowledgement would be another opportunity.
         var delay = (1 + (noise?.Next(1, 4) ?? 0)) / 8.0;
         for (var second = 0; second < 40; second++)
         {

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>A trouble that meets a task group, a quota, or an agent that is away.</summary>
+/// <summary>A failure that hits a task group, a quota, or an agent that is away.</summary>
 public sealed class SecondTroubleTests
 {
     private const string Kill = "agents kill agent:S0 --detect 0s";

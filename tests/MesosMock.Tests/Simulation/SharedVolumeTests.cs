@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>A shared volume stands in many offers at once, unlike everything else.</summary>
+/// <summary>A shared volume appears in many offers at once, unlike all other resources.</summary>
 public sealed class SharedVolumeTests
 {
     private const string Reserved =
@@ -103,7 +103,8 @@ public sealed class SharedVolumeTests
             ["eng"],
             [FrameworkInfoCapabilityType.ReservationRefinement, .. capabilities]);
 
-    /// <summary>One makes the volume, and both are offered the agent again.</summary>
+    /// <summary>One framework creates the volume, and both frameworks are offered the agent
+    /// again.</summary>
     private static void MakeVolume(TestFramework owner, TestFramework other, TestCluster cluster)
     {
         Accept(owner, Create);

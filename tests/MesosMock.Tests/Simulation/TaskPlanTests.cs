@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>Rules and labels decide how single tasks live and end.</summary>
+/// <summary>Task rules and task labels decide how single tasks live and end.</summary>
 public sealed class TaskPlanTests
 {
     [Fact]

@@ -4,7 +4,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>Why tasks end: each reason has its sender and its words.</summary>
+/// <summary>Why tasks end: each reason has its own source and message.</summary>
 public sealed class TaskReasonTests
 {
     // src/slave/containerizer/mesos/isolators/cgroups/subsystems/memory.cpp, oomWaited;
@@ -141,7 +141,8 @@ public sealed class TaskReasonTests
         Assert.Equal(expected, end.Reason);
     }
 
-    /// <summary>A state and a reason may meet that never do in Mesos; nothing may break.</summary>
+    /// <summary>A state and a reason may be combined in ways that Mesos never uses; nothing may
+    /// break.</summary>
     [Fact]
     public void Every_reason_goes_with_every_state()
     {

@@ -66,7 +66,7 @@ internal sealed class TaskStory
             },
         };
 
-    /// <summary>The same with <c>--http_command_executor</c> on all agents.</summary>
+    /// <summary>The usual options with <c>--http_command_executor</c> on all agents.</summary>
     public static ClusterOptions OverHttp() => Options() with
     {
         Agents = [.. Options().Agents.Select(one => one with { HasHttpCommandExecutor = true })],
@@ -98,7 +98,8 @@ internal sealed class TaskStory
     public void Drain(bool markGone = false, TimeSpan? grace = null) =>
         Apply(new Command.DrainAgent(AgentId, grace, markGone));
 
-    /// <summary>Forgets what came so far, so that what comes next stands alone.</summary>
+    /// <summary>Discards the output so far, so that later output can be checked on its
+    /// own.</summary>
     public void Clear()
     {
         Framework.Events.Clear();
@@ -118,7 +119,8 @@ internal sealed class TaskStory
     public TestFramework Resubscribe() => Cluster.Subscribe(
         Framework.Record.Info with { Id = Framework.Id });
 
-    /// <summary>Whether nothing of the first agent is booked that nobody holds.</summary>
+    /// <summary>Asserts that none of the first agent's resources are allocated without a
+    /// holder.</summary>
     public void AssertAllFree()
     {
         while (Agent.Offers.First is { } offer)

@@ -7,10 +7,8 @@ using ResponseType = MesosMock.Protocol.V1.Master.ResponseType;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>
-/// Drives a cluster as server and clock would, and keeps what came out. Texts may call the master
-/// <c>M</c>: offer <c>M-O0</c> is the first one, whatever the seed.
-/// </summary>
+/// <summary>Drives a cluster as server and clock would, and keeps its effects. Texts may call the
+/// master <c>M</c>: offer <c>M-O0</c> is the first one, whatever the seed.</summary>
 internal sealed class TestCluster
 {
     private readonly List<Effect> _drained = [];
@@ -32,18 +30,19 @@ internal sealed class TestCluster
 
     public Instant Now => Cluster.Now;
 
-    /// <summary>Everything that came out so far.</summary>
+    /// <summary>All effects so far.</summary>
     public List<Effect> Effects { get; } = [];
 
-    /// <summary>What operators were told; only after <see cref="Watch"/>.</summary>
+    /// <summary>The events sent to operators; only after <see cref="Watch"/>.</summary>
     public IEnumerable<MasterEvent> Published =>
         Effects.OfType<Effect.Publish>().Select(effect => effect.Event);
 
-    /// <summary>What a master drops silently.</summary>
+    /// <summary>Warnings about what a master drops silently.</summary>
     public IEnumerable<string> Warnings => Effects.OfType<Effect.Note>()
         .Where(note => note.Level == NoteLevel.Warning).Select(note => Short(note.Text));
 
-    /// <summary>A cluster as a real master sees it: tasks stage silently.</summary>
+    /// <summary>Options of a cluster that, like a real master, sends no TASK_STAGING
+    /// update.</summary>
     public static ClusterOptions Options(
         int agents = 1,
         string resources = "cpus:4;mem:4096;disk:10000;ports:[31000-32000]",
@@ -125,7 +124,7 @@ internal sealed class TestCluster
         return reply;
     }
 
-    /// <summary>Has an action done that must succeed, and returns what it says of itself.</summary>
+    /// <summary>Runs an action that must succeed, and returns its report.</summary>
     public string Act(string line)
     {
         var reply = Apply(new Command.Act(line));
@@ -175,7 +174,7 @@ internal sealed class TestCluster
         return (reply.Status, Short(AnswerOf(reply)));
     }
 
-    /// <summary>What an operator's call was answered: JSON, or the text.</summary>
+    /// <summary>The response to an operator's call: JSON, or the text.</summary>
     public static string AnswerOf(CallReply reply) => reply.Content switch
     {
         ReplyContent.Operator { Response: var response } => Json(response),
@@ -219,7 +218,8 @@ internal sealed class TestCluster
     public T Read<T>(string json)
         where T : IWireMessage<T>
     {
-        // Only offers are void when another master leads.
+        // After a failover only offer ids take the new master's id; other ids keep the first
+        // master's.
         var text = json.Replace("\"M-O", $"\"{Cluster.MasterId}-O", StringComparison.Ordinal)
             .Replace("\"M-", $"\"{_firstMaster}-", StringComparison.Ordinal);
         Assert.True(

@@ -12,7 +12,7 @@ internal sealed class TestFramework(TestCluster cluster, string streamId)
     /// <summary>Whether every update that has a uuid is acknowledged as it arrives.</summary>
     public bool Acknowledges { get; set; }
 
-    /// <summary>The id that SUBSCRIBED told.</summary>
+    /// <summary>The framework id from SUBSCRIBED.</summary>
     public FrameworkId Id { get; private set; }
 
     public List<Event> Events { get; } = [];
@@ -63,9 +63,8 @@ internal sealed class TestFramework(TestCluster cluster, string streamId)
         }
     }
 
-    /// <summary>
-    /// Makes a call as the server would hand it on; its own stream and id unless given.
-    /// </summary>
+    /// <summary>Makes a call as the server would forward it, with this framework's stream and id
+    /// unless others are given.</summary>
     public CallReply Call(Call call, string? streamId = null)
     {
         var sent = call.FrameworkId is null ? call with { FrameworkId = Id } : call;

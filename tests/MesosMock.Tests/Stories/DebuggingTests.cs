@@ -3,7 +3,7 @@ using MesosMock.Tests.Lint;
 
 namespace MesosMock.Tests.Stories;
 
-/// <summary>Time in which the cluster stands counts against no framework.</summary>
+/// <summary>Time during which the cluster is stopped does not count against a framework.</summary>
 public sealed class DebuggingTests
 {
     private const string Fail = "tasks force task({task}) FAILED";

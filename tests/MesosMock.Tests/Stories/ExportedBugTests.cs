@@ -2,7 +2,8 @@ using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;
 
-/// <summary>A bug is seen in a story, and its export fails until the bug is mended.</summary>
+/// <summary>A bug is seen in a story, and the story's export fails until the bug is
+/// fixed.</summary>
 public sealed class ExportedBugTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
@@ -99,7 +100,8 @@ public sealed class ExportedBugTests
         await AssertTellsApartAsync(text, Bug.NeverAcknowledges);
     }
 
-    /// <summary>Some bugs need earlier stories. The file of one story then warns of that.</summary>
+    /// <summary>Some bugs show only after earlier actions. The scenario file exported from one
+    /// story then warns of that.</summary>
     private static async Task<bool> FailsAloneAsync(string text, Bug bug)
     {
         var mended = await HandRun.PlayAsync(text, Bug.None);
@@ -112,7 +114,7 @@ public sealed class ExportedBugTests
 
     /// <summary>Runs the trials as a patient user does, until a story ends badly.
     /// </summary>
-    /// <returns>That trial; null if there is none.</returns>
+    /// <returns>The trial whose story ended badly; null if there is none.</returns>
     private static string? TryAll(HandRun run)
     {
         foreach (var (trial, lines) in Trials.For(run))

@@ -3,7 +3,7 @@ using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;
 
-/// <summary>A user's run with the test framework, in a time that takes none.</summary>
+/// <summary>A user's run with the test framework, in virtual time.</summary>
 internal sealed class HandRun
 {
     /// <summary>Starts the framework, and lets its three tasks run for a while.</summary>
@@ -34,8 +34,9 @@ internal sealed class HandRun
 
     public bool SkipsIdleTime { get; init; } = true;
 
-    /// <summary>Runs a line, lets time pass, and returns the newest story.</summary>
-    /// <param name="line">In it, <c>{task}</c> and <c>{agent}</c> name a running task.</param>
+    /// <summary>Runs an action line, lets time pass, and returns the newest story.</summary>
+    /// <param name="line">The action line, in which <c>{task}</c> and <c>{agent}</c> name a running
+    /// task.</param>
     /// <param name="seconds">The time to pass.</param>
     public ActionStory Act(string line, double seconds)
     {
@@ -87,7 +88,7 @@ internal sealed class HandRun
         return Ask(question with { Action = action }, skips);
     }
 
-    /// <summary>A framework with jobs has no task between two of them.</summary>
+    /// <summary>A framework with jobs has no task between two jobs.</summary>
     public void AwaitRunningTask()
     {
         for (var i = 0; i < 200 && !IsRunning(); i++)
@@ -99,7 +100,8 @@ internal sealed class HandRun
             is { State: MesosMock.Protocol.V1.TaskState.Running };
     }
 
-    /// <summary>Exports the story that failed, as the key does.</summary>
+    /// <summary>Exports the story that failed as a scenario, as the console's export key
+    /// does.</summary>
     public string ExportFailed() =>
         Export(Assert.IsType<StoryChoice>(StoryChoice.FindFailed(Cluster.View)).Sequence);
 

@@ -2,7 +2,7 @@ using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;
 
-/// <summary>A replay uses the number of services that its story has seen.</summary>
+/// <summary>The replay of a story expects the number of services that the story has seen.</summary>
 public sealed class QuickStartTests
 {
     private const string Drop = "tasks force task({task}) DROPPED";

@@ -2,7 +2,7 @@ using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;
 
-/// <summary>A ratio with an interval goes on failing services.</summary>
+/// <summary>A ratio with an interval keeps making running services fail.</summary>
 public sealed class ServiceRatioTests
 {
     private const string Set = "ratio set task_failed=0.3 --every 10s";

@@ -53,13 +53,13 @@ internal static class Trials
             "frameworks disconnect {framework}"),
         new("remove the framework", "frameworks expire {framework}"),
 
-        // A correct framework may exit at this one.
+        // A correct framework may exit in this trial.
         new("let another scheduler take its id; it may leave, but not fight",
             Add("framework.duel", "--for 20s steal_for=20s flip_every=2s")),
     ];
 
-    /// <summary>Each trial with its lines, which aim at a task that runs when its turn comes.
-    /// Ends early if none runs.</summary>
+    /// <summary>Each trial with its action lines, which aim at a task that runs when the trial's
+    /// turn comes. Ends early if no task runs.</summary>
     public static IEnumerable<(string Name, string[] Lines)> For(HandRun run)
     {
         foreach (var (index, trial) in All.Index())

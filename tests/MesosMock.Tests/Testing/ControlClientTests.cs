@@ -5,7 +5,7 @@ using WireState = MesosMock.Protocol.V1.TaskState;
 
 namespace MesosMock.Tests.Testing;
 
-/// <summary>The typed client says all that the control API has.</summary>
+/// <summary>The typed client covers the whole control API.</summary>
 public sealed class ControlClientTests
 {
     private static readonly string[] OnlyForBindings =

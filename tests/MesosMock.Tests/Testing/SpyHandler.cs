@@ -11,7 +11,7 @@ internal sealed class SpyHandler : HttpMessageHandler
 
     public IReadOnlyList<(string Method, string Path, string Body)> Requests => _requests;
 
-    /// <summary>The bodies of what was acted by.</summary>
+    /// <summary>The bodies of the action requests.</summary>
     public IEnumerable<JsonElement> Actions => _requests
         .Where(request => request is { Method: "POST", Path: "/actions" })
         .Select(request => JsonDocument.Parse(request.Body).RootElement);

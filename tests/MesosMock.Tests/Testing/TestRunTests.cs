@@ -6,7 +6,8 @@ namespace MesosMock.Tests.Testing;
 /// <summary>The command that repeats a test.</summary>
 public sealed class TestRunTests
 {
-    /// <summary>NUnit and MSTest call a set-up method in this way.</summary>
+    /// <summary>NUnit and MSTest call a set-up method repeatedly by reflection, as this test
+    /// does.</summary>
     [Fact]
     public void The_test_is_found_behind_a_method_that_is_called_by_reflection_again_and_again()
     {

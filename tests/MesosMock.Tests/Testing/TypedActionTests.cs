@@ -5,7 +5,8 @@ using FaultRule = MesosMock.Testing.FaultRule;
 
 namespace MesosMock.Tests.Testing;
 
-/// <summary>Every action of the catalogue is a method, with every parameter.</summary>
+/// <summary>Every action of the catalogue is a method of the test library, with every
+/// parameter.</summary>
 public sealed class TypedActionTests
 {
     /// <summary>A value for every type of parameter; texts are chosen by name.</summary>

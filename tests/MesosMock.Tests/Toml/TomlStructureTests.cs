@@ -4,7 +4,7 @@ namespace MesosMock.Tests.Toml;
 
 public sealed class TomlStructureTests
 {
-    /// <summary>What <see cref="TomlSuiteTests"/> has no file for.</summary>
+    /// <summary>Cases that <see cref="TomlSuiteTests"/> has no file for.</summary>
     [Theory]
     [InlineData("a = {}\n[a]")]
     [InlineData("a = 0x8000000000000000")]
@@ -12,7 +12,7 @@ public sealed class TomlStructureTests
     public void A_document_that_is_malformed_is_refused(string text) =>
         Assert.Throws<TomlSyntaxException>(() => TomlDocument.Parse(text));
 
-    /// <summary>What TOML allows and Tomlyn 2.11.1 does not know; no setting is a date.</summary>
+    /// <summary>Valid TOML that Tomlyn 2.11.1 does not support; no setting is a date.</summary>
     [Theory]
     [InlineData("2000-02-29 23:59:60")]
     [InlineData("0000-02-29")]

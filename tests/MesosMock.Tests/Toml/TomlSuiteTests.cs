@@ -10,7 +10,7 @@ namespace MesosMock.Tests.Toml;
 /// </summary>
 public sealed class TomlSuiteTests
 {
-    // What 1.0 refuses and 1.1 allows.
+    // Cases that TOML 1.0 refuses and 1.1 allows.
     private static readonly string[] AllowedSince11 =
     [
         "invalid/datetime/no-secs.toml",
@@ -54,7 +54,7 @@ public sealed class TomlSuiteTests
     }
 
     /// <param name="text">The file.</param>
-    /// <param name="expected">What it means; null if it is not TOML.</param>
+    /// <param name="expected">The file's expected values; null if it is not valid TOML.</param>
     private static bool IsRight(byte[] text, byte[]? expected)
     {
         try

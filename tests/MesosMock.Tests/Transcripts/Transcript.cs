@@ -6,9 +6,9 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Tests.Transcripts;
 
 /// <summary>
-/// Plays a story: lines with <c>&gt;</c> are done, the effects of each are written below it, and
-/// comments and empty lines stay. Ids are written without the master's. Each line
-/// <c># with …</c> begins with another cluster.
+/// Plays a story: lines with <c>&gt;</c> are executed, the effects of each are written below it,
+/// and comments and empty lines stay. Ids are written without the master's id. Each line <c># with
+/// …</c> starts a new cluster.
 /// </summary>
 internal sealed class Transcript
 {
@@ -23,7 +23,7 @@ internal sealed class Transcript
     /// <summary>The subscriptions by the names that the story gives them.</summary>
     public Dictionary<string, TestFramework> Frameworks => _frameworks;
 
-    /// <summary>Plays the steps of a story and tells them with what they caused.</summary>
+    /// <summary>Plays the steps of a story and returns them with their effects.</summary>
     public static string Play(string story)
     {
         var text = new StringBuilder();
@@ -221,7 +221,7 @@ internal sealed class Transcript
         Tell($"= {reply.Status} {_cluster.Short(reply.Body)}".TrimEnd());
     }
 
-    /// <summary>An operator's call, with what it was answered.</summary>
+    /// <summary>An operator's call, with its response.</summary>
     private void Operate(string type, string rest, string? principal)
     {
         var call = $"{{\"type\":\"{type}\"{(rest.Length > 0 ? "," : "")}{Long(rest)}}}";
@@ -255,7 +255,7 @@ internal sealed class Transcript
             ]);
     }
 
-    /// <summary>Gives short ids their master back: <c>"S0"</c> is <c>"M-S0"</c>.</summary>
+    /// <summary>Restores the master's prefix to short ids: <c>"S0"</c> is <c>"M-S0"</c>.</summary>
     private static string Long(string text) =>
         Regex.Replace(text, "\"(?=([SO]\\d+|\\d{4})\")", "\"M-");
 

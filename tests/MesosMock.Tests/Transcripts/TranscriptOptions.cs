@@ -2,9 +2,8 @@ using System.Globalization;
 
 namespace MesosMock.Tests.Transcripts;
 
-/// <summary>
-/// Reads the line before a story: <c># with agents=2 resources=cpus:4;mem:64 failed=1</c>.
-/// </summary>
+/// <summary>Reads the line of cluster options before a transcript: <c># with agents=2
+/// resources=cpus:4;mem:64 failed=1</c>.</summary>
 internal static class TranscriptOptions
 {
     public const string Start = "# with ";

@@ -2,10 +2,8 @@ using System.Runtime.CompilerServices;
 
 namespace MesosMock.Tests.Transcripts;
 
-/// <summary>
-/// Every story beside this file: what was done, and what came of it. <c>MESOSMOCK_REWRITE=1</c>
-/// writes the effects anew.
-/// </summary>
+/// <summary>Every transcript beside this file: its steps and their effects.
+/// <c>MESOSMOCK_REWRITE=1</c> regenerates the effects.</summary>
 public class TranscriptTests
 {
     public static TheoryData<string> Stories =>

@@ -12,7 +12,8 @@ internal sealed class Difference(string? ignoredPath)
     public static string? Find(object? expected, object? actual) =>
         new Difference(null).Find(expected, actual, "");
 
-    /// <summary>The same without one property, which is given in words: "started at".</summary>
+    /// <summary>Finds the first difference, ignoring one property, which is given in words:
+    /// "started at".</summary>
     public static string? FindExcept(string property, object expected, object actual) =>
         new Difference($".{property.Replace(" ", "")}").Find(expected, actual, "");
 
@@ -71,7 +72,8 @@ internal sealed class Difference(string? ignoredPath)
     private static IEnumerable<object> Moments(TaskView task) =>
         Enumerable.Range(0, task.Statuses.Count).Select(index => (object)task.ReachedAt(index));
 
-    /// <summary>Whether equality says too little: messages of the wire compare deeply.</summary>
+    /// <summary>Whether a type's own equality is too shallow; wire messages already compare
+    /// deeply.</summary>
     private static bool IsOwn(Type type) =>
         type.Namespace?.StartsWith("MesosMock.Simulation", StringComparison.Ordinal) == true
             || type.Name.StartsWith("KeyValuePair", StringComparison.Ordinal)

@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Transfer;
 
-/// <summary>Views of random clusters in another process: nothing of them is lost.</summary>
+/// <summary>Snapshots of random clusters reach another process without any loss.</summary>
 [Trait(Tier.Name, Tier.Fuzz)]
 public sealed class RandomClusterTests
 {

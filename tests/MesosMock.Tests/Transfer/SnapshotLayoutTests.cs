@@ -45,13 +45,15 @@ public sealed class SnapshotLayoutTests
         }
         catch (TargetInvocationException error) when (error.InnerException is FormatException)
         {
-            // A selector and a held message refuse to be empty, after their last property.
+            // Creating an empty selector or held message throws, but only after its last property
+            // was visited.
         }
 
         return Block(SourceOf(copy), codec.Lines);
     }
 
-    /// <summary>Without a source, a copy still names each of its properties.</summary>
+    /// <summary>Even without a source object, a serializing method still names each of its
+    /// properties.</summary>
     private static void Invoke(MethodBase copy, ViewCodec codec)
     {
         if (copy is not { IsStatic: false, DeclaringType: { } type })

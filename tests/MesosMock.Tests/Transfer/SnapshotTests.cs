@@ -155,7 +155,7 @@ public sealed class SnapshotTests
         Assert.Null(Difference.FindExcept(untold, sent, Assert.Single(snapshots).View));
     }
 
-    /// <summary>Gives clusters one property more at the end, or takes the last one away.</summary>
+    /// <summary>Appends one property to cluster snapshots, or removes their last one.</summary>
     private static void Rewrite(ReadOnlySpan<byte> piece, bool isNewer, ByteBuffer output)
     {
         while (piece.Length > 0)

@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Tests.Validation;
 
 /// <summary>
-/// Which descriptions of an executor a master takes for the same (src/common/type_utils.cpp,
+/// Which descriptions of an executor a master treats as equal (src/common/type_utils.cpp,
 /// operator== of ExecutorInfo; src/master/validation.cpp, validateCompatibleExecutorInfo).
 /// </summary>
 public sealed class ExecutorEqualityTests

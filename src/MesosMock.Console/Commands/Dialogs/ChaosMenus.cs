@@ -5,7 +5,7 @@ internal static class ChaosMenus
 {
     private const string ForceName = "tasks force";
 
-    // Names of fields whose parameter is clear only within a line.
+    // Field labels for parameters whose names are clear only within an action line.
     private static readonly Dictionary<string, string> FieldNames = new(StringComparer.Ordinal)
     {
         ["for"] = "duration",
@@ -33,7 +33,7 @@ internal static class ChaosMenus
 
     private const char More = '+';
 
-    // The kind of targets of an action that takes none.
+    // The target kind of an action that takes no targets.
     private const string NoTargets = "";
 
     public static readonly IReadOnlyList<(char Letter, string State)> States =
@@ -43,7 +43,7 @@ internal static class ChaosMenus
         ('s', "STAGING"), ('t', "STARTING"), ('r', "RUNNING"), ('i', "KILLING"), ('w', "UNKNOWN"),
     ];
 
-    // The states after these are under "more".
+    // Task states beyond this count are listed under the menu entry "more".
     private const int UsualStates = 8;
 
     public static string NounOf(TargetKind kind) => kind.ToString().ToLowerInvariant();
@@ -74,7 +74,7 @@ internal static class ChaosMenus
         MenuEntry[] all = [.. entries[..usualCount], .. others, .. entries[usualCount..]];
         context.Check(all);
 
-        // The letter of an action that is left out still says what the action needs.
+        // Pressing the letter of an unlisted action still shows what the action needs.
         var whole = new Menu(title, note, all)
         {
             Unlisted = [.. byIsListed[false].Select(info => EntryOf(info, noun, ids, context))],
@@ -82,7 +82,8 @@ internal static class ChaosMenus
         return Fold(whole, shown: usualCount + others.Length, context);
     }
 
-    /// <summary>The entry is there under infinite capacity, too, to say what to change.</summary>
+    /// <summary>The shortage entry is listed even with infinite capacity, to explain what to
+    /// change.</summary>
     public static MenuEntry ShortageEntryOf(ConsoleContext context)
     {
         var info = ActionCatalogue.Infos.Single(action => action.Name == ShortageAction.Name);
@@ -216,7 +217,7 @@ internal static class ChaosMenus
         var note = string.Join(' ', defaults.Take(2));
         if (!char.IsLetter(letter) && info.Parameters.Count > 0 && !opensDialog)
         {
-            // Only a letter has a capital with which to open its form.
+            // Only a letter key has an upper-case variant to open the entry's form.
             note = note.Length > 0 ? $"{note} · Right: form" : "Right: form";
         }
 
@@ -274,7 +275,7 @@ internal static class ChaosMenus
 
         var preset = parameter.Default ?? parameter.Preset;
 
-        // The texts of actions without targets are ids, selectors and names of files.
+        // The text parameters of actions without targets are IDs, selectors and file names.
         var isMessage = info.Targets is not null
             && parameter is { Type: ParameterType.Text, Meaning: null };
         return new FormField(name, help, preset) { KeepsBlanks = isMessage };

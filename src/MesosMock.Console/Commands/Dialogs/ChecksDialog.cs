@@ -1,7 +1,7 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>The checks for a framework, with their verdicts. Enter plays the selected one, or
-/// cancels it if it plays.</summary>
+/// <summary>The checks for a framework, with their verdicts. Enter runs the selected check, or
+/// cancels it if it is running.</summary>
 internal sealed class ChecksDialog(CheckSession checks) : Chooser
 {
     private const int IdColumns = 26;
@@ -84,7 +84,8 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
         }
     }
 
-    /// <summary>Takes a new list of the runner. The selection stays on its check.</summary>
+    /// <summary>Takes a new list of checks from the check runner. The same check stays
+    /// selected.</summary>
     public override void Synchronize()
     {
         var entries = checks.Entries;

@@ -10,7 +10,7 @@ internal abstract class Chooser : ListDialog
     /// <summary>Full text of the selected row, which may be cut in the list.</summary>
     public abstract string Detail { get; }
 
-    /// <summary>What stands in place of an empty list.</summary>
+    /// <summary>The text shown instead of an empty list.</summary>
     public virtual string NoMatchText => string.IsNullOrWhiteSpace(Text)
         ? ""
         : $"nothing matches \"{Text.Trim()}\"; Ctrl-U clears the search";
@@ -37,7 +37,8 @@ internal abstract class Chooser : ListDialog
                 return true;
         }
 
-        // Characters go into the text, not to the list; so do Home and End once there is text.
+        // Typed characters go into the search text, not to the list; so do Home and End once there
+        // is text.
         var isHomeOrEnd = key is "Home" or "End";
         var movesTextCursor = isHomeOrEnd && Text.Length > 0;
         if (KeyNames.IsCharacter(key) || movesTextCursor)
@@ -55,10 +56,10 @@ internal sealed record PaletteEntry(string Name, string Help, string Keys = "") 
 {
     public const string AddFault = "fault add";
 
-    /// <summary>Other terms for it, with commas between them.</summary>
+    /// <summary>Other search terms for the entry, separated by commas.</summary>
     public string Keywords { get; init; } = "";
 
-    /// <summary>Whether it is listed only if its name or its keywords are typed.</summary>
+    /// <summary>Whether the entry is listed only if its name or its keywords are typed.</summary>
     public bool IsHidden { get; init; }
 
     /// <summary>The whole line that Enter proposes after a search by words; null for none.
@@ -234,7 +235,7 @@ internal sealed class Palette(
     }
 
     /// <summary>A search may begin with a command, as "agents down" and "fault add conn" do. But a
-    /// valid line never gives way to an entry of another action.</summary>
+    /// valid line always takes precedence over an entry for another action.</summary>
     private bool RunsAsTyped(string line, PaletteEntry chosen)
     {
         if (line.Contains('(') || line == chosen.Name || _proposed is not null)
@@ -258,7 +259,8 @@ internal sealed class Palette(
     private static bool Begins(string line, string name) =>
         line == name || line.StartsWith(name + " ", StringComparison.Ordinal);
 
-    /// <summary>Who types the start of a name wants it completed, and writes the rest.</summary>
+    /// <summary>A user who types the start of a name wants it completed, and then types the rest of
+    /// the line.</summary>
     private static bool IsFoundByWords(string line, PaletteEntry entry)
     {
         var isStartOfName = entry.Name.StartsWith(line, StringComparison.OrdinalIgnoreCase);
@@ -285,7 +287,7 @@ internal sealed class Palette(
             return Begins(line, entry.Name) ? int.MaxValue : byWords;
         }
 
-        // What follows "fault add" searches the faults, so they come first.
+        // The text after "fault add" searches the faults, so faults come first.
         var searchesFaults = entry.Name == PaletteEntry.AddFault
             && firstWords == entry.Name && line != entry.Name;
         return searchesFaults ? 1 : Math.Max(byWords, Fuzzy.Score(firstWords, entry.Name));

@@ -16,12 +16,14 @@ internal sealed class DescriptionPage(string title) : Page
 
     public override int Count => Shown.Count;
 
-    /// <summary>Leaves the page for the findings that it lists; null without any.</summary>
+    /// <summary>Leaves the page and shows the findings that it lists; null if it lists
+    /// none.</summary>
     public Action? ShowFindings { get; set; }
 
     private List<Row> Shown => _wrapped ?? _rows;
 
-    /// <summary>The id for whose reasons the open page waits; null for none.</summary>
+    /// <summary>The ID of the agent or framework whose no-offer reasons the open page is waiting
+    /// for; null for none.</summary>
     public static string? FindQuestion(ConsoleContext context) =>
         context is { Dialog: DescriptionPage page, View.OfferReport: not null }
             ? page._question?.Id
@@ -49,8 +51,8 @@ internal sealed class DescriptionPage(string title) : Page
         }
     }
 
-    /// <summary>Keeps this place for the filters of an agent or a framework, and for why it has no
-    /// offer. They come with a later snapshot.</summary>
+    /// <summary>Adds a placeholder for an agent's or a framework's filters and the reasons why it
+    /// has no offer. Both arrive with a later snapshot.</summary>
     public void AddOfferReasons(string id, ConsoleContext context) =>
         _question = new OfferQuestion(id, _rows.Count, context);
 
@@ -69,7 +71,8 @@ internal sealed class DescriptionPage(string title) : Page
         _wrapped = [];
         foreach (var (label, text) in _rows)
         {
-            // The rest of a value stands below its start, and that of an event is indented.
+            // Continuation lines of a value align with its start; continuation lines of an event
+            // are indented.
             var margin = label == Indent ? Indent + Indent : new string(' ', label.Length);
             var beginning = text[..Math.Min(text.Length, TextLine.LengthMax)];
             var parts = wrap(beginning, width - margin.Length);

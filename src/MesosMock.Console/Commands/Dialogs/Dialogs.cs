@@ -1,6 +1,6 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>A dialog above the panes that takes the keys. The screen decides how it
+/// <summary>A dialog above the panes that receives key presses. The screen decides how the dialog
 /// looks.</summary>
 internal interface IDialog
 {
@@ -13,7 +13,8 @@ internal interface IDialog
 /// <summary>A choice that may be disabled because the cluster would refuse it.</summary>
 internal abstract record Choice
 {
-    /// <summary>Line to check whether the choice is possible; empty if it always is.</summary>
+    /// <summary>The action line that is checked to see whether the choice is possible; empty if it
+    /// always is.</summary>
     public string Check { get; init; } = "";
 
     /// <summary>Why the choice is not possible; empty if it is.</summary>
@@ -32,7 +33,7 @@ internal sealed record MenuEntry(char Letter, string Title, Action Run) : Choice
 
     public string CurrentNote => LiveNote?.Invoke() ?? Note;
 
-    /// <summary>What Enter does instead of the letter; null for the same.</summary>
+    /// <summary>The action for Enter; null if Enter does the same as the entry's letter.</summary>
     public Action? Enter { get; init; }
 
     /// <summary>Help in one sentence, shown while the entry is selected; may be empty.</summary>
@@ -58,7 +59,7 @@ internal sealed class Menu(string title, string note, IReadOnlyList<MenuEntry> e
 
     public override int Count => entries.Count;
 
-    /// <summary>Entries that are not shown, and whose letters work all the same.</summary>
+    /// <summary>Entries that are not shown, but whose letters still work.</summary>
     public IReadOnlyList<MenuEntry> Unlisted { get; init; } = [];
 
     /// <summary>The entry that is selected at first.</summary>
@@ -134,14 +135,15 @@ internal sealed class Menu(string title, string note, IReadOnlyList<MenuEntry> e
     }
 }
 
-/// <summary>A confirmation: Enter or y accepts; a final one only y.</summary>
+/// <summary>A confirmation prompt: Enter or y accepts, but for a final action only y
+/// does.</summary>
 internal sealed class Question(string title, string detail, Action accept) : IDialog
 {
     public string Title => title;
 
     public string Detail => detail;
 
-    /// <summary>What would happen; empty until the cluster has answered.</summary>
+    /// <summary>The predicted effect; empty until the cluster has answered.</summary>
     public string Effect { get; set; } = "";
 
     /// <summary>Whether Enter does not accept, because it is easily pressed by mistake.</summary>
@@ -194,7 +196,8 @@ internal abstract class TypedDialog(string title, string sendKey) : IDialog
 /// <summary>A field of a form. Typing replaces the preset.</summary>
 internal sealed record FormField(string Name, string Help, string Preset)
 {
-    /// <summary>Whether blanks around the text belong to it, as in a message.</summary>
+    /// <summary>Whether leading and trailing spaces are part of the text, as in a
+    /// message.</summary>
     public bool KeepsBlanks { get; init; }
 }
 

@@ -41,7 +41,7 @@ internal static class Explanations
         }
     }
 
-    /// <summary>Opens the Lint pane with a filter for findings of one framework.</summary>
+    /// <summary>Opens the Lint pane with a search text for the findings of one framework.</summary>
     public static void ShowFindings(
         IReadOnlyList<Finding> findings, ClusterView view, ConsoleContext context) =>
         context.Goto($"lint /{FindingText.FilterOf(findings, view.Lint)}");

@@ -1,10 +1,10 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>The message that waits for the user. The page goes on to the next one by itself.
-/// </summary>
+/// <summary>Shows the event or call that is held at a breakpoint. The dialog advances to the next
+/// one automatically.</summary>
 internal sealed class HeldMessagePage(ConsoleContext console) : Page
 {
-    // These can end a breakpoint, so they work here as in the panes.
+    // These keys can end a breakpoint, so they work here as in the panes.
     private static readonly string[] SharedKeys =
         [GlobalKeys.Undo, GlobalKeys.ActiveChanges, "panic", "command"];
 
@@ -29,7 +29,7 @@ internal sealed class HeldMessagePage(ConsoleContext console) : Page
 
     public override int Count => _tree?.Count ?? 1;
 
-    /// <summary>Shows a message; null for none.</summary>
+    /// <summary>Shows a held event or call; null for none.</summary>
     public void Show(HeldMessageView? held)
     {
         if (held?.Number == _shown?.Number)

@@ -4,7 +4,8 @@ internal sealed record HelpLine(string Keys, string Text) : Choice
 {
     public bool IsTitle { get; init; }
 
-    /// <summary>Replaces the text while the action is not possible; empty for a key.</summary>
+    /// <summary>Replaces the text of a help line while its action is not possible; empty for a line
+    /// about a key binding.</summary>
     public string ActionTitle { get; init; } = "";
 
     /// <summary>What Enter does; null for plain text.</summary>
@@ -73,7 +74,8 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOvervie
         ];
         var help = new Help($"help · {pane.Number} {pane.Title}", lines, new KeyOverview(app))
         {
-            // A classic key has several verbs, so only the list can show it.
+            // A key of the classic keymap has several meanings, so only the help's full list can
+            // show it.
             _showsMore = context.Facts.HasClassicKeys,
         };
         help.Select(help.ShowsOverview ? KeyBinding.EndOfList : 0);
@@ -126,7 +128,7 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOvervie
             return;
         }
 
-        // Close everything first: the keys are for the pane, not for a text above it.
+        // Close all dialogs first: the key bindings are for the pane, not for a text above it.
         context.Close(context.Dialogs[0]);
         _found.ElementAtOrDefault(Selected)?.Run?.Invoke();
     }
@@ -193,8 +195,8 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOvervie
         }
     }
 
-    /// <summary>The line of a binding; null if other bindings take all of its keys. One that never
-    /// had a key is listed, since Enter runs it.</summary>
+    /// <summary>The help line of a binding; null if other bindings take all of its keys. A binding
+    /// that never had a key is listed, since Enter runs it.</summary>
     private static HelpLine? LineOf(KeyBinding binding, ConsoleApp app)
     {
         var keys = string.Join(' ', app.Context.Keys.KeysOf(binding, app.Bindings));

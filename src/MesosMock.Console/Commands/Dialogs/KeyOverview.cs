@@ -1,6 +1,7 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>The main keys in columns that fit 80x24. Those that cannot act here are dim.</summary>
+/// <summary>The main keys in columns that fit 80x24. Keys that do not apply here are
+/// dimmed.</summary>
 internal sealed class KeyOverview(ConsoleApp app)
 {
     private const int ColumnWidthMin = 24;
@@ -46,7 +47,7 @@ internal sealed class KeyOverview(ConsoleApp app)
         return cells;
     }
 
-    /// <summary>The key as it is configured; empty if it was taken away.</summary>
+    /// <summary>The key as configured; empty if it was unbound.</summary>
     private static (string Key, bool CanAct) FindKey(MainKey main, ConsoleApp app)
     {
         if (main.Names.Count == 0)

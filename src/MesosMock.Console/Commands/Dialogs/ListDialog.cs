@@ -34,7 +34,7 @@ internal abstract class ListDialog : IDialog, ITableModel
 
     public abstract bool Press(string key, ConsoleContext context);
 
-    /// <summary>Moves the selection; single steps go around the ends.</summary>
+    /// <summary>Moves the selection; single steps wrap around.</summary>
     protected bool Move(string key)
     {
         if (KeyNames.PlaceOf(key, Selected, PageSize, Count) is not { } place)

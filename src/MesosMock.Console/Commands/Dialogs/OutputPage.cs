@@ -1,7 +1,9 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>The end of a real task's stdout and stderr. It follows new lines until another line is
-/// selected. Meanwhile older lines of stderr are folded, so that both ends are in sight.</summary>
+/// <summary>
+/// The tail of a real task's stdout and stderr. The page follows new lines until another line is
+/// selected. While it follows, older stderr lines are folded, so that both tails are visible.
+/// </summary>
 internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
@@ -45,7 +47,7 @@ internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
         }
     }
 
-    /// <summary>The key that opens it, for a list or the board.</summary>
+    /// <summary>The key binding that opens the output page from a list or the board.</summary>
     /// <param name="selected">Gives the selected task; null if there is none.</param>
     public static KeyBinding KeyFor(Func<TaskView?> selected)
     {

@@ -110,7 +110,7 @@ internal sealed class LogPage(ConsoleContext context) : Page
     private bool _isFollowing = true;
     private int _width;
 
-    // The number of entries that have their rows, including dropped ones.
+    // The number of log entries that have been wrapped into rows, including dropped entries.
     private long _wrappedEntryCount;
 
     public override string Title => _isFollowing ? "log · following ▼" : "log · End follows";

@@ -102,7 +102,7 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
             ? LinesOf(story, view.Now).Concat(VerdictOf(run))
             : VerdictOf(run);
 
-    /// <summary>The newest verdict is followed by the next check.</summary>
+    /// <summary>A hint about the next check is shown after the newest verdict.</summary>
     private IEnumerable<ToneText> VerdictOf(CheckRun run)
     {
         yield return CheckText.LineOf(run);

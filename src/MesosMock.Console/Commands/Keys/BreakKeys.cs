@@ -3,7 +3,8 @@ using MesosMock.Simulation.Selectors;
 
 namespace MesosMock.Console.Commands;
 
-/// <summary>What the keys do that set breakpoints, stop the cluster, step and go on.</summary>
+/// <summary>Handlers for the keys that set breakpoints, stop the cluster, step and
+/// continue.</summary>
 internal static class BreakKeys
 {
     public const string Name = "break";
@@ -60,7 +61,8 @@ internal static class BreakKeys
         Toggle(record.IsCall ? $"call({arguments})" : $"event({arguments})", context);
     }
 
-    /// <summary>Opens the waiting message, or else asks for an expression.</summary>
+    /// <summary>Opens the message that waits at a breakpoint, or else asks for a breakpoint
+    /// expression.</summary>
     public static void Open(ConsoleContext context)
     {
         if (FindWaiting(context) is { } waiting)
@@ -95,7 +97,8 @@ internal static class BreakKeys
         context.Act("time step 1s");
     }
 
-    /// <summary>After a snapshot, opens the page at a hit, and keeps it up to date.</summary>
+    /// <summary>After a snapshot, opens the page if a breakpoint was hit, and keeps the page up to
+    /// date.</summary>
     public static void Follow(ConsoleContext context)
     {
         var waiting = FindWaiting(context);
@@ -112,7 +115,7 @@ internal static class BreakKeys
             return;
         }
 
-        // The page must not take the keys of a user who types or chooses.
+        // The page must not steal the focus while the user is typing or choosing.
         var isBusy =
             context.IsFiltering || context.Dialog is not (null or Page { IsSearching: false });
         var isNewHit =

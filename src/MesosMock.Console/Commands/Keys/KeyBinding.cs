@@ -1,37 +1,42 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>One thing that a key does. The dispatch, the key bar, the help and the manual all come
-/// from lists of these.</summary>
-/// <param name="Name">Its name in <c>[keys]</c>. Panes share a name for the same meaning.</param>
-/// <param name="Keys">Its usual keys, with spaces between; may be empty.</param>
-/// <param name="Word">Its word in the key bar; empty to be only in the help.</param>
-/// <param name="Help">What it does.</param>
-/// <param name="Run">Its handler.</param>
+/// <summary>A key binding. Key dispatch, the key bar, the help and the manual are all generated
+/// from lists of bindings.</summary>
+/// <param name="Name">The binding's name in <c>[keys]</c>. Panes share a name for the same
+/// meaning.</param>
+/// <param name="Keys">The default keys, separated by spaces; may be empty.</param>
+/// <param name="Word">The label in the key bar; empty to list the binding only in the help.</param>
+/// <param name="Help">What the binding does.</param>
+/// <param name="Run">The binding's handler.</param>
 internal sealed record KeyBinding(
     string Name, string Keys, string Word, string Help, Action<ConsoleContext> Run)
 {
     /// <summary>The row that the End key asks for, however long the list is.</summary>
     public const int EndOfList = int.MaxValue;
 
-    /// <summary>Whether it is enabled now. If not, its key goes to a later binding.</summary>
+    /// <summary>Whether the binding is enabled now. If not, its key goes to a later
+    /// binding.</summary>
     public Func<bool> Applies { get; init; } = () => true;
 
-    /// <summary>Finds a word that replaces <see cref="Word"/> for now; null for none.</summary>
+    /// <summary>Finds a key bar label that replaces <see cref="Word"/> for now; null for
+    /// none.</summary>
     public Func<string?> FindWord { get; init; } = () => null;
 
     public Func<KeyRank> FindRank { get; init; } = () => KeyRank.Usual;
 
-    /// <summary>Whether the help lists it last, because few users need it.</summary>
+    /// <summary>Whether the help lists the binding last, because few users need it.</summary>
     public bool IsRare { get; init; }
 
-    /// <summary>Its letter in the menu of its list; null if it is not there.</summary>
+    /// <summary>The binding's letter in the list menu; null if it is not in that menu.</summary>
     public char? MenuLetter { get; init; }
 
-    /// <summary>Whether it only says why its key does nothing here.</summary>
+    /// <summary>Whether the binding only explains why its key does nothing here.</summary>
     public bool IsRefusal { get; init; }
 
-    /// <summary>Whether <c>[keys]</c> can give it only keys that are free here. Released files rely
-    /// on that: <c>d = "key kill"</c> was meant for the board, and must not kill in a list.
+    /// <summary>
+    /// Whether <c>[keys]</c> can give the binding only keys that are unused in this pane. Released
+    /// files rely on that: <c>d = "key kill"</c> was meant for the board, and must not kill in a
+    /// list.
     /// </summary>
     public bool TakesOnlyFreeKeys { get; init; }
 
@@ -60,7 +65,7 @@ internal sealed record KeyBinding(
     ];
 }
 
-/// <summary>The order in which the keys of a pane get room in the key bar.</summary>
+/// <summary>The order in which a pane's keys get space in the key bar.</summary>
 internal enum KeyRank
 {
     First,

@@ -7,7 +7,7 @@ internal sealed class KeyMap(IReadOnlyDictionary<string, string> configured, boo
 {
     public const string Prefix = "key ";
 
-    /// <summary>The name that disables a key.</summary>
+    /// <summary>The binding name that disables a keyboard key.</summary>
     public const string None = "none";
 
     /// <summary>The keys of <c>keymap = "classic"</c> that differ, by binding.</summary>
@@ -33,7 +33,8 @@ internal sealed class KeyMap(IReadOnlyDictionary<string, string> configured, boo
         ["discard-all"] = "D",
     };
 
-    /// <summary>The name in a line such as <c>key fail</c>; null for another line.</summary>
+    /// <summary>The binding name in a command such as <c>key fail</c>; null for another
+    /// command.</summary>
     public static string? NameIn(string? line) =>
         line is not null && line.StartsWith(Prefix, StringComparison.Ordinal)
             ? line[Prefix.Length..].Trim()

@@ -1,10 +1,11 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>A key with one verb in every pane.</summary>
-/// <param name="Key">Its usual key, or a word for several keys.</param>
-/// <param name="Verb">What it does, in a few words.</param>
-/// <param name="Names">The bindings that do so; none for several keys.</param>
-/// <param name="Refusal">What it says in a pane without them; null if all panes have one.</param>
+/// <summary>A key with the same meaning in every pane.</summary>
+/// <param name="Key">The default key, or a label for a group of keys.</param>
+/// <param name="Verb">What the key does, in a few words.</param>
+/// <param name="Names">The bindings that implement the key; none for a group of keys.</param>
+/// <param name="Refusal">The message in a pane that has none of the key's bindings; null if every
+/// pane has one.</param>
 internal sealed record MainKey(
     string Key, string Verb, IReadOnlyList<string> Names, string? Refusal = null);
 
@@ -83,7 +84,8 @@ internal static class MainKeys
     public static readonly IReadOnlyList<KeyGroup> Groups =
         [Move, Inspect, Break, Mend, Stop, Keep];
 
-    /// <summary>The last bindings of each pane, so that no main key is silent.</summary>
+    /// <summary>The fallback bindings of each pane, so that every main key gives
+    /// feedback.</summary>
     public static IEnumerable<KeyBinding> CreateRefusals()
     {
         foreach (var key in Groups.SelectMany(group => group.Keys))

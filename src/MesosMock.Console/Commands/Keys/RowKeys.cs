@@ -2,7 +2,8 @@ using MesosMock.Simulation.Master;
 
 namespace MesosMock.Console.Commands;
 
-/// <summary>The keys that break what is selected, alike on the board and in the lists.</summary>
+/// <summary>The keys that inject failures into the selection. They work the same on the board and
+/// in the lists.</summary>
 /// <param name="findKind">Finds the kind of the selected rows; null for none.</param>
 /// <param name="select">Finds the rows, or says why there are none and returns null.</param>
 internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, Selection?> select)
@@ -41,7 +42,7 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
         },
     ];
 
-    /// <summary>Bindings that force a state without the menu.</summary>
+    /// <summary>Key bindings that force a task state without the menu.</summary>
     public KeyBinding[] CreateShortcuts() =>
     [
         OnAgents("fail", "", "fail task", "fails the task; on an agent, its first running task",
@@ -70,7 +71,8 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
             $"offers rescind offer(agent={id})"));
     }
 
-    /// <summary>A key that acts on the selected row itself gets room before others.</summary>
+    /// <summary>A key that acts on the selected row itself gets space in the key bar
+    /// first.</summary>
     private Func<KeyRank> RankFor(params TargetKind?[] kinds) =>
         () => kinds.Contains(findKind()) ? KeyRank.Usual : KeyRank.Last;
 
@@ -128,7 +130,7 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
         [] => "nothing was done: no task was running on this agent",
         [var task] when rows.View.IsUnknown(task) => UnknownTask,
 
-        // Its id may already belong to a new task on another agent.
+        // The ended task's ID may already belong to a new task on another agent.
         [var task] when task.State.IsTerminal() =>
             "this task has ended; the arrows move the cursor to another",
         _ => null,

@@ -1,6 +1,6 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>The keys for the framework that the mock runs.</summary>
+/// <summary>The key bindings for the framework process that the mock runs.</summary>
 internal static class SchedulerKeys
 {
     public const string Replay = "replay";
@@ -18,7 +18,7 @@ internal static class SchedulerKeys
         new(Process, "P", "", "restarts, kills or pauses the framework's process", OpenMenu),
     ];
 
-    /// <summary>What to do about a failure.</summary>
+    /// <summary>A hint on what to do after a failure.</summary>
     public static ToneText HintAfterFailure(ConsoleContext context) => new TextLine()
         .Add(Tone.Key, context.KeyOf(Output, context.Everywhere))
         .Add(Tone.Dim, " shows its output; fix your code, and ")
@@ -26,7 +26,7 @@ internal static class SchedulerKeys
         .Add(Tone.Dim, " plays this again")
         .Finish();
 
-    /// <summary>The keys for the test that <c>--console</c> plays.</summary>
+    /// <summary>The keys for the test that <c>--console</c> runs.</summary>
     public static ToneText HintForTest(CheckRun test, ConsoleContext context)
     {
         var steps = (GlobalKeys.Stories, "all steps");
@@ -67,8 +67,8 @@ internal static class SchedulerKeys
         }
     }
 
-    /// <summary>Without a failure the key may be a slip, which would discard the whole run.
-    /// </summary>
+    /// <summary>If nothing has failed, the key to run again may have been pressed by accident,
+    /// which would discard the cluster's state.</summary>
     private static void PlayAgain(ConsoleContext context)
     {
         void Play() => context.Act(SchedulerActions.Replay);

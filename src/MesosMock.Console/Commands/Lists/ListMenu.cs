@@ -1,12 +1,12 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>The menu of what a list can do besides its main keys.</summary>
+/// <summary>The menu of a list's commands other than its main keys.</summary>
 internal static class ListMenu
 {
-    /// <summary>Its letter in a menu of actions.</summary>
+    /// <summary>The letter that opens the list menu from an action menu.</summary>
     public const char Letter = 'v';
 
-    // For the keys whose names do not say what they act on.
+    // Titles for the keys whose names do not say what they act on.
     private static readonly Dictionary<string, string> Titles = new(StringComparer.Ordinal)
     {
         ["zero"] = "clear value",

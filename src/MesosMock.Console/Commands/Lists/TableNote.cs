@@ -7,13 +7,13 @@ internal static class TableNote
     /// <summary>Why the oldest rows are missing.</summary>
     public const string OlderDropped = "older ones were dropped";
 
-    // Minimum room to mention missing rows.
+    // Minimum width needed to mention missing rows.
     private const int NoteRoomMin = 60;
     private const int FilterMin = 6;
     private const string FilterPrefix = " · /";
 
-    /// <summary>Writes the text. If the room is too small, the state is left out first and then the
-    /// filter is shortened; some of the filter always stays visible.</summary>
+    /// <summary>Writes the text. If space is short, the state is left out first and then the filter
+    /// is shortened; some of the filter always stays visible.</summary>
     public static void Write<TRow>(
         TextLine line,
         TableModel<TRow> model,

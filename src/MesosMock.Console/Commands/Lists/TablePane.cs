@@ -54,7 +54,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
 
     protected abstract Placeholder EmptyText { get; }
 
-    /// <summary>Text of the list if no row matches the filter.</summary>
+    /// <summary>The placeholder shown if no row of the list matches the search text.</summary>
     protected virtual Placeholder NoMatchText => new("nothing matches the filter", "Esc clears it");
 
     private bool IsFollowing => Follows && Model.IsAtEnd;
@@ -66,7 +66,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
 
     public override void Update(ClusterView view)
     {
-        // A pane that was paused before the first snapshot still shows that one.
+        // A pane that was paused before the first snapshot still shows that snapshot.
         var isFirstSnapshot = View is null;
         if (isFirstSnapshot || !_isPaused)
         {
@@ -190,7 +190,8 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     /// <summary>The tone of a row with a problem; <see cref="Tone.Text"/> for others.</summary>
     protected virtual Tone ProblemToneOf(TRow row) => Tone.Text;
 
-    /// <summary>The keys of this pane alone. They come before those of all lists.</summary>
+    /// <summary>The keys specific to this pane. They come before the keys that all lists
+    /// share.</summary>
     protected abstract IEnumerable<KeyBinding> CreateOwnBindings();
 
     protected virtual void Explain(TRow row, ClusterView view, ConsoleContext context) =>
@@ -213,7 +214,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
 
     protected virtual void Select(int place, ConsoleContext context)
     {
-        // Going to the newest row ends the pause.
+        // Going to the newest row resumes a paused pane.
         if (Follows && place == KeyBinding.EndOfList)
         {
             _isPaused = false;
@@ -243,7 +244,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         return bindings.DistinctBy(binding => binding.Name);
     }
 
-    /// <summary>Runs with the selected row; an empty list says that it has none.</summary>
+    /// <summary>Runs a handler on the selected row, or reports that the list is empty.</summary>
     protected Action<ConsoleContext> OnRow(Action<TRow, ConsoleContext> run) =>
         context => RunOnRow(run, context);
 
@@ -259,7 +260,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         }
     }
 
-    /// <summary>Runs with the marked rows, or else with the selected one.</summary>
+    /// <summary>Runs a handler on the marked rows, or else on the selected row.</summary>
     protected Action<ConsoleContext> OnTargets(
         Action<IReadOnlyList<TargetKey>, ConsoleContext> run) =>
         context => RunOnTargets(run, context);
@@ -273,7 +274,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         }
     }
 
-    /// <summary>Whether an action has no rows to act on; says so if it has none.</summary>
+    /// <summary>Whether an action has no rows to act on; if so, notifies the user.</summary>
     private bool RefusesAction(ConsoleContext context)
     {
         if (Model.HasLostMarks)
@@ -451,8 +452,8 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         }
     }
 
-    /// <summary>Selects the next or the previous match of the last filter, around the ends.
-    /// </summary>
+    /// <summary>Selects the next or the previous match of the last filter, wrapping
+    /// around.</summary>
     private void FindNext(int step, ConsoleContext context)
     {
         var wanted = new TableFilter<TRow>(Columns, _lastFilter);

@@ -87,7 +87,7 @@ internal sealed partial class TableText<TRow>(
         }));
     }
 
-    /// <summary>Escapes the signs of Markdown: <c>a|b</c> becomes <c>a\|b</c>.</summary>
+    /// <summary>Escapes Markdown's special characters: <c>a|b</c> becomes <c>a\|b</c>.</summary>
     private static string Escape(string text) => MarkdownSign().Replace(text, @"\$0");
 
     private static string Lines(IEnumerable<string> lines) => string.Join('\n', lines);
@@ -170,10 +170,8 @@ internal sealed partial class TableText<TRow>(
         return column.IsRight ? text.Replace(",", "", StringComparison.Ordinal) : text;
     }
 
-    /// <summary>
-    /// A cell of a CSV file. Spreadsheets take a text that begins like a formula for one, unless
-    /// an apostrophe stands in front.
-    /// </summary>
+    /// <summary>A cell of a CSV file. Spreadsheets treat text that begins like a formula as a
+    /// formula, unless an apostrophe precedes it.</summary>
     private static string Quote(string text)
     {
         var isFormula = text is ['=' or '+' or '-' or '@' or '\t', ..]
@@ -189,7 +187,7 @@ internal sealed partial class TableText<TRow>(
         return $"\"{withDoubledQuotes}\"";
     }
 
-    // The signs are: | \ < * ` [
+    // The special characters are: | \ < * ` [
     [GeneratedRegex(@"[|\\<*`[]")]
     private static partial Regex MarkdownSign();
 }

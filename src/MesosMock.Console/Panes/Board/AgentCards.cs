@@ -3,7 +3,7 @@ using System.Drawing;
 namespace MesosMock.Console.Panes;
 
 /// <summary>Draws each agent as a card with its tasks and its offers.</summary>
-/// <param name="picture">Where it draws.</param>
+/// <param name="picture">The picture to draw on.</param>
 /// <param name="data">The cluster.</param>
 /// <param name="kept">The task under the cursor, which stays although it may have ended.</param>
 internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView? kept)
@@ -26,8 +26,8 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
     private static readonly FrameSigns DeadFrame = new(('╔', '╗'), ('╚', '╝'), '═', '║');
     private static readonly FrameSigns CutFrame = new(('┌', '┐'), ('└', '┘'), '╌', '╎');
 
-    /// <summary>The number of cards in a row; null if they do not all fit. It depends on no task,
-    /// so that cards keep their places.</summary>
+    /// <summary>The number of cards in a row; null if they do not all fit. The number does not
+    /// depend on tasks, so that cards keep their positions.</summary>
     public static int? FindColumns(int count, Size room)
     {
         int? best = null;
@@ -158,7 +158,7 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
         picture.Put(spot with { Width = Math.Min(spot.Width, line.Span.Length + 1) }, line);
     }
 
-    /// <returns>The number of rows that it took.</returns>
+    /// <returns>The number of rows drawn.</returns>
     private int DrawState(AgentView agent, Rectangle inner, int height)
     {
         var condition = agent.Condition;

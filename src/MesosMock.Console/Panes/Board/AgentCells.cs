@@ -2,8 +2,8 @@ using System.Drawing;
 
 namespace MesosMock.Console.Panes;
 
-/// <summary>Draws many agents as cells in groups, those with problems first. If even cells do not
-/// fit, several agents share one, which shows the worst of them.</summary>
+/// <summary>Draws many agents as cells in groups, agents with problems first. If even cells do not
+/// fit, several agents share a cell, which shows the worst of them.</summary>
 internal sealed class AgentCells(BoardPicture picture, BoardData data)
 {
     private const int LabelWidthMax = 30;
@@ -65,7 +65,7 @@ internal sealed class AgentCells(BoardPicture picture, BoardData data)
             : line.Add(Tone.Dim, $"{group.Agents.Count:N0}");
     }
 
-    /// <returns>The agent under the cursor; null if that is not in this row.</returns>
+    /// <returns>The agent under the cursor; null if the cursor is not in this row.</returns>
     private AgentView? DrawRow(AgentView[] agents, int perCell, Point start)
     {
         AgentView? selected = null;

@@ -2,13 +2,14 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Console.Panes;
 
-/// <summary>What the board shows of one snapshot. Each part is worked out on first use.</summary>
+/// <summary>The board's data for one snapshot. Each part is computed on first use.</summary>
 internal sealed class BoardData(ClusterView view)
 {
-    /// <summary>Tasks of one agent that the cursor can reach; the list of tasks has all.</summary>
+    /// <summary>The maximum number of an agent's tasks that the cursor can reach; the task list
+    /// shows them all.</summary>
     public const int TasksMax = 200;
 
-    // Of each framework, only so many ended tasks are looked at.
+    // At most this many ended tasks of each framework are examined.
     private const int EndedMax = 2_000;
 
     private readonly Dictionary<AgentView, TaskView[]> _tasks = [];
@@ -31,7 +32,7 @@ internal sealed class BoardData(ClusterView view)
     public AgentOfferNote? FindOfferNote(AgentView agent) =>
         view.OfferReport?.Agents.FirstOrDefault(note => note.Agent == agent.Id);
 
-    /// <summary>The tasks on an agent in the order of their launches, with lost ones.</summary>
+    /// <summary>The tasks on an agent in launch order, including lost tasks.</summary>
     public IReadOnlyList<TaskView> TasksOf(AgentView agent)
     {
         if (!_tasks.TryGetValue(agent, out var tasks))

@@ -1,15 +1,15 @@
 namespace MesosMock.Console.Panes;
 
-/// <summary>The agents of a snapshot by an attribute, their zone or their state. Problems come
-/// first, among the groups and in each.</summary>
+/// <summary>The agents of a snapshot, grouped by an attribute, zone or state. Problems come first,
+/// both among the groups and within each group.</summary>
 internal sealed class BoardGroups
 {
     private const string ByState = "state";
 
-    // An attribute with more values is not chosen without being asked for.
+    // An attribute with more values than this is used for grouping only on request.
     private const int GroupsMax = 12;
 
-    // The attributes of so many agents are offered for grouping.
+    // The attributes offered for grouping come from a sample of this many agents.
     private const int SampleSize = 200;
 
     private readonly BoardGroup[] _groups;
@@ -35,10 +35,11 @@ internal sealed class BoardGroups
 
     public string Key { get; }
 
-    /// <summary>What agents can be grouped by, the most useful first.</summary>
+    /// <summary>The keys that agents can be grouped by, the most useful first.</summary>
     public static IReadOnlyList<string> KeysOf(BoardData data)
     {
-        // The step is odd, so that the sample has both values of an attribute that alternates.
+        // The sampling stride is odd, so that the sample has both values of an attribute that
+        // alternates.
         var step = data.Agents.Count / SampleSize;
         if (int.IsEvenInteger(step))
         {
@@ -50,7 +51,8 @@ internal sealed class BoardGroups
         return [.. attributes.Append(ByState).OrderBy(key => OrderOf(key, sample))];
     }
 
-    /// <summary>At most so many groups; the last one then stands for all others.</summary>
+    /// <summary>Limits the number of groups; the last group then stands for all the remaining
+    /// ones.</summary>
     public IReadOnlyList<BoardGroup> Limit(int count)
     {
         if (_shown.Count != count)
@@ -64,8 +66,8 @@ internal sealed class BoardGroups
     /// <summary>A group as it was last shown; null if there is none of that name.</summary>
     public BoardGroup? Find(string name) => Array.Find(_shown.Groups, group => group.Name == name);
 
-    /// <summary>The condition that selects a group's agents and no others, such as
-    /// <c>rack=r2</c>; null if there is none, as for those without the attribute.</summary>
+    /// <summary>The condition that selects a group's agents and no others, such as <c>rack=r2</c>;
+    /// null if there is none, as for agents without the attribute.</summary>
     public string? FindCondition(IReadOnlyList<AgentView> agents)
     {
         if (Key == ByState || agents is not [var first, ..])
@@ -134,7 +136,7 @@ internal sealed class BoardGroups
 
     private int RankOf(AgentView agent)
     {
-        // The condition counts most, and a lost task breaks a tie.
+        // An agent's condition counts most for its rank, and a lost task breaks a tie.
         var rank = 2 * (int)agent.Condition;
         var hasLostTask = Data.Ended.Count > 0 && Data.Ended[agent.Id].Any(BoardData.IsProblem);
         return hasLostTask ? rank + 1 : rank;

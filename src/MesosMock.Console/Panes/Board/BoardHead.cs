@@ -8,7 +8,7 @@ internal sealed class BoardHead(ConsoleSources sources)
     private const int GraphRoomMin = 100;
     private const int NameMax = 24;
 
-    // Room for the number of frameworks that do not fit.
+    // Width reserved for the count of frameworks that do not fit.
     private const int OverflowWidth = 5;
 
     private readonly History _running = new(2 * GraphWidth);
@@ -25,7 +25,7 @@ internal sealed class BoardHead(ConsoleSources sources)
         }
     }
 
-    /// <returns>The number of rows that it took.</returns>
+    /// <returns>The number of rows drawn.</returns>
     public int Draw(BoardPicture picture, ClusterView view)
     {
         var right = new TextLine();
@@ -83,7 +83,8 @@ internal sealed class BoardHead(ConsoleSources sources)
         return rows;
     }
 
-    /// <returns>Null if the master knows all that runs, and a framework.</returns>
+    /// <returns>Null if the master knows everything that is running, and at least one
+    /// framework.</returns>
     private static string? DescribeUnknown(ClusterView view)
     {
         var count = view.UnknownTaskCount;

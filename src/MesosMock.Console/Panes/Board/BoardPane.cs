@@ -7,11 +7,11 @@ namespace MesosMock.Console.Panes;
 /// what is under the cursor.</summary>
 internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pane('1', "Board")
 {
-    // The cursor's first task is chosen among so many tasks of so many agents.
+    // Limits on the agents and tasks that are searched for the cursor's initial task.
     private const int FirstAgents = 200;
     private const int FirstTasks = 5;
 
-    // The page of a group lists so many agents.
+    // The page of a group lists at most this many agents.
     private const int ListedMax = 1_000;
 
     private const string NothingSelected = "nothing is selected: the board is empty";
@@ -28,7 +28,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
     private BoardTarget _cursor;
     private TaskView? _task;
 
-    // Until the user moves the cursor or acts, it is on an old running task.
+    // Until the user moves the cursor or acts, the cursor stays on an old running task.
     private bool _hasUserChosen;
 
     public override TargetKind? Targets => _cursor.Kind switch
@@ -60,11 +60,11 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
 
     private BoardPicture Picture => Draw(_size);
 
-    // Only a picture of groups has a note.
+    // The board has a note in its frame only while it shows groups of agents.
     private bool ShowsGroups => Picture.Note.Length > 0;
 
-    /// <summary>The agents under the cursor: of a group, or the one of a task or an offer.
-    /// </summary>
+    /// <summary>The agents under the cursor: a group's agents, or the agent of a task or an
+    /// offer.</summary>
     private IReadOnlyList<AgentView> Agents => _cursor.Kind switch
     {
         BoardKind.Group => _groups?.Find(_cursor.Id)?.Agents ?? [],
@@ -155,7 +155,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
 
         CorrectCursor(_picture);
 
-        // Moving the cursor discards the picture.
+        // Moving the cursor discards the cached picture of the board.
         _picture ??= Compose(size);
         return _picture;
     }
@@ -230,7 +230,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         _cursor = new BoardTarget(BoardKind.Task, task.AgentId.Value, TaskRows.KeyOf(task));
     }
 
-    /// <summary>Moves the cursor if its place is gone, or is another kind of place now.</summary>
+    /// <summary>Moves the cursor if its target is gone, or is now another kind of target.</summary>
     private void CorrectCursor(BoardPicture picture)
     {
         var isDrawnOnAgent = picture.Selected is { Target.Kind: BoardKind.Agent };

@@ -2,7 +2,7 @@ using System.Drawing;
 
 namespace MesosMock.Console.Panes;
 
-/// <summary>The board at one size: texts at their places, and the places of the cursor.</summary>
+/// <summary>The board at one size: positioned texts, and the possible cursor positions.</summary>
 internal sealed class BoardPicture(Size size, BoardTarget cursor)
 {
     private readonly List<PlacedText> _texts = [];
@@ -14,7 +14,7 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
 
     public IReadOnlyList<PlacedText> Texts => _texts;
 
-    /// <summary>In reading order within each row of spots.</summary>
+    /// <summary>The possible cursor positions, in reading order within each row.</summary>
     public IReadOnlyList<BoardSpot> Spots => _spots;
 
     /// <summary>A few words for the frame, such as what a cell stands for.</summary>
@@ -33,7 +33,7 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
     public void Put(int x, int y, Tone tone, string text) =>
         Put(x, y, text.Length, ToneText.Of(tone, text));
 
-    /// <summary>Adds a place for the cursor, and selects it if the cursor is there.</summary>
+    /// <summary>Adds a possible cursor position, and selects it if the cursor is there.</summary>
     public void AddSpot(BoardSpot spot, bool hasCursor = false)
     {
         _spots.Add(spot);
@@ -63,7 +63,8 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
         Put(spot.X, spot.Y, spot.Width, line.Finish(), look);
     }
 
-    /// <summary>The next spot to the left or right; at the end of a row, one of the next.</summary>
+    /// <summary>The next cursor position to the left or right; at the end of a row, a position in
+    /// the next row.</summary>
     public BoardSpot? FindBeside(BoardSpot from, int step)
     {
         var inSameRow = _spots
@@ -114,17 +115,18 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
     }
 }
 
-/// <summary>A text that is cut or filled to its width.</summary>
+/// <summary>A text that is truncated or padded to its width.</summary>
 internal sealed record PlacedText(int X, int Y, int Width, ToneText Text, RowLook RowLook);
 
-/// <summary>A place of the cursor. Left and right stay within one row of cards or cells.</summary>
+/// <summary>A possible cursor position. Left and right stay within one row of cards or
+/// cells.</summary>
 internal sealed record BoardSpot(BoardTarget Target, int X, int Y, int Width, int Row);
 
-/// <summary>What the cursor is on, across snapshots.</summary>
-/// <param name="Kind">Its kind.</param>
-/// <param name="Id">The agent, also of a task or an offer; the framework; or the group's name.
-/// </param>
-/// <param name="Task">The task; only for that kind.</param>
+/// <summary>Identifies the object under the cursor across snapshots.</summary>
+/// <param name="Kind">The kind of target.</param>
+/// <param name="Id">The agent's ID (also for a task or an offer), the framework's ID, or the
+/// group's name.</param>
+/// <param name="Task">The task; set only if the target is a task.</param>
 internal readonly record struct BoardTarget(BoardKind Kind, string Id, TargetKey Task = default);
 
 internal enum BoardKind

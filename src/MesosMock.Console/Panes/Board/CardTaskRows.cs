@@ -5,7 +5,7 @@ namespace MesosMock.Console.Panes;
 /// <summary>Draws the tasks of one card, all with the same columns.</summary>
 internal sealed class CardTaskRows
 {
-    /// <summary>Stands before a task that runs as a process, like a shell's prompt.</summary>
+    /// <summary>The prefix of a task that runs as a process, like a shell prompt.</summary>
     private const string RealMark = "$ ";
 
     private const string Gap = "  ";
@@ -13,7 +13,7 @@ internal sealed class CardTaskRows
     // A sign and a space.
     private const int SignWidth = 2;
 
-    // Every age fits, so that no column comes or goes as time passes.
+    // Wide enough for any age, so that no column appears or disappears as time passes.
     private const int AgeWidth = 6;
 
     private readonly BoardPicture _picture;
@@ -146,7 +146,8 @@ internal sealed class CardTaskRows
             : TaskStateText.ToneOf(task.State);
     }
 
-    /// <summary>The word that replaces the columns; null for a task that runs well.</summary>
+    /// <summary>The state word that replaces the columns; null for a task that runs
+    /// normally.</summary>
     private static string? FindStateWord(TaskView task)
     {
         if (task.Process is { IsPaused: true })

@@ -2,9 +2,10 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>The checks that show one mistake.</summary>
-/// <param name="Checks">The failed ones before the weak ones, and the simplest first.</param>
-/// <param name="Handled">The ends of tasks that the framework replaced in any check.</param>
+/// <summary>The checks of <c>grade</c> that show the same mistake of the framework.</summary>
+/// <param name="Checks">The checks, failed before weak, and the simplest first.</param>
+/// <param name="Handled">The task terminations after which the framework launched a replacement, in
+/// any check.</param>
 internal sealed record Cause(IReadOnlyList<Blame> Checks, IReadOnlyList<TaskEnd> Handled)
 {
     public CheckResult Simplest => Checks[0].Result;
@@ -44,7 +45,7 @@ internal sealed record Cause(IReadOnlyList<Blame> Checks, IReadOnlyList<TaskEnd>
         bool IsKnown(CheckResult result) => grade.Baseline.Excuse(result) is not null;
     }
 
-    /// <summary>The cause of a check that was played alone, and has not passed.</summary>
+    /// <summary>The cause for a check that was run alone and did not pass.</summary>
     public static Cause Of(CheckResult result)
     {
         TaskEnd[] handled = [.. new TaskEnds(result).Replaced];
@@ -59,8 +60,8 @@ internal sealed record Cause(IReadOnlyList<Blame> Checks, IReadOnlyList<TaskEnd>
     public Blame? Find(CheckResult result) =>
         Checks.FirstOrDefault(found => found.Result.Check == result.Check);
 
-    /// <summary>A circumstance is no part of a mistake that the framework also makes without it.
-    /// </summary>
+    /// <summary>Drops a circumstance from a mistake if the framework also makes the mistake without
+    /// that circumstance.</summary>
     private static Mistake Generalize(Blame found, List<Blame> all)
     {
         var mistake = found.Mistake;
@@ -88,11 +89,13 @@ internal sealed record Cause(IReadOnlyList<Blame> Checks, IReadOnlyList<TaskEnd>
                 new(MistakeKind.DroppedWorkAtSubscribe),
             ],
 
-            // A framework that has forgotten its tasks both kills and copies them, in any order.
+            // A framework that has forgotten its tasks both kills and duplicates them, in any
+            // order.
             MistakeKind.LaunchAtRestart or MistakeKind.KillAtSubscribe =>
                 [new(MistakeKind.LaunchAtSubscribe)],
 
-            // Offers come at any time, so also while a process dies of an update.
+            // Offers arrive at any time, including while a process is crashing because of an
+            // update.
             MistakeKind.Exited when mistake.Subject == Timeline.Offers =>
                 [mistake with { Subject = "UPDATE", Fault = "" }, mistake with { Fault = "" }],
             _ => [mistake with { Fault = "" }],

@@ -156,7 +156,8 @@ internal sealed class CauseText(Cause cause)
         _ => "refuse_seconds",
     };
 
-    /// <summary>A rule's own remedy is not enough if the framework usually follows it.</summary>
+    /// <summary>A lint rule's own remedy is not enough if the framework usually follows the
+    /// rule.</summary>
     private string RemedyOfMoment => (Subject, cause.Simplest) switch
     {
         (CheckVerdict.NewIdRule, { Check.IsDeep: true }) =>

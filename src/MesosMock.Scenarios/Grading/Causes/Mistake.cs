@@ -6,44 +6,50 @@ namespace MesosMock.Scenarios.Grading;
 /// <summary>What a framework did wrong, as the wire shows it. It names no check, task or time, so
 /// that one bug gives equal values in all checks.</summary>
 /// <param name="Kind">The kind.</param>
-/// <param name="Subject">What the kind says that it names; may be empty.</param>
+/// <param name="Subject">The subject, whose meaning depends on the kind; may be empty.</param>
 internal sealed record Mistake(MistakeKind Kind, string Subject = "")
 {
-    /// <summary>The fault under which it was made, if that may matter; else empty.</summary>
+    /// <summary>The fault under which the mistake was made, if that may matter; otherwise
+    /// empty.</summary>
     public string Fault { get; init; } = "";
 
-    /// <summary>Tells apart what the wire does not, such as two crashes; else null.</summary>
+    /// <summary>Distinguishes mistakes that look the same on the wire, such as two crashes;
+    /// otherwise null.</summary>
     public Symptom? Symptom { get; init; }
 }
 
-/// <summary><see cref="CauseText"/> has the title and the remedy of each.</summary>
+/// <summary><see cref="CauseText"/> has the title and the remedy for each kind of
+/// mistake.</summary>
 internal enum MistakeKind
 {
     /// <summary>Only the symptom is known.</summary>
     Other,
 
-    /// <summary>The subject is the linter's rule.</summary>
+    /// <summary>The framework broke a lint rule, which is the mistake's subject.</summary>
     BrokeRule,
 
     /// <inheritdoc cref="BrokeRule"/>
     WrongStreamId,
 
-    /// <summary>The subject is the type of the last event, or the kind of another entry.</summary>
+    /// <summary>The framework exited. The mistake's subject is the type of the last event, or the
+    /// kind of another journal entry.</summary>
     Exited,
     NoSubscribe,
     KeptSilentStream,
     ShortFailoverTimeout,
 
-    /// <summary>It replaced no task that ended in some states.</summary>
+    /// <summary>The framework never replaced tasks that ended in certain states.</summary>
     IgnoredState,
 
-    /// <summary>It handles the state, but not with some reasons.</summary>
+    /// <summary>The framework handles the task state, but not with certain reasons.</summary>
     IgnoredReason,
 
-    /// <summary>It handles the state, but not for the sort of task that is the subject.</summary>
+    /// <summary>The framework handles the task state, but not for the sort of task that the subject
+    /// names.</summary>
     IgnoredSort,
 
-    /// <summary>It handles the same update elsewhere.</summary>
+    /// <summary>The framework dropped work, although it handles the same update
+    /// elsewhere.</summary>
     DroppedWork,
     DroppedWorkAtSubscribe,
     DroppedWorkAtRestart,
@@ -52,10 +58,12 @@ internal enum MistakeKind
     DeclinedOffers,
     HeldOffers,
 
-    /// <summary>Its constraints or capabilities rule out the agents that have room.</summary>
+    /// <summary>The framework's constraints or capabilities rule out the agents that have free
+    /// resources.</summary>
     ExcludedAgents,
 
-    /// <summary>The subject is the type of the refused call.</summary>
+    /// <summary>The framework did not retry a refused call, whose type is the mistake's
+    /// subject.</summary>
     NoRetry,
     NoLaunchTimeout,
     NoExplicitReconcile,
@@ -84,11 +92,12 @@ internal sealed record Blame(CheckResult Result, Mistake Mistake, JournalEntry? 
     /// <summary>The finding of a broken rule; else null.</summary>
     public ProvenFinding? Finding { get; init; }
 
-    /// <summary>The mistake that it is instead, if the framework handles the same update at other
+    /// <summary>The mistake to report instead if the framework handles the same update at other
     /// times; null for none.</summary>
     public Mistake? Alternative { get; init; }
 
-    /// <summary>Whether it has subscribed in this check, and sent no RECONCILE since.</summary>
+    /// <summary>Whether the framework has subscribed in this check, and sent no RECONCILE
+    /// since.</summary>
     public bool LacksReconcile =>
         Result.Wire.Entries.Latest(
             one => one.Is(EventType.Subscribed) || one.Is(CallType.Reconcile))

@@ -7,7 +7,8 @@ namespace MesosMock.Scenarios.Grading;
 /// <summary>Finds the mistake behind a verdict, and never changes the verdict. A method that
 /// returns null has found nothing.</summary>
 /// <param name="result">A check that did not pass.</param>
-/// <param name="handled">The ends of tasks that the framework replaced in any check.</param>
+/// <param name="handled">The task terminations after which the framework launched a replacement, in
+/// any check.</param>
 internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> handled)
 {
     // Events that are this close were sent together.
@@ -52,8 +53,8 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
     private static bool IsInbound(JournalEntry entry) =>
         entry.Kind is JournalKind.Event or JournalKind.Refusal or JournalKind.End;
 
-    /// <summary>The excepted rules tell of damage that also shows without them, and sooner.
-    /// </summary>
+    /// <summary>The lint rules that do not count as root errors report damage that is also visible
+    /// without them, and sooner.</summary>
     private static bool IsRootError(ProvenFinding proven) => proven.Finding is
     {
         Severity: Severity.Error,
@@ -93,7 +94,7 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         var message = FindFatalMessage();
         var subject = message is { Kind: JournalKind.Event } ? message?.Type : $"{message?.Kind}";
 
-        // Without output, only the fault tells two crashes at one type of event apart.
+        // Without output, only the fault distinguishes two crashes on the same type of event.
         var output = result.Symptom.LastOutput;
         var needsFault = output is "" && message is { Kind: JournalKind.Event };
         var symptom = new Symptom(Verdict.Fail, Damage.Dead, WeakReason.Other)
@@ -108,8 +109,8 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         return new(result, mistake, message);
     }
 
-    /// <summary>The master sends on until it notices the exit, so the last message may be innocent.
-    /// </summary>
+    /// <summary>The master keeps sending until it notices the exit, so the last message may not be
+    /// the cause.</summary>
     private JournalEntry? FindFatalMessage()
     {
         if (Entries.Latest(IsInbound) is not { } last)
@@ -135,8 +136,8 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
             ?? burst.First(entry => last.Time - entry.Time <= BurstTime);
     }
 
-    /// <summary>The linter spares calls that may have been in flight, so its proof comes later
-    /// than the first call that got the same answer.</summary>
+    /// <summary>The linter ignores calls that may have been in flight, so its evidence comes later
+    /// than the first call that got the same response.</summary>
     private Blame? FindWrongStreamId()
     {
         if (FindRule(IsRootError) is not
@@ -249,7 +250,7 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
             return null;
         }
 
-        // After an ERROR, the mistake is that it went on at all.
+        // After an ERROR, the mistake is that the framework continued at all.
         if (Wire.UpTo(accept).Any(entry => entry.Is(EventType.Error)))
         {
             return DescribeSymptom() with { Last = accept };
@@ -373,7 +374,8 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
             return Found(MistakeKind.NoRevive, update) with { Alternative = dropped };
         }
 
-        // A REVIVE shows that it wants to launch, unless that was for another task or stream.
+        // A REVIVE shows that the framework wants to launch, unless the call was for another task
+        // or stream.
         var hasOtherReason =
             later.Exists(entry => entry.Is(CallType.Accept) || entry.Is(EventType.Subscribed));
 

@@ -14,7 +14,7 @@ internal sealed class TaskEnds
     // The piece of work of each task that has been seen.
     private readonly Dictionary<string, string> _work = [];
 
-    // Tasks that were replaced or killed, and whose end therefore asks for nothing.
+    // Tasks that were replaced or killed, and so need no reaction when they end.
     private readonly HashSet<string> _unwanted = [];
     private JournalEntry? _accept;
     private long _lastRevive;
@@ -124,7 +124,7 @@ internal sealed class TaskEnds
         }
     }
 
-    /// <param name="work">Null for a launch that the master never took.</param>
+    /// <param name="work">Null for a launch that the master never accepted.</param>
     private TaskEnd? FindPredecessor(string? work)
     {
         var earlier =
@@ -135,15 +135,15 @@ internal sealed class TaskEnds
     }
 }
 
-/// <summary>The end of a task, as the framework was told of it.</summary>
+/// <summary>The end of a task, as reported to the framework.</summary>
 /// <param name="Work">The task's piece of work.</param>
-/// <param name="Update">The last update before its replacement, if it has one.</param>
+/// <param name="Update">The last update before the task's replacement, if there is one.</param>
 internal sealed record TaskEnd(string Work, JournalEntry Update)
 {
-    /// <summary>The first update that told of an end.</summary>
+    /// <summary>The first update that reported the task's end.</summary>
     public JournalEntry First { get; init; }
 
-    /// <summary>The call that replaced it; null for none.</summary>
+    /// <summary>The call that replaced the task; null for none.</summary>
     public JournalEntry? Accept { get; init; }
 
     /// <summary>Whether a REVIVE came between the end and the replacement.</summary>

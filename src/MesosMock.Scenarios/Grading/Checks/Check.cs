@@ -1,9 +1,9 @@
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>One situation of <c>grade</c>. <see cref="CheckFile"/> makes a scenario of it.
-/// </summary>
-/// <param name="Id">Its name; the first word is its family.</param>
-/// <param name="Profile">The smallest profile that has it.</param>
+/// <summary>One situation that <c>grade</c> tests. <see cref="CheckFile"/> turns it into a
+/// scenario.</summary>
+/// <param name="Id">The check's name; the first word is its family.</param>
+/// <param name="Profile">The smallest profile that includes the check.</param>
 /// <param name="Description">What happens, in one sentence.</param>
 /// <param name="Steps">The steps between the first <c>steady</c> and the last.</param>
 internal sealed record Check(string Id, Profile Profile, string Description, CheckStep[] Steps)
@@ -13,18 +13,18 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
 
     public Needs Needs { get; init; } = Needs.Tasks;
 
-    /// <summary>Whether its cluster must have several masters.</summary>
+    /// <summary>Whether the check's cluster must have several masters.</summary>
     public bool NeedsFollowers { get; init; }
 
-    /// <summary>Whether it begins with the framework's start, and not when that is steady.
-    /// </summary>
+    /// <summary>Whether the check begins when the framework starts, rather than once it is
+    /// steady.</summary>
     public bool IsFromStart => Needs.HasFlag(Needs.Start);
 
     /// <summary>How long a service stays undisturbed between its start and the first step.
     /// </summary>
     public TimeSpan Delay { get; init; }
 
-    /// <summary>The time from its last step to the end of the failure.</summary>
+    /// <summary>The time from the check's last step to the end of the failure.</summary>
     public TimeSpan Lasts { get; init; }
 
     /// <summary>How long a careful framework waits on purpose before it recovers.</summary>
@@ -42,18 +42,18 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
     /// <summary>Whether a batch job may give up, if its exit code says so.</summary>
     public bool MayGiveUp { get; init; }
 
-    /// <summary>What is said of a framework that passes with an open ending, or without a launch;
-    /// null for the time that it took.</summary>
+    /// <summary>The sentence reported for a framework that passes with an open ending, or without a
+    /// launch; null to report the time that it took.</summary>
     public string? PassSentence { get; init; }
 
     /// <summary>The checks from which the framework must recover, or this one does not apply.
     /// </summary>
     public IReadOnlyList<string> Requires { get; init; } = [];
 
-    /// <summary>Whether it combines failures that other checks have alone.</summary>
+    /// <summary>Whether the check combines failures that other checks inject separately.</summary>
     public bool IsDeep => Requires.Count > 0;
 
-    /// <summary>Whether <c>explore</c> has drawn its failures.</summary>
+    /// <summary>Whether <c>explore</c> drew the check's failures.</summary>
     public bool IsBurst { get; init; }
 
     /// <summary>A call that the framework must have made before; null for none.</summary>
@@ -62,17 +62,19 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
     /// <summary>Whether a service must neither kill its tasks nor launch them again.</summary>
     public bool KeepsTasks { get; init; }
 
-    /// <summary>Whether it is played for each sort of task.</summary>
+    /// <summary>Whether the check is run for each sort of task.</summary>
     public bool HitsEachSort { get; init; }
 
-    /// <summary>Whether it destroys the data on an agent. A database may wait for a person then.
-    /// </summary>
+    /// <summary>Whether the check destroys the data on an agent. A database may then wait for an
+    /// operator.</summary>
     public bool LosesVolumes { get; init; }
 
-    /// <summary>Whether it fails so many tasks that a long backoff afterwards is right.</summary>
+    /// <summary>Whether the check fails so many tasks that a long backoff afterwards is
+    /// justified.</summary>
     public bool CausesBackoff { get; init; }
 
-    /// <summary>Roughly how long it takes with a correct framework, with its start.</summary>
+    /// <summary>Roughly how long the check takes with a correct framework, including
+    /// startup.</summary>
     public TimeSpan Estimate =>
         Steps.Aggregate(Overhead + RecoveryEstimate, (sum, step) => sum + step.Estimate);
 
@@ -88,44 +90,47 @@ internal enum Profile
     Full,
 }
 
-/// <summary>Without these a check does not apply.</summary>
+/// <summary>The properties that a framework must have for a check to apply.</summary>
 [Flags]
 internal enum Needs
 {
     Nothing = 0,
     Tasks = 1,
 
-    /// <summary>It launches work again that has failed.</summary>
+    /// <summary>The check needs a framework that relaunches failed work.</summary>
     Retry = 2 | Tasks,
 
-    /// <summary>Its tasks run until something ends them.</summary>
+    /// <summary>The framework's tasks run until something ends them.</summary>
     Service = 4 | Tasks,
 
-    /// <summary>Its process can be killed, and its tasks outlive that.</summary>
+    /// <summary>The framework's process can be killed, and its tasks survive that.</summary>
     Restart = 8 | Tasks,
 
-    /// <summary>Its process can be suspended.</summary>
+    /// <summary>The framework's process can be suspended.</summary>
     Signals = 16 | Tasks,
 
-    /// <summary>It launches long-running tasks as soon as it starts.</summary>
+    /// <summary>The framework launches long-running tasks as soon as it starts.</summary>
     Start = 32 | Service,
 
-    /// <summary>It asks for the status of operations, such as RESERVE, as it starts.</summary>
+    /// <summary>The framework asks for the status of operations, such as RESERVE, as it
+    /// starts.</summary>
     Operations = 64 | Start,
 
-    /// <summary>It has a custom executor.</summary>
+    /// <summary>The framework has a custom executor.</summary>
     Executor = 128 | Tasks,
 }
 
 /// <summary>What must hold at the end of a check.</summary>
 internal enum Ending
 {
-    /// <summary>It is steady again.</summary>
+    /// <summary>The framework is steady again.</summary>
     Steady,
 
-    /// <summary>It is steady, or it still waits for its work, which is weak.</summary>
+    /// <summary>The framework is steady, or is still waiting for its work, which gets the verdict
+    /// weak.</summary>
     SteadyOrWaiting,
 
-    /// <summary>Only what the steps say. It may leave.</summary>
+    /// <summary>At the end of the check only its steps' own conditions must hold. The framework may
+    /// leave.</summary>
     Open,
 }

@@ -1,9 +1,10 @@
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>All checks of <c>grade</c>. A file in <c>Checks</c> has one, or variants.</summary>
+/// <summary>All checks of <c>grade</c>. Each file in <c>Checks</c> defines one check, or several
+/// variants.</summary>
 internal static class CheckCatalogue
 {
-    // In the order in which they run.
+    // The check files, in the order in which they run.
     private static readonly string[] Files =
     [
         "baseline", "stream-closed", "stream-flaps", "stream-silent", "stream-one-way",
@@ -27,14 +28,14 @@ internal static class CheckCatalogue
         "away-handshake", "away-mute", "away-task-failed", "away-task-returns", "away-agent-gone",
         "away-agent-new-id", "away-agent-missing", "away-reconcile", "away-record",
 
-        // After these the framework may be gone.
+        // After these checks the framework may be gone.
         "executor-message", "refused-credentials", "down-new-id", "takeover", "id-removed",
     ];
 
     public static IReadOnlyList<Check> All { get; } = [.. Files.SelectMany(CheckReader.Read)];
 
-    /// <summary>Checks that run only when they are chosen by id, each with the one that profiles
-    /// run in its place. Both have the same situation, and fail the same test frameworks.</summary>
+    /// <summary>Checks that run only when chosen by ID, each mapped to the check that profiles run
+    /// instead. Both test the same situation, and fail the same test frameworks.</summary>
     public static IReadOnlyDictionary<string, string> MergedInto { get; } =
         new Dictionary<string, string>
         {
@@ -49,16 +50,17 @@ internal static class CheckCatalogue
 
     private static Dictionary<string, Check> ById { get; } = All.ToDictionary(check => check.Id);
 
-    /// <summary>It always runs first. Its findings are not held against other checks.</summary>
+    /// <summary>The baseline check always runs first. Its findings are not held against other
+    /// checks.</summary>
     public static Check Baseline { get; } = Find(CheckIds.Baseline);
 
-    /// <summary>It shows whether a framework has <see cref="Needs.Retry"/>.</summary>
+    /// <summary>The check that shows whether a framework has <see cref="Needs.Retry"/>.</summary>
     public static Check TaskFailed { get; } = Find("task-failed");
 
-    /// <summary>It shows whether a framework survives a crash at all.</summary>
+    /// <summary>The check that shows whether a framework survives a crash at all.</summary>
     public static Check Restart { get; } = Find("scheduler-restart");
 
-    /// <summary>It shows whether a framework gives unused offers back.</summary>
+    /// <summary>The check that shows whether a framework gives unused offers back.</summary>
     public static Check OfferShare { get; } = Find("offer-share");
 
     /// <summary>The checks that a profile runs.</summary>

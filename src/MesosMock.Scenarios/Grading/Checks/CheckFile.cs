@@ -27,11 +27,10 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
             Within = TimeSpan.FromSeconds(60),
         };
 
-    /// <summary>Gives a framework that works on demand its work, once its API is surely up.
-    /// </summary>
+    /// <summary>Submits work to an on-demand framework, once its API is certain to be up.</summary>
     public static CheckStep Work { get; } = Do(Step.Work).After(TimeSpan.FromSeconds(1));
 
-    /// <summary>Whether the scenario before it has just found the framework steady.</summary>
+    /// <summary>Whether the previous scenario has just found the framework steady.</summary>
     public bool IsSteady { get; init; }
 
     /// <summary>The steps before the fault.</summary>
@@ -52,8 +51,8 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         .. Aim(check.Steps.Where(step => step.Fits(facts))).Concat(Closing).Select(AllowWaiting),
     ];
 
-    /// <summary>The last steps in <c>full</c>. A framework that sits still is steady, too, and
-    /// only a restart shows what it has stored.</summary>
+    /// <summary>The last steps in the <c>full</c> profile. A framework that does nothing is steady,
+    /// too, and only a restart shows what it has stored.</summary>
     public IReadOnlyList<CheckStep> Liveness
     {
         get
@@ -93,13 +92,13 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     /// <summary>How long the framework may take to recover, from the end of the fault.</summary>
     public TimeSpan Timeout => Allowance + ProfileTimeout;
 
-    /// <summary>How long it may take without being slow.</summary>
+    /// <summary>How long the framework may take without being judged slow.</summary>
     public TimeSpan Prompt => Allowance + (plan.Timeout / 4);
 
     /// <summary>Whether the timeout ends before a correct framework must have recovered.</summary>
     public bool IsTimeoutTooShort => ProfileTimeout < check.TimeoutOfFull;
 
-    /// <summary>Whether it is only weak to be still waiting at the end.</summary>
+    /// <summary>Whether a framework that is still waiting at the end is only judged weak.</summary>
     public bool MayWait => IsTimeoutTooShort || LosesData
         || (check.Ending == Ending.SteadyOrWaiting && !IsWaitStated);
 
@@ -110,13 +109,13 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
 
     public TimeSpan CalmTime => plan.Design.CalmTime;
 
-    /// <summary>Whether it fails one task of a gang, which may then restart all tasks once.
-    /// </summary>
+    /// <summary>Whether the check fails one task of a gang, which may then restart all tasks
+    /// once.</summary>
     public bool RestartsGang => facts is { IsGang: true, Kind: FrameworkKind.Service }
         && check.KeepsTasks && check.Needs.HasFlag(Needs.Retry);
 
-    /// <summary>Whether nothing in the check gives the framework a reason to kill or to copy a
-    /// healthy task. The end of a task gives one to a gang.</summary>
+    /// <summary>Whether nothing in the check gives the framework a reason to kill or duplicate a
+    /// healthy task. For a gang, the end of a task is such a reason.</summary>
     public bool MustKeepTasks => check.KeepsTasks
         && facts is { Kind: FrameworkKind.Service, HasTimeLimit: false, IsGang: false };
 
@@ -142,7 +141,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         ? check.Grace + OwnWaits + check.Lasts + Durations.RoundUpToSeconds(facts.JobTime)
         : check.Grace + OwnWaits;
 
-    /// <summary>What the framework is known to take by design.</summary>
+    /// <summary>The time that the framework is known to wait by design.</summary>
     private TimeSpan OwnWaits
     {
         get
@@ -151,7 +150,8 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
             var mayRestart = plan.IsSupervised || check.Needs == Needs.Restart || check.IsDeep
                 || check.IsBurst;
 
-            // An agent doubles its pauses, so it may repeat a missed update as much later again.
+            // An agent doubles its retry interval, so resending a missed update may take as long
+            // again.
             return mayRestart ? waits + (2 * facts.SubscribeTime) : waits;
         }
     }
@@ -207,8 +207,8 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         return new CheckScenario(steps, limits, values);
     }
 
-    /// <summary>The file of <c>--show</c>. It has steps for what <c>grade</c> asks the linter.
-    /// </summary>
+    /// <summary>The file for <c>--show</c>. It has steps in place of the linter queries that
+    /// <c>grade</c> makes.</summary>
     public string Show()
     {
         CheckStep[] lint = [Never("lint(error)"), Never("lint(warning)").OtherwiseWeak()];
@@ -218,7 +218,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
             + string.Concat(GradeCluster.LinesOf(plan.Server).Select(line => $"{line}\n"));
     }
 
-    /// <summary>Lets the steps wait for a task of the chosen sort, and hit that.</summary>
+    /// <summary>Makes the steps wait for a task of the chosen sort, and target that task.</summary>
     private IEnumerable<CheckStep> Aim(IEnumerable<CheckStep> steps)
     {
         if (facts.Victim is null)

@@ -30,7 +30,8 @@ internal sealed record CheckStep(Step Step)
     /// It must have no other variable.</summary>
     public string? BecauseWithCount { get; init; }
 
-    /// <summary>Roughly how long the step takes. Only steps from a file have this.</summary>
+    /// <summary>Roughly how long the step takes. Only steps read from a check's file have an
+    /// estimate.</summary>
     public TimeSpan Estimate { get; init; }
 
     /// <summary>Whether the step waits for the first running task after a start.</summary>

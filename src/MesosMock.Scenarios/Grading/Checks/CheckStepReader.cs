@@ -9,7 +9,8 @@ internal sealed class CheckStepReader(SectionReader table, Dictionary<string, st
     private static readonly OptionType<Predicate<FrameworkFacts>> OnlyFor =
         OptionTypes.Choice<Predicate<FrameworkFacts>>(
 
-            // Unlike a batch job, these surely still run after the steps before.
+            // Unlike a batch job, these kinds of framework surely still run after the earlier
+            // steps.
             ("service", facts => facts.Kind is FrameworkKind.Service or FrameworkKind.Queue),
             ("batch", facts => facts.Kind == FrameworkKind.Batch),
             ("volumes", facts => facts.Seen.HasVolumes),

@@ -3,7 +3,7 @@ namespace MesosMock.Scenarios.Grading;
 /// <summary>Writes a step of a check as the keys of an inline table in a scenario file.</summary>
 internal static class CheckStepWriter
 {
-    // A file has no verb that only lets time pass.
+    // A scenario file has no step verb that only lets time pass.
     private const string AlwaysTrue = "count(agent(*)) >= 0";
 
     public static string Write(CheckStep source)

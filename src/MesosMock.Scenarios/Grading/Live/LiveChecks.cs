@@ -2,14 +2,15 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>The checks of <c>grade</c> on a mock that a person uses, one at a time.</summary>
-/// <param name="Server">The mock. Nothing else may play scenarios on it.</param>
-/// <param name="Options">Its options.</param>
+/// <summary>Runs the checks of <c>grade</c> on an interactive mock, one at a time.</summary>
+/// <param name="Server">The mock. Nothing else may run scenarios on it.</param>
+/// <param name="Options">The mock's options.</param>
 /// <param name="Time">Real time.</param>
 internal sealed record LiveChecks(
     MasterServer Server, MasterServerOptions Options, TimeProvider Time)
 {
-    /// <summary>The common failures first, and those last that may end the framework.</summary>
+    /// <summary>All checks: common failures first, and checks that may end the framework
+    /// last.</summary>
     public static IReadOnlyList<Check> All { get; } =
     [
         .. CheckCatalogue.All
@@ -18,10 +19,11 @@ internal sealed record LiveChecks(
             .ThenBy(PlaceInProfile),
     ];
 
-    /// <summary>Null unless the mock runs the framework.</summary>
+    /// <summary>Takes requests to replay on a fresh cluster; null unless the mock runs the
+    /// framework.</summary>
     public ReplayRequest? Replays { get; init; }
 
-    /// <summary>Null for a bare server.</summary>
+    /// <summary>The supervisor of the framework's process; null for a bare server.</summary>
     public Supervisor? Supervisor { get; init; }
 
     public bool IsSupervised => Supervisor is { Flags.IsSupervised: true };

@@ -13,7 +13,7 @@ namespace MesosMock.Scenarios.Grading;
 /// <param name="id">The framework.</param>
 internal sealed class LiveFramework(FrameworkId id)
 {
-    // A selector names at most so many services.
+    // A selector names at most this many services.
     private const int NamesMax = 20;
 
     public FrameworkId Id => id;
@@ -21,7 +21,7 @@ internal sealed class LiveFramework(FrameworkId id)
     /// <summary>Set by <see cref="RefreshAsync"/>, like the other properties.</summary>
     public FrameworkFacts Facts { get; private set; } = FrameworkFacts.Unknown;
 
-    /// <summary>Whether it has had tasks that end by themselves.</summary>
+    /// <summary>Whether the framework has had tasks that end by themselves.</summary>
     public bool HasJobs { get; private set; }
 
     /// <summary>The names of some services, for a selector.</summary>
@@ -30,8 +30,8 @@ internal sealed class LiveFramework(FrameworkId id)
     /// <summary>The built-in variables of a scenario, which then aim at a service.</summary>
     public Dictionary<string, string> Variables { get; } = [];
 
-    /// <summary>Whether the master knows it. If not, the other properties keep their values.
-    /// </summary>
+    /// <summary>Whether the master knows the framework. If not, the other properties keep their
+    /// values.</summary>
     public bool IsKnown { get; private set; }
 
     /// <summary>Sets the properties from the framework as it is now.</summary>
@@ -65,7 +65,7 @@ internal sealed class LiveFramework(FrameworkId id)
             },
             NeedsWork = simulator.Observers.Scheduler.Flags?.Work is not null,
 
-            // It may have reasons of its own to kill a job.
+            // The framework may have its own reasons to kill a job.
             HasTimeLimit = HasJobs,
         };
         SetVariables(services);

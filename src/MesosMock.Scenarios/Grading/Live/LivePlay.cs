@@ -3,14 +3,13 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>
-/// One play of a check on a mock that a person uses. That cluster may have faults of its own, so
-/// a bad verdict counts only if nothing else can have caused it.
-/// </summary>
+/// <summary>One run of a check on an interactive mock. That cluster may have faults of its own, so
+/// a bad verdict counts only if nothing else can have caused it.</summary>
 /// <param name="live">The mock.</param>
 /// <param name="check">The check.</param>
 /// <param name="id">The framework.</param>
-/// <param name="onProgress">Is told when the learning is over, and of the failure's story.</param>
+/// <param name="onProgress">Is notified when learning ends, and receives the failure's
+/// story.</param>
 internal sealed class LivePlay(
     LiveChecks live, Check check, FrameworkId id, Action<long?> onProgress)
 {
@@ -33,13 +32,13 @@ internal sealed class LivePlay(
     /// <summary>Chooses the check's timeout.</summary>
     public Profile Profile { get; init; } = Profile.Standard;
 
-    /// <summary>Plays a check that needs a fresh cluster; null to ask for a replay.</summary>
+    /// <summary>Runs a check that needs a fresh cluster; null to request a replay.</summary>
     public Func<GradePlan, FrameworkFacts, Task<CheckResult>>? PlayFromStart { get; init; }
 
     private MasterServer Server => live.Server;
 
-    /// <summary>Plays the check, and heals what it has left active.</summary>
-    /// <returns>The verdict; <see cref="Verdict.Skipped"/> if it was cancelled.</returns>
+    /// <summary>Runs the check, and heals the failures that it left active.</summary>
+    /// <returns>The verdict; <see cref="Verdict.Skipped"/> if the check was cancelled.</returns>
     public async Task<CheckResult> RunAsync(CancellationToken cancellationToken)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -68,7 +67,7 @@ internal sealed class LivePlay(
     private void OnAction(long sequence, string line) =>
         _ownActions[sequence] = ActionLines.Parse(line)?.Action.Info;
 
-    /// <summary>Follows the clock and the stories until it is stopped.</summary>
+    /// <summary>Watches the clock and the stories until cancelled.</summary>
     private async Task WatchAsync(CancellationTokenSource stop)
     {
         while (!stop.IsCancellationRequested)
@@ -116,7 +115,7 @@ internal sealed class LivePlay(
             IsSupervised = live.IsSupervised,
         };
 
-        // The bed owns the runner, and ends it.
+        // The test bed owns the runner, and disposes it.
         var runner = live.CreateRunner(_framework, OnAction);
         MockStarter useRunner = (_, _, _) => Task.FromResult<IScenarioRunner>(runner);
         await using var bed = new TestBed(plan, useRunner, check.Id, cancellationToken);
@@ -144,7 +143,8 @@ internal sealed class LivePlay(
 
     private static Task<ScenarioResult> AwaitSteadyAsync(TestBed bed, GradePlan plan)
     {
-        // Unless the user has stated it, only the steady state shows whether it has a service.
+        // Unless the user has stated the kind, only the steady state shows whether the framework
+        // has a service.
         var kind = plan.Kind == FrameworkKind.Service ? FrameworkKind.Service : FrameworkKind.Idle;
         var limit = Durations.Max(plan.Design.Timeout ?? TimeSpan.Zero, StartTimeMin);
         return bed.PlayAsync(
@@ -195,8 +195,8 @@ internal sealed class LivePlay(
         }
     }
 
-    /// <summary>The check as a file for this cluster. Its actions alone would not do, since they
-    /// lack its waits and crash points.</summary>
+    /// <summary>The check as a scenario file for this cluster. Its actions alone would not do,
+    /// since they lack its waits and crash points.</summary>
     /// <param name="file">The steps of the check.</param>
     /// <param name="rule">The linter's rule that has decided the verdict; null for none.</param>
     /// <param name="view">The cluster.</param>
@@ -248,14 +248,16 @@ internal sealed class LivePlay(
         return view;
     }
 
-    /// <summary><c>heal</c> would also end the user's faults, and reset the speed.</summary>
+    /// <summary>The check without the action <c>heal</c>, which would also end the user's faults
+    /// and reset the clock speed.</summary>
     private Check WithoutHealAll()
     {
         var steps = Array.FindAll(check.Steps, step => !HealsAll(step));
         return steps.Length == check.Steps.Length ? check : check with { Steps = steps };
     }
 
-    /// <summary>The rules that it broke before any action, or during the learning.</summary>
+    /// <summary>The lint rules that the framework broke before any action, or during
+    /// learning.</summary>
     private Dictionary<string, Severity> FindUsualRules(ClusterView view, Instant start)
     {
         if (check == CheckCatalogue.Baseline)
@@ -329,7 +331,7 @@ internal sealed class LivePlay(
 
         foreach (var change in before.ActiveChanges)
         {
-            // An agent that stays away was away when the steady state was learned.
+            // An agent that is gone for good was already gone when the steady state was learned.
             var isAgentAwayForGood = change is { Kind: ActiveChangeKind.Agent, Until: null };
             var isHarmless = isAgentAwayForGood || change.Kind == ActiveChangeKind.Clock;
             if (!isHarmless)
@@ -341,8 +343,8 @@ internal sealed class LivePlay(
         return null;
     }
 
-    /// <summary>Ends what the check has left active. If the user has acted meanwhile, some of
-    /// that may be theirs, and all of it stays.</summary>
+    /// <summary>Ends the failures that the check left active. If the user has acted meanwhile, some
+    /// of them may be the user's, so all of them stay.</summary>
     private async Task HealAsync(ClusterView before, ClusterView view)
     {
         onProgress(FindFailure(view.Stories));
@@ -376,7 +378,7 @@ internal sealed class LivePlay(
 
     private bool IsOwnAction(ActionStory story) => _ownActions.ContainsKey(story.Sequence);
 
-    /// <summary>Whether the user did an action while the check was playing.</summary>
+    /// <summary>Whether the user ran an action while the check was running.</summary>
     private bool IsUserAction(ActionStory story) => FindUserAction(story) is not null;
 
     private long? FindUserAction(ActionStory story)

@@ -1,11 +1,11 @@
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>Plays the export of a story on a fresh mock that a person uses. So its verdict is the
-/// one that the exported file gets.</summary>
+/// <summary>Runs the export of a story on a fresh interactive mock, so the verdict is the same as
+/// for the exported file.</summary>
 /// <param name="played">The scenario, which starts the framework.</param>
 /// <param name="live">The mock.</param>
-/// <param name="watched">Plays it there.</param>
-/// <param name="seen">The services on the cluster before; null to learn them.</param>
+/// <param name="watched">Runs the scenario on the mock.</param>
+/// <param name="seen">The services on the previous cluster; null to learn them.</param>
 internal sealed class LiveReplay(
     PlayedScenario played, LiveChecks live, WatchedRun watched, SeenReplicas? seen)
 {
@@ -13,8 +13,8 @@ internal sealed class LiveReplay(
         ScenarioReader.Read(CheckEntry.ReplayId, played.Body, ScenarioOverrides.None);
 
     /// <param name="process">The framework.</param>
-    /// <param name="onProgress">Is told how far it is.</param>
-    /// <param name="cancellationToken">Ends it with <see cref="Verdict.Skipped"/>.</param>
+    /// <param name="onProgress">Receives the replay's progress.</param>
+    /// <param name="cancellationToken">Ends the replay with <see cref="Verdict.Skipped"/>.</param>
     public async Task<(Verdict Verdict, string Sentence)> PlayAsync(
         SchedulerProcess process,
         Action<ScenarioProgress> onProgress,
@@ -64,13 +64,14 @@ internal sealed class LiveReplay(
         }
     }
 
-    /// <summary>The user's actions may have caused a failure, or mended it. One that only stops
-    /// the cluster can make the framework's own timers run out, but cannot cause a pass.</summary>
+    /// <summary>The user's actions may have caused or fixed a failure. An action that only stops
+    /// the cluster can make the framework's own timers expire, but cannot cause a pass.</summary>
     public static (Verdict Verdict, string Sentence) Weigh(
         ScenarioResult result, IEnumerable<DoneAction> ofUser) =>
         Weigh(Conclude(result), result, ofUser);
 
-    /// <summary>The same for a verdict that was made from the result in another way.</summary>
+    /// <summary>Accounts for the user's actions in a verdict that was derived from the result in
+    /// another way.</summary>
     public static (Verdict Verdict, string Sentence) Weigh(
         (Verdict, string) own, ScenarioResult result, IEnumerable<DoneAction> ofUser)
     {

@@ -1,7 +1,7 @@
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>Plays scenarios that aim at the services of a <see cref="LiveFramework"/>, and judge
-/// only these.</summary>
+/// <summary>Runs scenarios that target and judge only the services of a
+/// <see cref="LiveFramework"/>.</summary>
 internal sealed class LiveRunner(ScenarioRunner runner, LiveFramework framework) : IScenarioRunner
 {
     /// <inheritdoc cref="ScenarioRunner.LastAction"/>

@@ -1,12 +1,15 @@
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>Lets a replay begin as soon as the framework runs as many services as on the cluster
-/// before. That number may be too low: the code has changed, or the story began while tasks were
-/// still starting. Then the replay has no verdict, and must learn the number.</summary>
-/// <param name="seen">The services on the cluster before.</param>
+/// <summary>
+/// Lets a replay begin as soon as the framework runs as many services as on the previous cluster.
+/// That number may be too low: the code has changed, or the story began while tasks were still
+/// starting. Then the replay has no verdict, and must learn the number.
+/// </summary>
+/// <param name="seen">The services on the previous cluster.</param>
 internal sealed class QuickStart(SeenReplicas seen)
 {
-    /// <returns>Null if nothing is known or to learn, or if the start itself is tested.</returns>
+    /// <returns>Null if no services are known, if there is nothing to learn, or if startup itself
+    /// is tested.</returns>
     public static QuickStart? For(Scenario scenario, SeenReplicas? seen)
     {
         var first = scenario.Steps.FirstOrDefault(step => step.IsOnlySteady);
@@ -17,12 +20,12 @@ internal sealed class QuickStart(SeenReplicas seen)
     public Scenario Apply(Scenario scenario) =>
         scenario with { Assumptions = scenario.Assumptions with { EarlierReplicas = seen.Count } };
 
-    /// <summary>Whether the framework runs more services, of which none is known as a copy.
-    /// </summary>
+    /// <summary>Whether the framework runs more services than before, none of which is a known
+    /// duplicate.</summary>
     public bool IsOutgrown(Problem? problem) =>
         problem is { Kind: ProblemKind.TooManyTasks } && (int)problem.Expected == seen.Count;
 
-    /// <summary>Whether the verdict may rest on a wrong number.</summary>
+    /// <summary>Whether the verdict may be based on a wrong number of services.</summary>
     public bool IsDoubtful(ScenarioResult result)
     {
         var framework = result.Framework;
@@ -31,7 +34,7 @@ internal sealed class QuickStart(SeenReplicas seen)
             return false;
         }
 
-        // A task that was still to come can look like a replacement, or like a copy.
+        // A task that had yet to start can look like a replacement or a duplicate.
         var mayBeLateTask = framework.Problem is null
             ? framework.IsByNumber
             : framework.Problem.Kind is ProblemKind.WorkTwice or ProblemKind.OtherTasks;

@@ -1,6 +1,7 @@
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>Prepares the replay that ends a cluster of <c>mesosmock -- COMMAND</c>.</summary>
+/// <summary>Prepares a replay as a scenario, for which <c>mesosmock -- COMMAND</c> replaces its
+/// cluster by a fresh one.</summary>
 internal sealed class ReplayRequest : IReplayHost
 {
     private readonly TaskCompletionSource<PlayedScenario> _replay =
@@ -14,7 +15,8 @@ internal sealed class ReplayRequest : IReplayHost
 
     public Task<string?>? FreshCluster => Asked.IsCompleted ? _freshCluster.Task : null;
 
-    /// <summary>Whether that replay must not rely on the services that were seen so far.</summary>
+    /// <summary>Whether the requested replay must not rely on the services that were seen so
+    /// far.</summary>
     public bool LearnsAnew { get; private set; }
 
     /// <param name="problem">Why the fresh cluster has not started; null if it runs.</param>

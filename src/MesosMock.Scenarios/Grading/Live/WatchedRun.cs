@@ -2,9 +2,11 @@ using System.Collections.Concurrent;
 
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>Tells the actions of scenarios from those of the person who watches them.</summary>
+/// <summary>Distinguishes the actions of scenarios from the actions of the user who is
+/// watching.</summary>
 /// <param name="live">The mock.</param>
-/// <param name="onFailure">Gets the number of each own action that breaks something.</param>
+/// <param name="onFailure">Receives the number of each scenario action that breaks
+/// something.</param>
 internal sealed class WatchedRun(LiveChecks live, Action<long> onFailure)
 {
     private readonly ConcurrentDictionary<long, string> _ownLines = [];
@@ -14,7 +16,7 @@ internal sealed class WatchedRun(LiveChecks live, Action<long> onFailure)
     public IEnumerable<string> OwnBreakpoints =>
         _ownLines.Values.Select(ActionLines.FindBreakpoint).OfType<string>();
 
-    /// <summary>Whether an action only stops the cluster for a look, or goes on.</summary>
+    /// <summary>Whether an action only pauses the cluster for inspection, or resumes it.</summary>
     public static bool IsDebugging(DoneAction action)
     {
         var line = action.Facts.UndoneLine ?? action.Line;
@@ -30,10 +32,10 @@ internal sealed class WatchedRun(LiveChecks live, Action<long> onFailure)
         return runner;
     }
 
-    /// <summary>What the user has done, except to set a breakpoint.</summary>
+    /// <summary>The user's actions, except those that set a breakpoint.</summary>
     public async Task<DoneAction[]> FindUserActionsAsync(CancellationToken cancellationToken)
     {
-        // A scenario may end before its last action has a reply, and so a number.
+        // A scenario may end before its last action has a reply, and therefore a sequence number.
         await _findLastAction().WaitAsync(cancellationToken);
         var run = new PastRun(live.Server.Journal, await live.Server.TakeViewAsync());
         var ofUser = run.Actions.Where(action => !_ownLines.ContainsKey(action.Entry.Sequence));

@@ -1,7 +1,8 @@
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>Failures that are known, and so do not make the exit code 1.</summary>
-/// <param name="Entries">By the id of their check.</param>
+/// <summary>The baseline file of <c>grade</c>: failures that are known, and so do not make the exit
+/// code 1.</summary>
+/// <param name="Entries">The known failures by check ID.</param>
 internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entries)
 {
     private const string Weak = "weak";
@@ -17,9 +18,9 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
 
     public static Baseline None { get; } = new(new Dictionary<string, KnownFailure>());
 
-    /// <summary>Reads a file.</summary>
+    /// <summary>Reads a baseline file of known failures.</summary>
     /// <param name="path">The file.</param>
-    /// <param name="problems">Gets its mistakes, one line each.</param>
+    /// <param name="problems">Receives the file's errors, one line each.</param>
     public static Baseline Load(string path, List<string> problems)
     {
         if (ScenarioReader.ReadText(path, out var problem) is not { } text)
@@ -55,8 +56,8 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
 
     public bool Has(Check check) => Entries.ContainsKey(check.Id);
 
-    /// <summary>The entry that knows of this result or a worse one; null if there is none.
-    /// </summary>
+    /// <summary>The entry of the baseline file that covers this result or a worse one; null if
+    /// there is none.</summary>
     public KnownFailure? Excuse(CheckResult result)
     {
         var known = Entries.GetValueOrDefault(result.Check.Id);
@@ -76,8 +77,8 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
         return actualRank <= worstExcusedRank ? known : null;
     }
 
-    /// <summary>This baseline after a grade. Reasons stay, and so do checks that were not judged.
-    /// </summary>
+    /// <summary>This baseline, updated after a grade. Reasons are kept, and so are checks that were
+    /// not judged.</summary>
     public Baseline After(GradeResult grade)
     {
         var entries = new Dictionary<string, KnownFailure>(Entries);
@@ -97,7 +98,7 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
         return new(entries);
     }
 
-    /// <summary>The text of its file.</summary>
+    /// <summary>The text of the baseline file.</summary>
     public string Write() =>
         "# Failures that mesosmock grade --baseline knows. Say why each is bearable.\n"
         + string.Concat(CheckCatalogue.All.Where(Has).Select(WriteEntry));
@@ -130,9 +131,9 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
     };
 }
 
-/// <summary>An entry of a baseline.</summary>
-/// <param name="Verdict">The worst that is known.</param>
-/// <param name="Because">Why it is bearable; may be empty.</param>
+/// <summary>A known failure in a baseline file.</summary>
+/// <param name="Verdict">The worst known verdict.</param>
+/// <param name="Because">Why the failure is acceptable; may be empty.</param>
 internal sealed record KnownFailure(string Verdict, string Because)
 {
     public string Text => Because.Length > 0 ? $"known: {Because}" : "known";

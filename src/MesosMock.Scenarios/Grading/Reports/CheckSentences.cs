@@ -66,7 +66,8 @@ internal sealed class CheckSentences(
         return tasks.Count > 0 ? $"; new: {JudgementText.List(tasks)}" : "";
     }
 
-    /// <summary>Tells a framework that has forgotten its work from one that got no offer.</summary>
+    /// <summary>Distinguishes a framework that has forgotten its work from one that got no
+    /// offer.</summary>
     public string DescribeOffers()
     {
         var timeline = result.Timeline;

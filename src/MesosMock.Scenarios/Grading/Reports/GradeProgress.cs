@@ -8,14 +8,14 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
 {
     private const int StatusLengthMax = 79;
 
-    // A check that is overdue is expected to take this long yet.
+    // An overdue check is assumed to need this much more time.
     private const double SecondsLeftMin = 5;
 
     private static readonly TimeSpan ObservingTime = TimeSpan.FromSeconds(40);
     private static readonly TimeSpan LivenessTime = TimeSpan.FromSeconds(7);
     private static readonly TimeSpan OverdueTime = TimeSpan.FromSeconds(15);
 
-    // Where the status cannot be redrawn, it is printed after so long a silence.
+    // Where the status cannot be redrawn, it is printed after this long without output.
     private static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(30);
 
     private readonly Lock _lock = new();
@@ -61,7 +61,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
 
     public void OnNote(string text) => Show(Wrap("", text));
 
-    /// <summary>Prints a line that scripts read, and so without a break.</summary>
+    /// <summary>Prints a line without wrapping it, because scripts read it.</summary>
     public void OnLine(string line) => Show([line]);
 
     /// <summary>Says how long the whole run will take, before the framework is known.</summary>
@@ -193,7 +193,8 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
         return TimeSpan.FromSeconds(Math.Max(shared, longest));
     }
 
-    /// <summary>Even with a job of its own, a check waits for those that it builds on.</summary>
+    /// <summary>Even with its own job slot, a check waits for the checks that it builds
+    /// on.</summary>
     private double EstimateSecondsToEnd(Check check)
     {
         var waits = AwaitedBy(check).Where(_pending.Contains).Select(EstimateSecondsToEnd);
@@ -204,14 +205,15 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     {
         if (check == CheckCatalogue.Baseline)
         {
-            // It is a part of the observation.
+            // This check is part of the baseline observation.
             return 0;
         }
 
         return Math.Max(SecondsLeftMin, UsualTimeLeft(check).TotalSeconds);
     }
 
-    /// <summary>What a framework that passes still needs; negative if that time is over.</summary>
+    /// <summary>The time that a passing framework still needs; negative once that time has
+    /// passed.</summary>
     private TimeSpan UsualTimeLeft(Check check)
     {
         var left = Durations.Max(check.Estimate, _jobTime);
@@ -249,7 +251,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
         var total = _plan.Checks.Count;
         var done = total - _plan.Checks.Count(_pending.Contains);
 
-        // What runs after the last verdict repeats a failure, for which there is no estimate.
+        // Runs after the last verdict repeat a failure, and there is no estimate for them.
         var left = done < total ? $", {DescribeTimeLeft()}" : "";
         var progress = Status?.Invoke() ?? $"{done} of {total} done{left}";
         var ids = string.Join(", ", _running.Select(other => other.Check.Id));

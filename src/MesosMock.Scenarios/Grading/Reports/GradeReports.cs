@@ -7,7 +7,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
 {
     private const string Title = "mesosmock grade";
 
-    // GitHub shows 10 annotations of a kind for each step.
+    // GitHub shows 10 annotations of a kind for each workflow step.
     private const int AnnotationsMax = 10;
 
     private FrameworkFacts Facts => grade.Facts;
@@ -78,7 +78,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
             .GroupBy(AnnotationKindOf);
         foreach (var kind in kinds)
         {
-            // If there are too many, the last annotation counts the rest.
+            // If there are too many annotations, the last one counts the rest.
             var areTooMany = kind.Count() > AnnotationsMax;
             var shown = areTooMany ? AnnotationsMax - 1 : kind.Count();
             foreach (var check in kind.Take(shown))
@@ -143,7 +143,8 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         json.WriteString("known", grade.Baseline.Excuse(result)?.Because);
         json.WriteString("repetition", result.Repetition);
 
-        // Format 1 has this field. Each check has a fresh start now, so it never has a reason.
+        // Format 1 of the JSON report has this field. Each check has a fresh start now, so the
+        // field is always null.
         json.WriteNull("started_anew");
         json.WriteString("again", TerminalLines.Join(grade.Again(result.Check)));
         json.WriteString("console", ConsoleCommandOf(result));

@@ -1,13 +1,13 @@
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>What came of a grade: all that its reports are made of.</summary>
-/// <param name="Plan">What was to be done.</param>
+/// <summary>The result of a grade, with all the data for its reports.</summary>
+/// <param name="Plan">The plan of the run.</param>
 /// <param name="Facts">The framework.</param>
 /// <param name="Checks">The checks of the plan.</param>
 internal sealed record GradeResult(
     GradePlan Plan, FrameworkFacts Facts, IReadOnlyList<CheckResult> Checks)
 {
-    /// <summary>Checks that others needed, and that did not pass. They are not counted.</summary>
+    /// <summary>Prerequisite checks that did not pass. They are not counted.</summary>
     public IReadOnlyList<CheckResult> Unplanned { get; init; } = [];
 
     /// <summary>All checks that ran only because others needed them.</summary>
@@ -44,8 +44,8 @@ internal sealed record GradeResult(
         .Where(check => check.Verdict is Verdict.Fail or Verdict.Weak)
         .OrderByDescending(check => (check.Verdict, check.Damage));
 
-    /// <summary>The checks whose evidence a report shows first. The baseline is among them if the
-    /// framework was never steady.</summary>
+    /// <summary>The checks whose evidence a report shows first. The baseline check is among them if
+    /// the framework was never steady.</summary>
     public IEnumerable<CheckResult> Noteworthy =>
         [.. FailedOrWeak, .. Checks.Where(IsUnclearBaseline), .. Unplanned];
 
@@ -68,7 +68,8 @@ internal sealed record GradeResult(
         }
     }
 
-    /// <summary>The checks of the baseline that pass now.</summary>
+    /// <summary>The checks that the baseline file lists as known failures, and that pass
+    /// now.</summary>
     public IEnumerable<CheckResult> NowPassing =>
         Checks.Where(check => check.Verdict == Verdict.Pass && Baseline.Has(check.Check));
 
@@ -106,18 +107,20 @@ internal sealed record GradeResult(
         result.Check == CheckCatalogue.Baseline && result.Verdict == Verdict.Unclear;
 }
 
-/// <summary>What came of a check.</summary>
+/// <summary>The result of a check.</summary>
 /// <param name="Check">The check.</param>
-/// <param name="Verdict">Its verdict; reports call <see cref="Verdict.Unclear"/> unclear.</param>
-/// <param name="Sentence">Why, with names and times.</param>
+/// <param name="Verdict">The check's verdict; reports call <see cref="Verdict.Unclear"/>
+/// unclear.</param>
+/// <param name="Sentence">The reason for the verdict, with names and times.</param>
 internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence)
 {
     public const string Unclear = "unclear";
 
-    /// <summary>Null unless it failed.</summary>
+    /// <summary>The damage that the check found; null unless the check failed.</summary>
     public Damage? Damage { get; init; }
 
-    /// <summary>Why the framework was not steady, if that has decided; null otherwise.</summary>
+    /// <summary>Why the framework was not steady, if that decided the verdict; otherwise
+    /// null.</summary>
     public Problem? Problem { get; init; }
 
     /// <summary>Why nobody is to blame; null for no such reason.</summary>
@@ -126,14 +129,14 @@ internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence
     /// <inheritdoc cref="Judgement.Unverified"/>
     public IReadOnlyList<string> Unverified { get; init; } = [];
 
-    /// <summary>The sentence without what was not verified.</summary>
+    /// <summary>The verdict's sentence, without the note on what was not verified.</summary>
     public string Outcome
     {
         get => field ?? Sentence;
         init;
     }
 
-    /// <summary>The probe's output, and the guess on which a bad verdict rests.</summary>
+    /// <summary>The probe's output, and the assumption that a bad verdict is based on.</summary>
     public IEnumerable<string> Notes => Verdict switch
     {
         Verdict.Fail or Verdict.Weak => JudgementText.NotesOf(Problem),
@@ -142,21 +145,23 @@ internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence
         _ => [],
     };
 
-    /// <summary>Why it is weak, if it is.</summary>
+    /// <summary>The reason for a weak verdict.</summary>
     public WeakReason WeakReason { get; init; }
 
     public TimeSpan Duration { get; init; }
 
-    /// <summary>Whether the framework was steady at its end.</summary>
+    /// <summary>Whether the framework was steady at the end of the check.</summary>
     public bool HasRecovered { get; init; }
 
-    /// <summary>Whether it is unclear because the framework was not steady before.</summary>
+    /// <summary>Whether the verdict is unclear because the framework was not steady before the
+    /// check.</summary>
     public bool HasFailedToStart { get; init; }
 
-    /// <summary>Whether only the failed task or the restart at its end showed the damage.</summary>
+    /// <summary>Whether only the task failure or the restart at the end of the check revealed the
+    /// damage.</summary>
     public bool HasFailedLiveness { get; init; }
 
-    /// <summary>Whether it has killed a healthy task, or launched it again.</summary>
+    /// <summary>Whether the framework killed or relaunched a healthy task.</summary>
     public bool HasReplacedHealthyTask { get; init; }
 
     /// <summary>The lint rule that has decided the verdict; null for none.</summary>
@@ -165,20 +170,21 @@ internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence
     /// <summary>The kind of the problem that has decided the verdict; null for none.</summary>
     public ProblemKind? DecidingProblem { get; init; }
 
-    /// <summary>The <c>because</c> of the step that has decided it; null for none.</summary>
+    /// <summary>The <c>because</c> of the step that decided the verdict; null for none.</summary>
     public string? DecidingClaim { get; init; }
 
-    /// <summary>Its scenario; null if none was played.</summary>
+    /// <summary>The result of the check's scenario; null if none was run.</summary>
     public ScenarioResult? Played { get; init; }
 
-    /// <summary>What it has assumed about the framework; null if it was not played.</summary>
+    /// <summary>The check's assumptions about the framework; null if the check was not
+    /// run.</summary>
     public FrameworkFacts? Facts { get; init; }
 
-    /// <summary>The check's first run, if this one aimed at another sort of task; else null.
-    /// </summary>
+    /// <summary>The check's first run, if this run targeted another sort of task; otherwise
+    /// null.</summary>
     public CheckResult? FirstSort { get; init; }
 
-    /// <summary>What came of running a failed check again; null if that was not done.</summary>
+    /// <summary>The result of rerunning a failed check; null if it was not rerun.</summary>
     public CheckResult? SecondRun { get; init; }
 
     public string? Repetition => SecondRun switch
@@ -192,18 +198,18 @@ internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence
         var second => $"A second run was {second.Word}: {second.Sentence}.",
     };
 
-    /// <summary>Whether its only symptom is work that is missing or doubled.</summary>
+    /// <summary>Whether the only symptom is missing or duplicated work.</summary>
     public bool IsAboutWork { get; init; }
 
     public Symptom Symptom => Symptom.From(this);
 
     public WireLog Wire => Played?.Wire ?? WireLog.Empty;
 
-    /// <summary>The fault that it is about; may be empty. A crash point uses one only as a tool.
-    /// </summary>
+    /// <summary>The fault that the check tests; may be empty. A crash point uses a fault only as a
+    /// tool.</summary>
     public string Fault => Check.Steps.Any(step => step.IsCrash) ? "" : Wire.LastFault;
 
-    /// <summary>Whether it has restarted the framework's process.</summary>
+    /// <summary>Whether the check restarted the framework's process.</summary>
     public bool HasRestart => Timeline.Marks.Any(mark => mark.Text == Step.Restart);
 
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
@@ -212,16 +218,16 @@ internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence
 
     public Timeline Timeline { get; init; } = Timeline.Empty;
 
-    /// <summary>The code of a process that exited by itself; else null.</summary>
+    /// <summary>The exit code of a process that exited by itself; otherwise null.</summary>
     public int? ExitCode { get; init; }
 
-    /// <summary>The last lines of that process.</summary>
+    /// <summary>The last output lines of the exited process.</summary>
     public IReadOnlyList<string> Output { get; init; } = [];
 
     public string VerdictWord =>
         Verdict == Verdict.Unclear ? Unclear : ScenarioResult.WordOf(Verdict);
 
-    /// <summary>The most telling word: the damage, the weakness, or else the verdict.</summary>
+    /// <summary>The most specific label: the damage, the weakness, or else the verdict.</summary>
     public string Word => this switch
     {
         { Damage: { } damage } => TextTypes.WordOf(damage),
@@ -230,12 +236,12 @@ internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence
     };
 }
 
-/// <summary>What it has cost a framework to survive.</summary>
+/// <summary>Why a framework that survived is judged weak.</summary>
 internal enum WeakReason
 {
     Other,
 
-    /// <summary>It was not prompt.</summary>
+    /// <summary>The framework was slow to recover.</summary>
     Slow,
 
     /// <summary>The linter has a warning.</summary>

@@ -28,7 +28,8 @@ internal static partial class GradeText
     public static IEnumerable<string> Progress(CheckResult result) =>
         Wrap($"  {result.VerdictWord,-7} {result.Check.Id.PadRight(IdWidth)}", result.Sentence);
 
-    /// <summary>Its kind and its replicas, and how they were found out.</summary>
+    /// <summary>Describes the framework's kind and replicas, and how they were
+    /// determined.</summary>
     public static string DescribeFramework(FrameworkFacts facts)
     {
         if (facts.AbortReason is { } reason)
@@ -59,7 +60,7 @@ internal static partial class GradeText
         return $"{checks}, seed {grade.Plan.Server.Cluster.Seed}, {time}";
     }
 
-    /// <summary>How many checks it survived and failed.</summary>
+    /// <summary>How many checks the framework survived and failed.</summary>
     public static IEnumerable<(string What, string Number, string Parts)> Tally(GradeResult grade)
     {
         var passed = grade.Count(Verdict.Pass);
@@ -95,7 +96,7 @@ internal static partial class GradeText
         int CountOf(Damage damage) => grade.Checks.Count(check => check.Damage == damage);
     }
 
-    /// <summary>All that is to say at the end, the worst first.</summary>
+    /// <summary>The final summary, worst results first.</summary>
     public static IEnumerable<string> Summary(GradeResult grade)
     {
         var heading = Wrap("", $"{grade.Name}   {grade.Facts.Text}   {Settings(grade)}");
@@ -151,7 +152,7 @@ internal static partial class GradeText
     /// <summary>Why a check did not pass, with its evidence.</summary>
     /// <param name="grade">The grade.</param>
     /// <param name="result">The check.</param>
-    /// <param name="cause">Its cause; null for none.</param>
+    /// <param name="cause">The cause of the check's result; null for none.</param>
     public static IEnumerable<string> Explain(GradeResult grade, CheckResult result, Cause? cause)
     {
         var head = Wrap(LabelOf(result) + result.Check.Id.PadRight(IdWidth), result.Sentence);
@@ -206,7 +207,8 @@ internal static partial class GradeText
             .Select(entry => entry with { LeftOut = 0 }),
     ];
 
-    /// <summary>What was not judged, and what the baseline no longer needs.</summary>
+    /// <summary>Lists the checks that were not judged, and the baseline entries that are no longer
+    /// needed.</summary>
     public static IEnumerable<string> Rest(GradeResult grade)
     {
         (string Title, Verdict Verdict)[] kinds =
@@ -252,7 +254,8 @@ internal static partial class GradeText
         }
     }
 
-    /// <summary>Names several causes at once, since the first one fills a screen.</summary>
+    /// <summary>Lists several causes in an overview, since the details of the first one fill a
+    /// screen.</summary>
     private static List<string> Overview(GradeResult grade, IReadOnlyList<Cause> causes)
     {
         var titles = causes
@@ -264,7 +267,8 @@ internal static partial class GradeText
         return titles.Count > 1 ? [.. lines] : [];
     }
 
-    /// <summary>A smaller profile without a failure must not read as the last word.</summary>
+    /// <summary>A smaller profile without a failure must not look like a conclusive
+    /// result.</summary>
     private static string[] MentionFull(GradeResult grade)
     {
         var isClean = grade.Count(Verdict.Fail) == 0 && grade.Count(Verdict.Pass) > 0;

@@ -21,7 +21,8 @@ internal sealed partial record Symptom(Verdict Verdict, Damage? Damage, WeakReas
     /// <summary>The kind of <see cref="CheckResult.Doubt"/>.</summary>
     public DoubtKind? Doubt { get; init; }
 
-    /// <summary>The last line of a framework that has exited, which tells crashes apart.</summary>
+    /// <summary>The last output line of a framework that has exited, which tells crashes
+    /// apart.</summary>
     public string LastOutput { get; init; } = "";
 
     public static Symptom From(CheckResult result)

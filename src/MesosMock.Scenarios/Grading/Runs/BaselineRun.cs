@@ -1,7 +1,7 @@
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>Gets to know a framework: its kind, its replicas, and the rules that it always breaks.
-/// </summary>
+/// <summary>Learns about a framework: its kind, its replicas, and the lint rules that it always
+/// breaks.</summary>
 internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener listener)
 {
     private const string Given = "as stated";
@@ -21,11 +21,12 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
     public static CheckStep EndOfJob { get; } =
         CheckStep.Need(CheckStep.Steady, TimeSpan.FromSeconds(155));
 
-    /// <summary>Gets the first facts once a framework is healthy as stated, and so before it has
-    /// been observed. It is called once at most.</summary>
+    /// <summary>Called at most once with the first facts, as soon as a framework meets its stated
+    /// health condition, and so before it has been observed.</summary>
     public Action<FrameworkFacts>? OnHealthyAsStated { get; init; }
 
-    /// <summary>The last scenario, with the findings and the time of all.</summary>
+    /// <summary>The last scenario's result, with the findings and the total time of all
+    /// scenarios.</summary>
     public ScenarioResult Result => _results[^1] with
     {
         Duration = _results.Aggregate(TimeSpan.Zero, (sum, result) => sum + result.Duration),
@@ -58,14 +59,15 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         return await bed.PlayAsync(assumptions, steps);
     }
 
-    /// <summary>Leaves a service or an idle framework steady.</summary>
+    /// <summary>Runs the baseline check, which injects no fault. A service or an idle framework is
+    /// steady afterwards.</summary>
     public async Task<FrameworkFacts> RunAsync()
     {
         _needsWork = plan is { Kind: FrameworkKind.Batch, HasWork: true };
         var facts = await ObserveAsync();
         if (StaleState.IsShownBy(_results[0].Framework) && !plan.IsByHand)
         {
-            // With old state it may do less than it is meant to, or nothing.
+            // With stale state the framework may do less than it is meant to, or nothing.
             listener.OnNote($"warning: {StaleState.Advice}");
             if (facts.Kind == FrameworkKind.Idle && plan.Kind is null)
             {
@@ -171,7 +173,7 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         return plan.Kind is null ? await FindKindAsync(facts) : facts;
     }
 
-    /// <param name="facts">What came of the first guess.</param>
+    /// <param name="facts">The facts from the first guess.</param>
     private async Task<FrameworkFacts> FindKindAsync(FrameworkFacts facts)
     {
         var seen = LastRun.Framework;
@@ -248,8 +250,9 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
     private Assumptions LearningOf(FrameworkFacts facts) =>
         new() { Kind = facts.Kind, LearnsAnew = true, Replicas = plan.Replicas };
 
-    /// <summary>Learns the replicas, again and again while the framework still grows.</summary>
-    /// <returns>The facts, with a reason to abort if it was never steady.</returns>
+    /// <summary>Learns the replicas, and repeats that while the framework is still scaling
+    /// up.</summary>
+    /// <returns>The facts, with a reason to abort if the framework was never steady.</returns>
     private async Task<FrameworkFacts> LearnReplicasAsync(
         FrameworkFacts facts, params CheckStep[] opening)
     {
@@ -272,7 +275,7 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         return Aborted();
     }
 
-    /// <summary>Lets one task finish, and sees what comes after it.</summary>
+    /// <summary>Lets one task finish, and observes how the framework reacts.</summary>
     private async Task<FrameworkFacts> FindKindByFinishingTaskAsync()
     {
         var limit = Steadiness.JobEndTime + _firstTaskTime;
@@ -323,14 +326,14 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         && !plan.IsByHand && !plan.HasStatePerMock();
 
     /// <summary>Runs a job, and repeats it if it may only have resumed from a checkpoint.</summary>
-    /// <returns>Null if its work does not end.</returns>
+    /// <returns>Null if the job's work does not end.</returns>
     private async Task<FrameworkFacts?> RunWholeJobAsync(string how)
     {
         var first = await RunJobAsync(how);
         return MayHaveCheckpoint(first) ? await RunJobAsync(how) : first;
     }
 
-    /// <returns>Null if its work does not end.</returns>
+    /// <returns>Null if the job's work does not end.</returns>
     private async Task<FrameworkFacts?> RunJobAsync(string how)
     {
         await bed.StartAsync(FrameworkKind.Batch);

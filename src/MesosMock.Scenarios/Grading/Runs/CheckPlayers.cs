@@ -2,16 +2,16 @@ using System.Collections.Concurrent;
 
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>Brings a framework to the start of a check, and plays the check.</summary>
+/// <summary>Brings a framework to the start of a check, and runs the check.</summary>
 internal interface ICheckPlayer
 {
     Task<CheckResult> PlayAsync(Check check, FrameworkFacts facts);
 }
 
 /// <summary>Gives each check a new mock and a new process of the framework.</summary>
-/// <param name="plan">Says how many run at one time.</param>
+/// <param name="plan">Says how many checks run in parallel.</param>
 /// <param name="start">Starts a mock.</param>
-/// <param name="listener">Is told when a check begins.</param>
+/// <param name="listener">Is notified when a check begins.</param>
 /// <param name="cancellationToken">Ends all checks, which then throw.</param>
 internal sealed class FreshPlayer(
     GradePlan plan, MockStarter start, IGradeListener listener, CancellationToken cancellationToken)
@@ -24,23 +24,23 @@ internal sealed class FreshPlayer(
 
     private readonly ConcurrentDictionary<Check, Task<CheckResult>> _early = [];
 
-    // A job that was cut short may have noted its progress outside its folder for state.
+    // An interrupted job may have saved its progress outside its state folder.
     private bool _isJobHalfDone;
 
-    /// <summary>Why copies of the framework cannot run in parallel; null if they seem to. Once
-    /// that is known, all checks are cancelled.</summary>
+    /// <summary>Why copies of the framework cannot run in parallel; null if they seem able to. Once
+    /// a conflict is known, all checks are cancelled.</summary>
     public string? Conflict { get; private set; }
 
-    /// <summary>Whether checks were started beside the baseline.</summary>
+    /// <summary>Whether checks were started in parallel with the baseline check.</summary>
     public bool HasStartedEarly { get; private set; }
 
     private bool IsParallel => plan.Jobs > 1;
 
-    /// <summary>Starts checks while the baseline is still observed. They get their verdicts when
-    /// they are asked for, from the facts of that time.</summary>
+    /// <summary>Starts checks while the baseline is still being observed. Each check is judged when
+    /// its result is requested, using the facts known at that time.</summary>
     public void StartEarly(FrameworkFacts facts)
     {
-        // In this profile, the steps of a check depend on the results of others.
+        // In the full profile, the steps of a check depend on the results of other checks.
         if (plan.Profile == Profile.Full)
         {
             return;
@@ -50,7 +50,7 @@ internal sealed class FreshPlayer(
             && check is { Requires: [], IsFromStart: false }
             && facts.FindUnmetNeed(check.Needs) is null);
 
-        // The baseline has one of the jobs.
+        // The baseline check occupies one of the slots for parallel checks.
         var chosen = independent.Take(plan.Jobs - 1);
         foreach (var check in chosen.OrderByDescending(check => check.Estimate))
         {
@@ -59,15 +59,16 @@ internal sealed class FreshPlayer(
         }
     }
 
-    /// <summary>Waits for the early checks, which may yet find a conflict.</summary>
+    /// <summary>Waits for the checks that started early, which may yet find that copies of the
+    /// framework conflict.</summary>
     public async Task AwaitEarlyAsync()
     {
-        // An error of a check is thrown when the check is asked for.
+        // A check's error is thrown when its result is requested.
         Task all = Task.WhenAll(_early.Values);
         await all.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    /// <summary>Ends the early checks that nobody has asked for.</summary>
+    /// <summary>Stops the early checks whose results were never requested.</summary>
     public async Task StopAsync()
     {
         await _stop.CancelAsync();
@@ -125,7 +126,7 @@ internal sealed class FreshPlayer(
             var first = await StartAndPlayAsync(bed, check, facts);
             if (followsHalfDoneJob && first.Verdict != Verdict.Pass)
             {
-                // The first run may only have done the rest of the job before it.
+                // The first run may only have finished the rest of the previous job.
                 return await StartAndPlayAsync(bed, check, facts);
             }
 
@@ -181,9 +182,9 @@ internal sealed class FreshPlayer(
     }
 }
 
-/// <summary>Plays all checks on one mock, because a person has started the framework.</summary>
+/// <summary>Runs all checks on one mock, because the user started the framework.</summary>
 /// <param name="bed">The mock, whose framework is steady.</param>
-/// <param name="listener">Is told when a check begins.</param>
+/// <param name="listener">Is notified when a check begins.</param>
 internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : ICheckPlayer
 {
     private readonly Lock _lock = new();
@@ -204,14 +205,16 @@ internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : IChec
         }
     }
 
-    /// <summary>Ends what the last check, if any, has left, and waits for <c>steady</c>.</summary>
+    /// <summary>Ends any failures that the previous check left active, and waits for
+    /// <c>steady</c>.</summary>
     public static async Task<ScenarioResult> HealAsync(
         TestBed bed, CheckResult? last, FrameworkFacts facts)
     {
         var assumptions = new Assumptions { Kind = facts.Kind };
         if (last is { HasRecovered: false })
         {
-            // A check that ended early may have left agents deactivated. If not, this is refused.
+            // A check that ended early may have left agents deactivated. If not, their reactivation
+            // is refused.
             await bed.PlayAsync(
                 assumptions, CheckStep.Do("agents reactivate agent(state=deactivated)"));
         }
@@ -264,7 +267,7 @@ internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : IChec
 /// <summary>Keeps a mock until a check fails, because the service's state outlives a mock.
 /// </summary>
 /// <param name="bed">The mock on which the service has built its state.</param>
-/// <param name="listener">Is told when a check begins.</param>
+/// <param name="listener">Is notified when a check begins.</param>
 internal sealed class KeepingPlayer(TestBed bed, IGradeListener listener)
     : ICheckPlayer, IDisposable
 {
@@ -306,8 +309,8 @@ internal sealed class KeepingPlayer(TestBed bed, IGradeListener listener)
         var result = await bed.PlayAsync(check, facts, isSteady: true);
         _lastResult = result;
 
-        // Earlier checks may have lengthened the framework's backoff, so a bad result is tried
-        // again on a new mock. That is not possible for a database, whose volumes are on this one.
+        // Earlier checks may have lengthened the framework's backoff, so a bad result is retried on
+        // a new mock. That is not possible for a database, whose volumes are on the current mock.
         var isBad = result.Verdict == Verdict.Fail || result.WeakReason == WeakReason.Slow;
         var needsRetry = isBad && !facts.Seen.HasVolumes;
         if (!needsRetry)
@@ -334,7 +337,7 @@ internal sealed class KeepingPlayer(TestBed bed, IGradeListener listener)
 
     private async Task<CheckResult> PlayOnNewMockAsync(Check check, FrameworkFacts facts)
     {
-        // After a failed start no other is tried, since the old state would make it fail, too.
+        // A failed start is not retried, since the old state would make the next start fail, too.
         if (_lastStart is { Verdict: not Verdict.Pass } failedStart)
         {
             return CheckVerdict.JudgeFailedStart(check, failedStart);

@@ -1,10 +1,10 @@
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>Turns what came of a check's scenario into its verdict.</summary>
+/// <summary>Turns the result of a check's scenario into the check's verdict.</summary>
 /// <param name="check">The check.</param>
-/// <param name="file">Its steps and limits.</param>
+/// <param name="file">The check's steps and limits.</param>
 /// <param name="facts">The framework.</param>
-/// <param name="result">What came of the steps.</param>
+/// <param name="result">The results of the steps.</param>
 internal sealed class CheckVerdict(
     Check check, CheckFile file, FrameworkFacts facts, ScenarioResult result)
 {
@@ -86,7 +86,7 @@ internal sealed class CheckVerdict(
     {
         var judged = JudgeSteps();
 
-        // A warning may be about the framework's reaction to the standstill.
+        // A lint warning may be about the framework's reaction to a stall of the mock.
         var isExcusable = judged.Verdict is Verdict.Weak or Verdict.Unclear;
         if (isExcusable && result.Standstill is { } doubt)
         {
@@ -203,7 +203,8 @@ internal sealed class CheckVerdict(
             return null;
         }
 
-        // The first probe fails a task, and the second one restarts the process.
+        // The first liveness test fails a task, and the second one restarts the framework's
+        // process.
         var fault = step == steps[0] ? "a task failed" : "its process was restarted";
         var sentence =
             $"it seemed to have recovered, but then {fault}: {Sentences.Describe(problem)}";
@@ -336,7 +337,7 @@ internal sealed class CheckVerdict(
         };
     }
 
-    /// <returns>Null if the step has nothing to tell.</returns>
+    /// <returns>Null if the step has nothing to report.</returns>
     private CheckResult? JudgeStep(CheckResult plain, StepResult step, CheckStep source)
     {
         if (step.Verdict is Verdict.Skipped or Verdict.Open or Verdict.Pass)
@@ -354,7 +355,7 @@ internal sealed class CheckVerdict(
             return JudgeProblem(plain, problem, source);
         }
 
-        // A framework that the first failure has ended cannot meet the second.
+        // A framework that the first failure has stopped never reaches the second failure.
         var isHung = !check.MayExit && !Framework.HasExited && Framework.DeadFor >= file.Prompt;
         if (HasEndedScenario(step) && isHung && Framework.Problem is { } death)
         {
@@ -362,7 +363,7 @@ internal sealed class CheckVerdict(
             return Failed(plain, Damage.Dead, death.Text);
         }
 
-        // A short job may end before it meets the fault.
+        // A short job may end before the fault affects it.
         var hasJobEnded = IsJob && Framework.HasExited && check.Ending != Ending.Open;
         if (hasJobEnded && step.Verdict != Verdict.Weak)
         {
@@ -411,7 +412,7 @@ internal sealed class CheckVerdict(
         var waits = result.Timeline.Lanes.Where(StayedUnreachable).Select(FindWaitForReplacement);
         if (waits.Any(wait => step.Duration - wait <= step.Step.Within))
         {
-            // How long it waits for such a task is its policy.
+            // How long to wait for an unreachable task is the framework's own policy.
             return null;
         }
 

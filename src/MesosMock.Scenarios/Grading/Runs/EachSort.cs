@@ -1,15 +1,16 @@
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>Plays a check again for each sort of task that it has not hit. These are runs of their
-/// own, since several failures in one run would add up to a long backoff.</summary>
+/// <summary>Runs a check again for each sort of task that it has not hit. These are separate runs,
+/// since several failures in one run would add up to a long backoff.</summary>
 internal static class EachSort
 {
     private const int RunsMax = 8;
 
-    // Names may differ from run to run, and then each run waits for a task that never comes.
+    // Task names may differ between runs of a check, and then each run waits for a task that never
+    // comes.
     private const int RunsInVainMax = 2;
 
-    /// <returns>The worst result; of equal ones, the first.</returns>
+    /// <returns>The worst result; the first in case of a tie.</returns>
     public static async Task<CheckResult> PlayAsync(
         ICheckPlayer player, Check check, FrameworkFacts facts)
     {

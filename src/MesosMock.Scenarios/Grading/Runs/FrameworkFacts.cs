@@ -3,15 +3,17 @@ using Finding = MesosMock.Simulation.Lint.Finding;
 
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>What <c>grade</c> has found out about a framework before it broke anything.</summary>
-/// <param name="Kind">What it is for.</param>
-/// <param name="How">How that was found out.</param>
+/// <summary>The facts that <c>grade</c> has learned about a framework before injecting any
+/// fault.</summary>
+/// <param name="Kind">The kind of framework.</param>
+/// <param name="How">How the kind was determined.</param>
 internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
 {
-    // The usual limits have room for a shorter wait.
+    // The usual limits already allow for a wait shorter than this.
     private static readonly TimeSpan LongWaitMin = TimeSpan.FromSeconds(10);
 
-    /// <summary>The one for which <c>--show</c> writes a check: all steps fit it.</summary>
+    /// <summary>The typical framework for which <c>--show</c> writes a check: all steps apply to
+    /// it.</summary>
     public static FrameworkFacts Typical { get; } = new(FrameworkKind.Service, "")
     {
         Seen = new SeenFramework(
@@ -37,33 +39,34 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     /// <summary>The framework at the end of its time without faults.</summary>
     public SeenFramework Seen { get; init; } = SeenFramework.None;
 
-    /// <summary>Whether it runs tasks only after the command of <c>--work</c>.</summary>
+    /// <summary>Whether the framework runs tasks only after the command of <c>--work</c>.</summary>
     public bool NeedsWork { get; init; }
 
     /// <summary>How long a batch job takes without faults, from its first running task.</summary>
     public TimeSpan JobTime { get; init; }
 
-    /// <summary>Why no check can be done; null if they can.</summary>
+    /// <summary>Why no check can run; null if checks can run.</summary>
     public string? AbortReason { get; init; }
 
-    /// <summary>The rules that it breaks without any fault, and how badly.</summary>
+    /// <summary>The lint rules that the framework breaks without any fault, with their
+    /// severities.</summary>
     public IReadOnlyDictionary<string, Severity> BaselineRules { get; init; } =
         new Dictionary<string, Severity>();
 
-    /// <summary>The types of the calls that it made without any fault.</summary>
+    /// <summary>The types of the calls that the framework made without any fault.</summary>
     public IReadOnlyList<string> Calls { get; init; } = [];
 
-    /// <summary>Whether it is known to replace a failed task.</summary>
+    /// <summary>Whether the framework is known to replace a failed task.</summary>
     public bool ReplacesTasks { get; init; }
 
-    /// <summary>Whether it is known to survive a restart of its process.</summary>
+    /// <summary>Whether the framework is known to survive a restart of its process.</summary>
     public bool SurvivesRestart { get; init; }
 
-    /// <summary>Whether it is known to kill healthy tasks without any fault, as a cron with a
-    /// time limit does.</summary>
+    /// <summary>Whether the framework is known to kill healthy tasks without any fault, as a cron
+    /// with a time limit does.</summary>
     public bool HasTimeLimit { get; init; }
 
-    /// <summary>How long a rolling update may keep it from being steady.</summary>
+    /// <summary>How long a rolling update may keep the framework from being steady.</summary>
     public TimeSpan RolloutTime { get; init; }
 
     /// <summary>Tasks restarted for each failure, including the failed task; null until that is
@@ -72,20 +75,22 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
 
     public int GangSize => KnownGangSize ?? 1;
 
-    /// <summary>Whether it passes for a service only because the mock lets no job end.</summary>
+    /// <summary>Whether the framework looks like a service only because the mock lets no job
+    /// end.</summary>
     public bool MayBeQueue { get; init; }
 
     public bool IsGang => GangSize > 1;
 
-    /// <summary>How often it has subscribed again, or killed a new copy of a healthy task, while
-    /// nothing was broken.</summary>
+    /// <summary>How often the framework has resubscribed, or killed a new copy of a healthy task,
+    /// while nothing was broken.</summary>
     public int Flaps { get; init; }
 
     /// <summary>How long a new process takes to subscribe, as when it waits for a lease; zero if
     /// it is quick.</summary>
     public TimeSpan SubscribeTime { get; init; }
 
-    /// <summary>How long it then takes to its first task; zero if it is quick.</summary>
+    /// <summary>How long a new process takes from subscribing to its first task; zero if it is
+    /// quick.</summary>
     public TimeSpan FirstTaskTime { get; init; }
 
     /// <summary>Whether a job is known to leave out work that it did on another mock.</summary>
@@ -104,7 +109,8 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     public bool IsPartitionAware => Seen.Info is { } info && info.Capabilities.Any(
         capability => capability.Type == FrameworkInfoCapabilityType.PartitionAware);
 
-    /// <summary>What it is, such as <c>a service: keeps 6 tasks running</c>.</summary>
+    /// <summary>A description of the framework, such as <c>a service: keeps 6 tasks
+    /// running</c>.</summary>
     public string Text => Kind switch
     {
         _ when ReferenceEquals(this, Unknown) => "not yet known",

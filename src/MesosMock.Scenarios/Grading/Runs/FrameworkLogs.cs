@@ -2,20 +2,20 @@ using System.Text;
 
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>Writes what the framework prints into one file for each check.</summary>
-/// <param name="folder">Is made when there is something to write.</param>
-/// <param name="errors">Is told once if a file cannot be written.</param>
+/// <summary>Writes the framework's output to one file per check.</summary>
+/// <param name="folder">The log folder, created on the first write.</param>
+/// <param name="errors">Receives one message if a file cannot be written.</param>
 internal sealed class FrameworkLogs(string folder, TextWriter errors)
 {
-    /// <summary>A file gets no more than this.</summary>
+    /// <summary>The maximum size of a log file.</summary>
     public const int BytesMax = 16 * 1024 * 1024;
 
     private readonly Lock _lock = new();
     private readonly Dictionary<string, long> _lengths = [];
     private bool _isBroken;
 
-    /// <summary>Deletes what an earlier run has left under a name.</summary>
-    /// <returns>Appends to the file of that name, on any thread.</returns>
+    /// <summary>Deletes the log that an earlier run left under a name.</summary>
+    /// <returns>A callback that appends to the named log file, on any thread.</returns>
     public Action<string> Open(string name)
     {
         var path = Path.Combine(folder, $"{name}.log");
@@ -33,7 +33,8 @@ internal sealed class FrameworkLogs(string folder, TextWriter errors)
             }
         });
 
-        // Programs find a log by the id in the JSON report, which is the released one.
+        // Programs find a log by the check id in the JSON report, which keeps the id of earlier
+        // releases.
         return name == CheckIds.Baseline ? Write + Open(CheckIds.ReleasedBaseline) : Write;
 
         void Write(string text) => ChangeFiles(() => Append(path, text));
@@ -69,7 +70,7 @@ internal sealed class FrameworkLogs(string folder, TextWriter errors)
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)
             {
-                // No verdict depends on these files.
+                // No verdict depends on the log files, so a write error is not fatal.
                 _isBroken = true;
                 errors.WriteLine(SafeText.Of($"{folder}: the output is not kept: {error.Message}"));
             }

@@ -12,7 +12,7 @@ internal static class GradeCluster
 
     private static readonly TimeSpan JobTaskTime = TimeSpan.FromSeconds(3);
 
-    // A configuration file may replace each of them.
+    // A configuration file may override each of these defaults.
     private static readonly (string Key, string Value)[] Defaults =
     [
         ("realistic", "true"),
@@ -50,12 +50,13 @@ internal static class GradeCluster
     }
 
     /// <summary>Whether the configuration's task rules say how long tasks run. Otherwise no task
-    /// ends, since only a statement can tell which ends the framework expects.</summary>
+    /// ends, since only the user can state which task terminations the framework expects.</summary>
     public static bool KeepsRunTimes(FrameworkDesign design, bool hasProbe) => hasProbe
         || design is { Healthy: not null } or { RetriesJobs: not null }
             or { Kind: FrameworkKind.Queue };
 
-    /// <summary>One line for each kind of key in the file that is left out.</summary>
+    /// <summary>One warning for each kind of key in the configuration file that <c>grade</c>
+    /// ignores.</summary>
     public static IEnumerable<string> WarnOfIgnored(
         LoadedConfiguration loaded, bool keepsRunTimes = false)
     {
@@ -104,15 +105,15 @@ internal static class GradeCluster
         var cluster = new Cluster(server.Cluster, Instant.Epoch);
         if (server.Lint.IsEnabled)
         {
-            // Without a linter the tables would switch it off.
+            // If the cluster had no linter, the written tables would switch linting off.
             cluster.StartLinter(server.Lint);
         }
 
         return ClusterTables.LinesOf(cluster.View);
     }
 
-    /// <summary>Keeps what describes the cluster and the executors, and leaves out all that breaks
-    /// or ends tasks.</summary>
+    /// <summary>Keeps the settings that describe the cluster and the executors, and drops all
+    /// settings that break or end tasks.</summary>
     public static MasterServerOptions Calm(MasterServerOptions server, bool keepsRunTimes = false)
     {
         var cluster = server.Cluster;
@@ -178,7 +179,8 @@ internal static class GradeCluster
     private static string? FindDropped(ConfigurationRow row) =>
         Dropped.Where(glob => glob.Matches(row.Path)).Select(glob => glob.Text).FirstOrDefault();
 
-    /// <summary>A competitor without a limit takes all, and leaves the framework no room.</summary>
+    /// <summary>A competitor without a limit takes everything, and leaves the framework no free
+    /// resources.</summary>
     private static bool HasLimitedCompetitors(ResourceEmulationOptions resources) =>
         resources is { CompetitorCpus: > 0, CompetitorMem: > 0 };
 }

@@ -1,7 +1,7 @@
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>What a run of <c>grade</c> is to do; the keys are its options in docs/GRADE.md.
-/// </summary>
+/// <summary>The plan for a run of <c>grade</c>; the keys are the command's options in
+/// docs/GRADE.md.</summary>
 /// <param name="Server">The mock; see <see cref="GradeCluster"/>.</param>
 /// <param name="Checks">The checks that are wanted, in their order.</param>
 internal sealed record GradePlan(MasterServerOptions Server, IReadOnlyList<Check> Checks)
@@ -16,13 +16,13 @@ internal sealed record GradePlan(MasterServerOptions Server, IReadOnlyList<Check
 
     public TimeSpan Timeout => Design.Timeout ?? Steadiness.RecoveryTimeout;
 
-    /// <summary>Null to find it out.</summary>
+    /// <summary>The kind of framework; null to detect it.</summary>
     public FrameworkKind? Kind => Design.Replicas is null ? Design.Kind : FrameworkKind.Service;
 
-    /// <summary>Null to find it out.</summary>
+    /// <summary>The number of replicas; null to detect it.</summary>
     public int? Replicas => Design.Replicas;
 
-    /// <summary>Null for the first that subscribes.</summary>
+    /// <summary>The framework to grade; null for the first one that subscribes.</summary>
     public string? Framework { get; init; }
 
     /// <summary>Whether the configuration lets tasks end, and the checks do not.</summary>
@@ -36,14 +36,14 @@ internal sealed record GradePlan(MasterServerOptions Server, IReadOnlyList<Check
     /// <summary>Whether the framework is started again when it exits.</summary>
     public bool IsSupervised { get; init; }
 
-    /// <summary>Whether there is a <c>--reset</c>, or the running framework uses its folder for
-    /// state. If not, it has no state, or state that outlives a mock.</summary>
+    /// <summary>Whether there is a <c>--reset</c>, or the running framework uses its state folder.
+    /// If not, the framework has no state, or state that outlives a mock.</summary>
     public Func<bool> HasStatePerMock { get; init; } = () => true;
 
-    /// <summary>Failures that need no second run.</summary>
+    /// <summary>The known failures of the baseline file, whose checks need no second run.</summary>
     public Baseline Known { get; init; } = Baseline.None;
 
-    /// <summary>Whether somebody else starts the framework.</summary>
+    /// <summary>Whether the framework is started manually.</summary>
     public bool IsByHand { get; init; }
 
     public GradePlan Stating(FrameworkDesign design) =>

@@ -1,9 +1,9 @@
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>Puts a framework through checks. It prints nothing.</summary>
-/// <param name="plan">What is to be done.</param>
+/// <summary>Runs checks against a framework, without printing anything.</summary>
+/// <param name="plan">The plan of the run.</param>
 /// <param name="start">Starts a mock.</param>
-/// <param name="listener">Is told of the progress, on any thread.</param>
+/// <param name="listener">Receives progress reports, on any thread.</param>
 /// <param name="cancellationToken">Ends the run; the results so far are kept.</param>
 internal sealed class Grader(
     GradePlan plan, MockStarter start, IGradeListener listener, CancellationToken cancellationToken)
@@ -24,13 +24,13 @@ internal sealed class Grader(
     private IEnumerable<CheckResult> Results =>
         _results.Values.Where(task => task.IsCompletedSuccessfully).Select(task => task.Result);
 
-    /// <summary>Does all checks. After a cancellation the rest of them is skipped.</summary>
+    /// <summary>Runs all checks. After a cancellation the remaining checks are skipped.</summary>
     public async Task<GradeResult> RunAsync()
     {
         await using var bed =
             new TestBed(plan, start, CheckCatalogue.Baseline.Id, cancellationToken);
 
-        // This is a live view, which grows while scenarios are played on the bed.
+        // This collection of findings is live: it grows while scenarios run on the test bed.
         var findings = bed.Findings;
         using var fresh = new FreshPlayer(plan, start, listener, cancellationToken);
         try
@@ -51,7 +51,8 @@ internal sealed class Grader(
             }
             else
             {
-                // The restart that looked for state is no check, so its findings are not told.
+                // The restart that tested for saved state is not a check, so its findings are not
+                // reported.
                 findings = plan.Jobs == 1 ? baselineFindings : bed.Findings;
                 await bed.DisposeAsync();
                 await JudgeFreshAsync(bed, fresh);
@@ -75,7 +76,8 @@ internal sealed class Grader(
     }
 
     /// <param name="bed">The mock of the baseline.</param>
-    /// <param name="early">May play checks meanwhile; null to observe the framework alone.</param>
+    /// <param name="early">May run checks during the observation; null to observe the framework
+    /// alone.</param>
     private async Task ObserveAsync(TestBed bed, FreshPlayer? early)
     {
         var run = new BaselineRun(plan, bed, listener)
@@ -86,12 +88,14 @@ internal sealed class Grader(
         _baseline = CheckVerdict.JudgeBaseline(_facts, run.Result);
         if (early is not null && _baseline.Verdict is not (Verdict.Pass or Verdict.Weak))
         {
-            // No check may be asked for after this verdict, and then none would tell of a conflict.
+            // Possibly no check's result is requested after this verdict, and then a conflict would
+            // go unreported.
             await early.AwaitEarlyAsync();
         }
     }
 
-    /// <summary>Falls back to one job if copies of the framework disturb each other.</summary>
+    /// <summary>Falls back to one check at a time if copies of the framework disturb each
+    /// other.</summary>
     private async Task JudgeFreshAsync(TestBed bed, FreshPlayer player)
     {
         try
@@ -117,7 +121,8 @@ internal sealed class Grader(
         _results.Clear();
         if (player.HasStartedEarly)
         {
-            // Copies that share a port or their state may have disturbed the observed one.
+            // Copies of the framework that share a port or their state may have disturbed the
+            // observed copy.
             bed.ForgetFindings();
             await ObserveAsync(bed, early: null);
             listener.OnLearned(_facts);
@@ -148,7 +153,8 @@ internal sealed class Grader(
         await Task.WhenAll(_results.Values);
     }
 
-    /// <summary>Runs the simplest check of each cause again, to tell whether it repeats.</summary>
+    /// <summary>Reruns the simplest check of each cause, to see whether the failure
+    /// reproduces.</summary>
     private async Task RepeatFailuresAsync(FreshPlayer player)
     {
         if (plan.Checks.Count <= 1 || plan.IsByHand)
@@ -278,7 +284,8 @@ internal sealed class Grader(
         };
     }
 
-    /// <summary>Whether a check may end a task, and then forbids what a gang does.</summary>
+    /// <summary>Whether a check may end a task, and then forbids a gang's reaction to
+    /// that.</summary>
     private bool DependsOnGang(Check check)
     {
         if (check == CheckCatalogue.TaskFailed || check.Needs == Needs.Nothing || plan.IsByHand)
@@ -322,8 +329,10 @@ internal sealed class Grader(
         return result.HasReplacedHealthyTask || (result.WeakReason == WeakReason.Slow && hasKilled);
     }
 
-    /// <summary>Why a check does not apply after those that it requires; null if it does. One bug
-    /// should fail one check, and not all that build on it.</summary>
+    /// <summary>
+    /// Why a check does not apply, given the results of its prerequisites; null if it applies. One
+    /// bug should fail one check, and not every check that builds on that one.
+    /// </summary>
     private string? FindUnmetRequirement(Check check, CheckResult[] earlier)
     {
         // Later checks hit the same sort of task as the first run.
@@ -415,7 +424,7 @@ internal sealed class Grader(
     }
 }
 
-/// <summary>Is told how a run goes on.</summary>
+/// <summary>Receives the progress of a <c>grade</c> run.</summary>
 internal interface IGradeListener
 {
     /// <summary>Something that the user should know, such as why the run takes longer.</summary>
@@ -426,7 +435,7 @@ internal interface IGradeListener
     /// <summary>A mock is started for a check.</summary>
     void OnBegin(Check check);
 
-    /// <summary>That mock has ended.</summary>
+    /// <summary>A check's mock has stopped.</summary>
     void OnEnd(Check check);
 
     void OnResult(CheckResult result);

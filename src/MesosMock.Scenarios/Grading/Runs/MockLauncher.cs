@@ -3,7 +3,7 @@ using System.Net.Sockets;
 namespace MesosMock.Scenarios.Grading;
 
 /// <summary>Starts the real mocks and processes of a run.</summary>
-/// <param name="plan">Says whether they run in parallel.</param>
+/// <param name="plan">Says whether mocks run in parallel.</param>
 /// <param name="run">The programs.</param>
 /// <param name="logs">Gets the framework's output.</param>
 /// <param name="time">Real time.</param>
@@ -102,7 +102,7 @@ internal sealed class MockLauncher(
                 throw;
             }
 
-            // Another program has taken the port meanwhile. The framework is told the new one.
+            // Another program has taken the port meanwhile. The framework is given the new port.
             runner = await ScenarioRunner.StartAsync(options, own, time, cancellationToken);
         }
 

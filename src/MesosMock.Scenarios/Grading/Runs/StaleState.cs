@@ -17,8 +17,9 @@ internal static partial class StaleState
     public static bool IsShownBy(SeenFramework framework) =>
         framework.FirstId is { } id && IdOfMaster().IsMatch(id);
 
-    /// <summary>Whether a service would bring its state to the next mock. A restart tells that. A
-    /// new mock would tell it too late, since the volumes of a database end with the old one.
+    /// <summary>
+    /// Whether a service would carry its state over to the next mock. A restart reveals that. A new
+    /// mock would reveal it too late, since a database's volumes are lost with the old mock.
     /// </summary>
     public static async Task<bool> WouldOutliveAsync(
         TestBed bed, FrameworkFacts facts, GradePlan plan)

@@ -3,13 +3,13 @@ namespace MesosMock.Scenarios.Grading;
 /// <summary>Starts a mock for a check.</summary>
 /// <param name="options">The mock.</param>
 /// <param name="name">The name of the file for the framework's output.</param>
-/// <param name="cancellationToken">Ends the wait for its turn to start.</param>
+/// <param name="cancellationToken">Cancels the wait for a free start slot.</param>
 internal delegate Task<IScenarioRunner> MockStarter(
     MasterServerOptions options, string name, CancellationToken cancellationToken);
 
-/// <summary>Has one mock with its framework at a time, and plays scenarios on it.</summary>
+/// <summary>Holds one mock with its framework at a time, and runs scenarios on it.</summary>
 /// <param name="plan">Has the cluster and the framework's name.</param>
-/// <param name="start">Starts a mock; the one before it has ended by then.</param>
+/// <param name="start">Starts a mock; the previous mock has stopped by then.</param>
 /// <param name="name">The name of the file for the framework's output.</param>
 /// <param name="cancellationToken">Ends a scenario, which then throws.</param>
 internal sealed class TestBed(
@@ -54,7 +54,8 @@ internal sealed class TestBed(
     /// <summary>Plays a check on the mock as it is.</summary>
     /// <param name="check">The check.</param>
     /// <param name="facts">The framework.</param>
-    /// <param name="isSteady">Whether the scenario before has just found it steady.</param>
+    /// <param name="isSteady">Whether the previous scenario has just found the framework
+    /// steady.</param>
     public async Task<CheckResult> PlayAsync(Check check, FrameworkFacts facts, bool isSteady)
     {
         var file = new CheckFile(check, facts, plan) { IsSteady = isSteady };
@@ -64,8 +65,9 @@ internal sealed class TestBed(
         return new CheckVerdict(check, file, facts, played).Judge() with { Facts = facts };
     }
 
-    /// <summary>Judges a played check of a service or a queue by facts that came later.</summary>
-    /// <returns>Null if these facts would have made it play otherwise.</returns>
+    /// <summary>Judges a finished check of a service or a queue again, using facts that were
+    /// learned later.</summary>
+    /// <returns>Null if the check would have run differently with these facts.</returns>
     public static CheckResult? JudgeAgain(CheckResult result, FrameworkFacts facts, GradePlan plan)
     {
         if (result is not { Check: var check, Facts: { } earlier, Played: { } played })

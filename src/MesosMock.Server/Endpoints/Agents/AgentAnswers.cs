@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Endpoints;
 
-/// <summary>The answers to calls (src/slave/http.cpp).</summary>
+/// <summary>The answers to calls of an agent's v1 API (src/slave/http.cpp).</summary>
 internal sealed class AgentAnswers(EndpointServices services, HttpContext context)
 {
     /// <summary>Answers a valid call.</summary>
@@ -114,7 +114,7 @@ internal sealed class AgentAnswers(EndpointServices services, HttpContext contex
         return (CallReply.Done, response);
     }
 
-    /// <summary>All processes of the mock have one level.</summary>
+    /// <summary>All processes of the mock share one logging level.</summary>
     private ValueTask<CallReply> SetLevelAsync(SetLoggingLevelCall set) =>
         services.OperateAsync(new()
         {

@@ -55,7 +55,7 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
 
         if (RequestHeader.ValueOf(context.Request.Headers.ContentType) == RecordIo)
         {
-            // Only ATTACH_CONTAINER_INPUT comes like this.
+            // Only ATTACH_CONTAINER_INPUT arrives as a streaming request.
             return (null, CallReply.NotImplemented());
         }
 
@@ -79,7 +79,7 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
     {
         var header = RequestHeader.ValueOf(context.Request.Headers.ContentType);
 
-        // RefuseContent has refused all types that are no known format.
+        // RefuseContent has refused all content types that are not a known format.
         var format = MediaType.Read(header, services.Options.IsContentTypeLenient)!.Value;
         try
         {
@@ -166,10 +166,11 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
         new(StatusCodes.Status406NotAcceptable, text);
 }
 
-/// <summary>What a call must have (src/slave/validation.cpp, agent::call::validate).</summary>
+/// <summary>The validation rules for agent calls (src/slave/validation.cpp,
+/// agent::call::validate).</summary>
 internal static class AgentCallRules
 {
-    /// <summary>The beginning of each such message.</summary>
+    /// <summary>The prefix of every validation error.</summary>
     public const string Prefix = "Failed to validate agent::Call: ";
 
     public static string? Validate(Call call)

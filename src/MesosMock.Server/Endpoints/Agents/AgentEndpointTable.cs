@@ -3,15 +3,13 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace MesosMock.Server.Endpoints;
 
-/// <summary>
-/// The endpoints of an agent, one per row (src/slave/slave.cpp, Slave::initialize). All agents
-/// share them; a request knows its agent by its connection.
-/// </summary>
+/// <summary>The endpoints of an agent, one per row (src/slave/slave.cpp, Slave::initialize). All
+/// agents share them; a request's connection identifies its agent.</summary>
 internal static class AgentEndpointTable
 {
     private const string Process = "/" + WireNames.AgentProcess;
 
-    // A row without methods allows any.
+    // An endpoint that lists no methods allows any HTTP method.
     private static readonly string[] Any = [];
 
     private static readonly IReadOnlyList<EndpointRow> Rows =
@@ -63,7 +61,7 @@ internal static class AgentEndpointTable
         PlainResponse.SendReply(context, CallReply.NotImplemented());
 }
 
-/// <summary>Reads what the agent of a request knows.</summary>
+/// <summary>Reads the state of the agent that a request was sent to.</summary>
 internal static class AgentReader
 {
     public static async ValueTask<AgentProcessView> ReadAsync(

@@ -85,7 +85,7 @@ internal static class AgentFlags
 
     /// <summary>All flags with a value, by name.</summary>
     /// <param name="process">The agent.</param>
-    /// <param name="options">The options of its server.</param>
+    /// <param name="options">The options of the agent's server.</param>
     public static IReadOnlyDictionary<string, string> Collect(
         AgentProcessView process, MasterServerOptions options)
     {

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Endpoints;
 
-/// <summary>What an agent does with a request before its endpoint sees it.</summary>
+/// <summary>An agent's handling of a request before the request reaches its endpoint.</summary>
 internal sealed class AgentGate(EndpointServices services) : IRequestGate
 {
     private const string Process = "/" + WireNames.AgentProcess;

@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1.Agent;
 
 namespace MesosMock.Server.Endpoints;
 
-/// <summary>What an agent runs, as messages of its v1 API (src/slave/http.cpp).</summary>
+/// <summary>An agent's workload, as messages of its v1 API (src/slave/http.cpp).</summary>
 internal static class AgentMessages
 {
     public static GetTasksResponse Tasks(AgentProcessView agent)
@@ -59,7 +59,7 @@ internal static class AgentMessages
         };
     }
 
-    /// <summary>The containers of executors, and those inside them if wanted.</summary>
+    /// <summary>The containers of executors, and their nested containers if requested.</summary>
     public static GetContainersResponse Containers(AgentProcessView agent, bool showNested)
     {
         var containers = ExecutorUsage.Running(agent)
@@ -80,9 +80,8 @@ internal static class AgentMessages
         return new() { Containers = [.. containers] };
     }
 
-    /// <summary>
-    /// Containers inside others: their parent is in their status only (src/internal/evolve.cpp).
-    /// </summary>
+    /// <summary>Nested containers: their parent appears only in their status
+    /// (src/internal/evolve.cpp).</summary>
     private static IEnumerable<GetContainersResponseContainer> Nested(AgentProcessView agent) =>
         from executor in ExecutorUsage.Running(agent)
         from task in executor.Tasks

@@ -45,7 +45,7 @@ internal static class AgentMetrics
         ("tasks_gone", TaskState.Gone),
     ];
 
-    // These count things that never happen in the mock.
+    // These metrics count things that never happen in the mock.
     private static readonly string[] Zeros =
     [
         "container_launch_errors", "executors_terminating",
@@ -106,7 +106,7 @@ internal static class AgentMetrics
     ];
 
     /// <summary>
-    /// The folders of each run that is over, of its executor and of its framework; with
+    /// The folders of each executor run that is over, of its executor and of its framework; with
     /// checkpoints, each has a second folder (src/slave/slave.cpp, Slave::removeExecutor and
     /// Slave::removeFramework).
     /// </summary>

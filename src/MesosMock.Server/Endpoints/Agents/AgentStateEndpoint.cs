@@ -127,7 +127,7 @@ internal static class AgentSideModel
         json.EndObject();
     }
 
-    /// <summary>What an executor and its tasks hold, without tasks that ended.</summary>
+    /// <summary>The resources that an executor and its tasks hold, excluding ended tasks.</summary>
     public static IEnumerable<Resource> AllocatedTo(AgentExecutorView executor)
     {
         var taskResources = executor.Tasks

@@ -56,15 +56,15 @@ internal sealed class StatisticsEndpoint(EndpointServices services)
 }
 
 /// <summary>
-/// What executors use: drawn from the seed, and growing with simulated time. An agent with the
-/// default isolators reports the same fields of <c>ResourceStatistics</c>.
+/// The resource usage of executors: drawn from the seed, and growing with simulated time. An agent
+/// with the default isolators reports the same fields of <c>ResourceStatistics</c>.
 /// </summary>
 internal static class ExecutorUsage
 {
     private const long Megabyte = 1 << 20;
     private const uint ExecutorProcesses = 1;
 
-    // The share of the processors' time that the system takes.
+    // The share of CPU time that is system time.
     private const double SystemShare = 0.2;
 
     public static IEnumerable<AgentExecutorView> Running(AgentProcessView agent) =>
@@ -72,14 +72,14 @@ internal static class ExecutorUsage
             .Where(executor => executor.IsRunning);
 
     /// <summary>
-    /// Docker cannot tell the usage of a container that it has not started, as while it pulls the
-    /// image (src/slave/containerizer/docker.cpp, DockerContainerizerProcess::usage).
+    /// Docker cannot report the usage of a container that it has not started, for example while it
+    /// pulls the image (src/slave/containerizer/docker.cpp, DockerContainerizerProcess::usage).
     /// </summary>
     public static bool HasStatistics(AgentExecutorView executor) =>
         executor.Container is not null || !IsDocker(executor);
 
-    /// <summary>Writes whose container it is and what it uses; keys in alphabetical order.
-    /// </summary>
+    /// <summary>Writes a container's owner and resource usage, with keys in alphabetical
+    /// order.</summary>
     public static void WriteMembers(AgentExecutorView executor, Instant now, ref JsonOutput json)
     {
         Json.Member("executor_id"u8, executor.Id.Value, ref json);
@@ -94,8 +94,9 @@ internal static class ExecutorUsage
     }
 
     /// <summary>
-    /// The container of an executor itself, whatever is inside it. Docker tells only its id
-    /// (src/slave/containerizer/docker.cpp, DockerContainerizerProcess::status).
+    /// The status of the executor's own container, regardless of nested containers. Docker reports
+    /// only the container's ID (src/slave/containerizer/docker.cpp,
+    /// DockerContainerizerProcess::status).
     /// </summary>
     public static ContainerStatus StatusOf(AgentExecutorView executor)
     {
@@ -143,7 +144,8 @@ internal static class ExecutorUsage
     private static bool IsDocker(AgentExecutorView executor) =>
         executor.Info.Container?.Type == ContainerInfoType.Docker;
 
-    /// <summary>The processors' time that a task took since it runs; it only grows.</summary>
+    /// <summary>The CPU time that a task has used since it started running; the value only
+    /// grows.</summary>
     private static double BusySeconds(AgentTaskView task, Instant now)
     {
         if (task.ReachedAt(TaskState.Running) is not { } start)

@@ -7,8 +7,8 @@ namespace MesosMock.Server.Endpoints;
 
 /// <summary>
 /// The sandboxes of an agent's executors, and its log (src/slave/slave.cpp, Framework::addExecutor;
-/// src/slave/paths.cpp). Only the sandboxes of real tasks are on a disk. The files of the others
-/// are written when somebody reads them.
+/// src/slave/paths.cpp). Only the sandboxes of real tasks are on disk. The files of other sandboxes
+/// are generated when they are read.
 /// </summary>
 internal sealed class SandboxFiles : IFiles
 {
@@ -151,7 +151,7 @@ internal sealed class Sandbox
     /// <summary>The sandbox's files by path, each with the function that makes its text.</summary>
     public SortedDictionary<string, Func<string>> Entries { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>The paths that lead to it.</summary>
+    /// <summary>The paths that lead to the sandbox.</summary>
     public IEnumerable<string> Paths =>
     [
         Directory,
@@ -165,9 +165,9 @@ internal sealed class Sandbox
     public bool IsDirectory(string path) => path.Length == 0
         || Entries.Keys.Any(name => name.StartsWith($"{path}/", StringComparison.Ordinal));
 
-    /// <summary>Lists one of its directories.</summary>
-    /// <param name="path">The directory's path in it.</param>
-    /// <param name="shown">The path by which somebody asks for it.</param>
+    /// <summary>Lists a directory of the sandbox.</summary>
+    /// <param name="path">The directory's path within the sandbox.</param>
+    /// <param name="shown">The path by which the client requested the directory.</param>
     public IEnumerable<FileEntry> List(string path, string shown)
     {
         var prefix = path.Length == 0 ? "" : $"{path}/";
@@ -198,16 +198,15 @@ internal sealed class Sandbox
             ?? SandboxPaths.RunsOf(executor.AgentId, executor.FrameworkId, executor.Id);
 }
 
-/// <summary>
-/// What emulated tasks write: what they did, and when. Files only grow, as readers that follow them
-/// expect.
-/// </summary>
+/// <summary>The output of emulated tasks: what they did, and when. Files only grow, as readers that
+/// tail them expect.</summary>
 internal static class SandboxText
 {
-    /// <summary>What the tasks did.</summary>
+    /// <summary>The stdout text of emulated tasks: what they did.</summary>
     public static string Output(IReadOnlyList<AgentTaskView> tasks) => Lines(tasks, Describe);
 
-    /// <summary>What their executor did, and why they ended before their time.</summary>
+    /// <summary>The stderr text of emulated tasks: what their executor did, and why tasks ended
+    /// early.</summary>
     public static string Errors(IReadOnlyList<AgentTaskView> tasks) => Lines(tasks, Explain);
 
     public static Instant LastChange(IReadOnlyList<AgentTaskView> tasks) =>

@@ -47,7 +47,7 @@ internal static class AgentModel
         json.EndObject();
     }
 
-    /// <summary>Writes all that an agent has, one by one.</summary>
+    /// <summary>Writes all of an agent's resources, one by one.</summary>
     public static void WriteFullResources(
         ResourcesView total, ref JsonOutput json, ViewRights? rights = null)
     {
@@ -73,7 +73,7 @@ internal static class AgentModel
             ref json);
     }
 
-    /// <summary>Writes what the registry knows of an agent.</summary>
+    /// <summary>Writes the registry's information about an agent.</summary>
     private static void WriteInfo(AgentView agent, ref JsonOutput json)
     {
         Json.Member("id"u8, agent.Id.Value, ref json);
@@ -140,7 +140,8 @@ internal static class AgentModel
         json.EndObject();
     }
 
-    /// <summary>Writes the sums of what is reserved, by role, and of the rest.</summary>
+    /// <summary>Writes the sums of the reserved resources by role, and of the unreserved
+    /// resources.</summary>
     public static void WriteReservations(
         ResourcesView total, ref JsonOutput json, ViewRights? rights = null)
     {

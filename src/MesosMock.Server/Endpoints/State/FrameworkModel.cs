@@ -106,7 +106,8 @@ internal static class FrameworkModel
         WriteRoles(info, ref json);
     }
 
-    /// <summary>Writes its roles, or its role if it knows only one.</summary>
+    /// <summary>Writes a framework's roles, or its single role if it does not support multiple
+    /// roles.</summary>
     public static void WriteRoles(FrameworkInfo info, ref JsonOutput json)
     {
         if (info.Capabilities.Any(

@@ -20,7 +20,7 @@ internal sealed class TaskTally
 
     private readonly long[] _counts = new long[Enum.GetValues<TaskState>().Length];
 
-    /// <summary>The agents of the tasks, or their frameworks.</summary>
+    /// <summary>The IDs of the counted tasks' agents, or of their frameworks.</summary>
     public SortedSet<string> Ids { get; } = new(StringComparer.Ordinal);
 
     public void Count(TaskState state, string id)

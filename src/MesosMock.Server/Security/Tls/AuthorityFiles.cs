@@ -9,28 +9,27 @@ namespace MesosMock.Server.Security;
 /// Keeps the mock's authority in files, so that clients go on trusting a mock that is restarted,
 /// and all mocks of a folder have the same authority. Only a mock's files are overwritten.
 /// </summary>
-/// <remarks>
-/// The file of the key has the certificate, too; the others are made from it. It is locked while
-/// the files are used, since mocks may start at the same moment.
-/// </remarks>
+/// <remarks>The key file also contains the certificate, and the other files are derived from it. It
+/// is locked while the files are used, since mocks may start at the same moment.</remarks>
 internal static class AuthorityFiles
 {
     private const string Extension = ".pem";
 
-    // A mock's files have less than 2,000 bytes, unless there are very many names.
+    // A mock's certificate files have less than 2,000 bytes, unless there are very many host names.
     private const int FileBytesMax = 1 << 20;
 
-    // A certificate for clients is replaced when it has less time left.
+    // A client certificate is replaced when it expires in fewer days than this.
     private const int DaysLeftMin = 90;
 
     private static readonly TimeSpan LockTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan LockPause = TimeSpan.FromMilliseconds(20);
 
-    /// <summary>For <c>mesosmock-ca.pem</c> it is <c>mesosmock-ca-key.pem</c>.</summary>
+    /// <summary>The key file: <c>mesosmock-ca-key.pem</c> for <c>mesosmock-ca.pem</c>.</summary>
     public static string KeyFileOf(string path) =>
         $"{Path.ChangeExtension(path, null)}-key{Extension}";
 
-    /// <summary>For <c>mesosmock-ca.pem</c> it is <c>mesosmock-client.pem</c>.</summary>
+    /// <summary>The client certificate's file: <c>mesosmock-client.pem</c> for
+    /// <c>mesosmock-ca.pem</c>.</summary>
     public static string ClientFileOf(string path)
     {
         const string Mark = "-ca";
@@ -43,7 +42,8 @@ internal static class AuthorityFiles
         return $"{stem}-client{Extension}";
     }
 
-    /// <summary>Reads the authority, or makes and writes it; likewise for clients.</summary>
+    /// <summary>Reads the certificate authority and the client certificate, or creates and writes
+    /// them.</summary>
     /// <param name="path">The file of the authority's certificate.</param>
     /// <param name="clientNames">The hosts of clients; null if they need no certificate.</param>
     /// <exception cref="IOException">A file is not ours, or cannot be read or written.</exception>
@@ -80,7 +80,8 @@ internal static class AuthorityFiles
         }
     }
 
-    /// <summary>Why the files that are there cannot be used; null if they can.</summary>
+    /// <summary>Why the existing files of the certificate authority cannot be used; null if they
+    /// can.</summary>
     public static string? FindProblem(string path)
     {
         try
@@ -98,7 +99,7 @@ internal static class AuthorityFiles
     private static void ThrowIfForeign(string path) => ReadOwnOrThrow(path);
 
     /// <summary>The text of a file that a mock wrote; empty if there is none.</summary>
-    /// <exception cref="IOException">Somebody else wrote it.</exception>
+    /// <exception cref="IOException">The file was not written by a mock.</exception>
     private static string ReadOwnOrThrow(string path)
     {
         // A device looks like an empty file.
@@ -177,7 +178,7 @@ internal static class AuthorityFiles
             catch (IOException) when (
                 File.Exists(path) && Stopwatch.GetElapsedTime(start) < LockTimeout)
             {
-                // Another mock has it.
+                // Another mock holds the lock.
                 Thread.Sleep(LockPause);
             }
         }
@@ -200,7 +201,7 @@ internal static class AuthorityFiles
         return new(path, options);
     }
 
-    /// <summary>Replaces a file at once, since clients may read it at any time.</summary>
+    /// <summary>Replaces a file atomically, since clients may read it at any time.</summary>
     private static void Replace(string path, string text, bool isSecret)
     {
         var draft = $"{path}.{RandomNumberGenerator.GetHexString(8)}";
@@ -240,7 +241,8 @@ internal static class AuthorityFiles
         var written = ReadOwnOrThrow(path);
         if (written.Length == 0 && File.Exists(path))
         {
-            // The user has prepared it, maybe as a container's mount, which cannot be replaced.
+            // The user has prepared the file, maybe as a container's mount, which cannot be
+            // replaced.
             File.WriteAllText(path, pem);
         }
         else if (written.ReplaceLineEndings("\n") != pem)
@@ -275,7 +277,7 @@ internal static class AuthorityFiles
         }
         catch (Exception error) when (error is IOException or ArgumentOutOfRangeException)
         {
-            // The next start takes an empty file, but not half a key.
+            // The next start accepts an empty file, but not a partly written key.
             keyFile.SetLength(0);
             throw new IOException(error.Message, error);
         }

@@ -4,13 +4,14 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace MesosMock.Server.Security;
 
-/// <summary>An authority that the mock made. It issues certificates for servers and clients.
-/// </summary>
+/// <summary>A certificate authority that the mock created. It issues certificates for servers and
+/// clients.</summary>
 /// <remarks>
-/// Strict clients want both key identifiers, a critical key usage, and names as alternative names
-/// (RFC 5280, section 4.2). Times are those of the computer, since clients compare with that.
+/// Strict clients require both key identifiers, a critical key usage, and names as subject
+/// alternative names (RFC 5280, section 4.2). Times come from the system clock, since clients check
+/// against it.
 /// </remarks>
-/// <param name="certificate">Its certificate, with the private key.</param>
+/// <param name="certificate">The authority's certificate, with the private key.</param>
 internal sealed class CertificateAuthority(X509Certificate2 certificate)
 {
     public static readonly Oid ForServers = new("1.3.6.1.5.5.7.3.1");
@@ -24,7 +25,7 @@ internal sealed class CertificateAuthority(X509Certificate2 certificate)
 
     public X509Certificate2 Certificate => certificate;
 
-    /// <summary>Makes a new one. Its name differs from that of all others.</summary>
+    /// <summary>Creates an authority with a unique name.</summary>
     public static CertificateAuthority Create()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
@@ -45,7 +46,7 @@ internal sealed class CertificateAuthority(X509Certificate2 certificate)
         certificate.Issuer.StartsWith(NameStart, StringComparison.Ordinal)
         && certificate.Issuer.EndsWith(Organization, StringComparison.Ordinal);
 
-    /// <summary>Lists host names and addresses as a certificate has them.</summary>
+    /// <summary>Encodes host names and addresses as subject alternative names.</summary>
     public static X509Extension Name(IEnumerable<string> hosts)
     {
         var names = new SubjectAlternativeNameBuilder();
@@ -64,15 +65,15 @@ internal sealed class CertificateAuthority(X509Certificate2 certificate)
         return names.Build();
     }
 
-    /// <summary>Makes a key. One of RSA takes up to half a second.</summary>
+    /// <summary>Generates a key. An RSA key takes up to half a second.</summary>
     public static AsymmetricAlgorithm CreateKey(bool isRsa) =>
         isRsa ? RSA.Create(RsaBits) : ECDsa.Create(ECCurve.NamedCurves.nistP256);
 
     /// <summary>Issues a certificate.</summary>
-    /// <param name="key">Its key.</param>
+    /// <param name="key">The certificate's key.</param>
     /// <param name="purpose"><see cref="ForServers"/> or <see cref="ForClients"/>.</param>
-    /// <param name="names">Its hosts.</param>
-    /// <param name="validity">When it is valid.</param>
+    /// <param name="names">The certificate's hosts.</param>
+    /// <param name="validity">The certificate's validity period.</param>
     /// <returns>The certificate, with the private key.</returns>
     public X509Certificate2 Issue(
         AsymmetricAlgorithm key, Oid purpose, X509Extension names, Validity validity)
@@ -143,7 +144,8 @@ internal sealed record Validity(DateTimeOffset From, DateTimeOffset Until)
     // Browsers refuse certificates that are valid for more than 398 days.
     private const int Days = 365;
 
-    /// <summary>A year. A sound one began yesterday, for clients whose clock is behind.</summary>
+    /// <summary>One year. A valid certificate's period began yesterday, for clients whose clock is
+    /// behind.</summary>
     public static Validity Of(CertificateFlaw flaw)
     {
         const int Yesterday = -1;

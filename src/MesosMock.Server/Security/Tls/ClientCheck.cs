@@ -6,11 +6,11 @@ using System.Security.Cryptography.X509Certificates;
 namespace MesosMock.Server.Security;
 
 /// <summary>Checks the certificates of clients.</summary>
-/// <param name="options">How strictly.</param>
-/// <param name="authorities">Who may issue them.</param>
+/// <param name="options">How strictly certificates are checked.</param>
+/// <param name="authorities">The authorities that may issue client certificates.</param>
 internal sealed class ClientCheck(TlsOptions options, X509Certificate2Collection authorities)
 {
-    /// <summary>How one handshake checks the chain. Nothing is fetched for it.</summary>
+    /// <summary>The chain policy for one handshake. Validation downloads nothing.</summary>
     public X509ChainPolicy CreatePolicy()
     {
         var policy = new X509ChainPolicy
@@ -50,7 +50,7 @@ internal sealed class ClientCheck(TlsOptions options, X509Certificate2Collection
     /// Checks that a certificate names the client's host (3rdparty/libprocess/src/openssl.cpp,
     /// verify). Names are compared character by character, and wildcards mean nothing.
     /// </summary>
-    /// <returns>Why it is refused; null if it is not.</returns>
+    /// <returns>Why the certificate is refused; null if it is accepted.</returns>
     public async Task<Refusal?> CheckNameAsync(
         X509Certificate2 certificate, IPAddress peer, CancellationToken cancellationToken)
     {

@@ -3,8 +3,8 @@ using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Server.Security;
 
-/// <summary>Tells why connections fail, each cause once a minute: clients try again and again.
-/// </summary>
+/// <summary>Logs why connections fail, each cause once a minute, since clients keep
+/// retrying.</summary>
 internal sealed partial class HandshakeLog(
     TlsOptions options, ServerCertificates certificates, ILogger logger, TimeProvider time)
 {
@@ -28,7 +28,7 @@ internal sealed partial class HandshakeLog(
         _ => "let it trust the mock's authority",
     };
 
-    /// <summary>Says what the error of a handshake means. The words are those of OpenSSL.</summary>
+    /// <summary>Explains a handshake error, whose message comes from OpenSSL.</summary>
     public Refusal Explain(Exception error)
     {
         var text = error.GetBaseException().Message;
@@ -102,5 +102,5 @@ internal sealed partial class HandshakeLog(
 
 /// <summary>Why a connection failed.</summary>
 /// <param name="Cause">One of a few fixed texts.</param>
-/// <param name="Remedy">What to do about it.</param>
+/// <param name="Remedy">How to fix the failure.</param>
 internal sealed record Refusal(string Cause, string Remedy);

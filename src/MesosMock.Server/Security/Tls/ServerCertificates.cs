@@ -5,7 +5,7 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace MesosMock.Server.Security;
 
-/// <summary>The certificates that masters and agents show. Any thread may use it.</summary>
+/// <summary>The certificates that masters and agents present. Thread-safe.</summary>
 /// <remarks>
 /// One certificate with all names of a thousand agents would be too long for some clients. So a
 /// connection gets one with the mock's names, the address that it came to, and the name of the
@@ -28,7 +28,8 @@ internal sealed class ServerCertificates
     private volatile CertificateFlaw _flaw;
 
     /// <param name="options">The server's options.</param>
-    /// <param name="authority">The mock's; null if the user has a certificate.</param>
+    /// <param name="authority">The mock's certificate authority; null if the user has a
+    /// certificate.</param>
     public ServerCertificates(MasterServerOptions options, CertificateAuthority? authority)
     {
         _authority = authority;
@@ -71,7 +72,7 @@ internal sealed class ServerCertificates
 
     /// <summary>The certificate for a handshake.</summary>
     /// <param name="name">The host name that the client asks for; empty if it names none.</param>
-    /// <param name="local">The address that it has connected to.</param>
+    /// <param name="local">The address that the client has connected to.</param>
     public SslStreamCertificateContext For(string name, IPAddress local)
     {
         var flaw = _flaw;
@@ -131,12 +132,12 @@ internal sealed class ServerCertificates
     private static SslStreamCertificateContext Prepare(
         X509Certificate2 certificate, X509Certificate2Collection chain)
     {
-        // The TLS of Windows takes no key that is only in this process's memory.
+        // TLS on Windows does not accept a key that is only in this process's memory.
         var usable = OperatingSystem.IsWindows()
             ? X509CertificateLoader.LoadPkcs12(certificate.Export(X509ContentType.Pkcs12), null)
             : certificate;
 
-        // With a trust of its own it does not read the system's authorities, which takes 0.2 s.
+        // With a custom trust list .NET does not read the system's authorities, which takes 0.2 s.
         var trust = SslCertificateTrust.CreateForX509Collection(chain, sendTrustInHandshake: false);
         return SslStreamCertificateContext.Create(usable, chain, offline: true, trust);
     }

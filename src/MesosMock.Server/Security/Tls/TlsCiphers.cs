@@ -33,9 +33,9 @@ public static class TlsCiphers
     ];
 
     /// <summary>
-    /// What a master can agree on by default (3rdparty/libprocess/src/openssl.cpp, Flags). The rest
-    /// of its list has no effect: OpenSSL has dropped RC4, and libprocess sets no parameters for
-    /// DHE.
+    /// The ciphers that a master can negotiate by default (3rdparty/libprocess/src/openssl.cpp,
+    /// Flags). The rest of its list has no effect: OpenSSL has dropped RC4, and libprocess sets no
+    /// parameters for DHE.
     /// </summary>
     public static IReadOnlyList<TlsCipherSuite> OfMesos { get; } =
         [TLS_RSA_WITH_AES_128_CBC_SHA, TLS_RSA_WITH_AES_256_CBC_SHA];
@@ -51,8 +51,9 @@ public static class TlsCiphers
     /// <summary>Whether the mock's certificate gets an RSA key.</summary>
     internal static bool NeedRsa(IReadOnlyList<TlsCipherSuite> suites) => suites.Any(IsForRsa);
 
-    /// <summary>What a handshake may agree on; null for the default of .NET.</summary>
-    /// <exception cref="IOException">This system lets no program choose.</exception>
+    /// <summary>The ciphers that a handshake may negotiate; null for the default of .NET.</summary>
+    /// <exception cref="IOException">This operating system does not let programs choose
+    /// ciphers.</exception>
     internal static CipherSuitesPolicy? PolicyOf(IReadOnlyList<TlsCipherSuite> suites)
     {
         if (suites.Count == 0)

@@ -8,13 +8,13 @@ namespace MesosMock.Server.Security;
 
 /// <summary>Decrypts what a socket's connection receives, and encrypts what is sent.</summary>
 /// <remarks>
-/// Streams must behave as without TLS. So it keeps nothing that was flushed: the bytes wait in the
-/// socket's own output, and a flush is late exactly when that is full. And it reads all the time,
-/// since a client may end TLS while the web server only writes.
+/// Streams must behave as without TLS. So this class buffers no flushed bytes: they wait in the
+/// socket's own output, and a flush is delayed exactly when that output is full. The class also
+/// reads continuously, since a client may end TLS while the web server only writes.
 /// </remarks>
 internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
 {
-    // The most that one record of TLS holds.
+    // The maximum payload of one TLS record.
     private const int RecordBytesMax = 16 * 1024;
 
     private static readonly PipeOptions InlineScheduling = new(
@@ -40,7 +40,8 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
         Output = new EncryptingWriter(this);
     }
 
-    /// <summary>For the handshake; after it only this class reads and writes.</summary>
+    /// <summary>Exposed for the handshake; afterwards only this class reads and writes the
+    /// stream.</summary>
     public SslStream Ssl { get; }
 
     public PipeReader Input => _received.Reader;
@@ -99,7 +100,7 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
         }
         catch (Exception error) when (IsBroken(error))
         {
-            // The connection is closed without it.
+            // The connection is closed without a TLS shutdown.
         }
     }
 
@@ -177,7 +178,7 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
         }
     }
 
-    /// <summary>What the web server writes to.</summary>
+    /// <summary>The pipe that the web server writes to.</summary>
     private sealed class EncryptingWriter(TlsConnection connection) : PipeWriter
     {
         private byte[] _buffer = [];
@@ -241,7 +242,7 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
         }
     }
 
-    /// <summary>What TLS reads from and writes to.</summary>
+    /// <summary>The stream that TLS reads from and writes to.</summary>
     private sealed class SocketStream(TlsConnection connection, Stream input)
         : SequentialStream(FileAccess.ReadWrite)
     {

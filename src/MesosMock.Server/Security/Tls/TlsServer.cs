@@ -53,7 +53,8 @@ internal sealed class TlsServer
         _log = new HandshakeLog(_options, Certificates, logger, time);
         if (_options.RequiresClientCertificate)
         {
-            // If the user names the authorities, clients in this process get a private one.
+            // If the user names the certificate authorities, clients in this process get a private
+            // authority.
             var clientIssuer =
                 _options.IssuesClientCertificate ? authority : CertificateAuthority.Create();
             X509Certificate2Collection trusted = [clientIssuer.Certificate];
@@ -139,7 +140,8 @@ internal sealed class TlsServer
     private async Task ServeTlsAsync(
         ConnectionContext connection, ConnectionDelegate next, CancellationToken stopping)
     {
-        // The thread of the socket answers calls of schedulers, and must not wait for a new key.
+        // The thread of the socket answers calls of schedulers, and must not wait while a TLS key
+        // is generated.
         await Task.Yield();
         var socket = connection.Transport;
         var peer = AddressOf(connection.RemoteEndPoint);
@@ -158,7 +160,7 @@ internal sealed class TlsServer
             connection.Transport = tls;
             connection.Features.Set(tls);
 
-            // From this the web server takes the scheme of requests.
+            // The web server derives the scheme of requests from this feature.
             connection.Features.Set<ITlsConnectionFeature>(new TlsConnectionFeature());
             tls.Open();
             await next(connection).ConfigureAwait(false);
@@ -178,7 +180,7 @@ internal sealed class TlsServer
         }
     }
 
-    /// <returns>Why it has failed; null if it has not.</returns>
+    /// <returns>Why the handshake failed; null if it succeeded.</returns>
     private async Task<Refusal?> RunHandshakeAsync(
         ConnectionContext connection, SslStream ssl, CancellationToken cancellationToken)
     {

@@ -37,7 +37,7 @@ internal sealed class AddAgents : ClusterAction
             return refusal;
         }
 
-        // A stand-in for mesos-master begins without a group.
+        // A stand-in for mesos-master begins without an agent group.
         var group = context.Simulator.Options.Agents is [var first, ..] ? first : new();
         var added = new List<Agent>();
         for (var i = 0; i < context.Arguments.Integer(Number); i++)

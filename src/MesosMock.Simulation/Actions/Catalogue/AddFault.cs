@@ -55,7 +55,8 @@ internal sealed class AddFault : ClusterAction
     private static ActionRefusal Refuse(FaultProblem problem) => ActionRefusal.Unknown(
         $"{problem.Key}: {problem.Message}", problem.Given ?? "", problem.Known ?? []);
 
-    /// <summary>The settings of the rule and of its fault, with the keys of a file.</summary>
+    /// <summary>The settings of the fault rule and of its fault, with the keys of a configuration
+    /// file.</summary>
     private static List<KeyValuePair<string, string>> PairsOf(ActionContext context)
     {
         var pairs = new List<KeyValuePair<string, string>>();

@@ -205,7 +205,8 @@ internal sealed class AgentAction(ActionInfo info)
             Keywords = "uncordon node",
         })
         {
-            // Unlike the operator's call it also ends a running drain: that is how one is undone.
+            // Unlike the operator's call, this action also ends a running drain: that is how a
+            // drain is undone.
             Refuse = (agent, _) =>
                 agent.IsDeactivated ? null : $"agent {NameOf(agent)} is active already",
             Forecast = (agents, _) => agents.All(agent => agent.IsRegistered)
@@ -504,7 +505,7 @@ internal sealed class AgentAction(ActionInfo info)
     /// <summary>For example <c>agent S2 is unreachable</c>.</summary>
     public static string DescribeState(Agent agent)
     {
-        // That an agent is away matters more than that it is drained or deactivated.
+        // An agent's absence matters more than its being drained or deactivated.
         var states = SelectorMatcher.StatesOf(agent);
         var state = agent.IsConnected ? states.First() : states.Last();
         return $"agent {NameOf(agent)} is {state}";

@@ -12,7 +12,7 @@ internal static class AgentForecast
     /// for example when the agent becomes unreachable.
     /// </summary>
     /// <param name="agents">The agents.</param>
-    /// <param name="nextState">The state of a task after that time.</param>
+    /// <param name="nextState">The state of a task that is lost later.</param>
     /// <param name="when">The time, in words.</param>
     public static string OfBreak(
         IReadOnlyList<Agent> agents, Func<ClusterTask, TaskState> nextState, string when)
@@ -49,7 +49,8 @@ internal static class AgentForecast
             ? TaskForecast.After(span)
             : "when the master gives it up";
 
-    /// <summary>Whether its framework has no checkpoints, and the socket will break.</summary>
+    /// <summary>Whether the task's framework does not checkpoint, and the socket will
+    /// break.</summary>
     public static bool LosesAtOnce(ClusterTask task) =>
         task.Agent.IsReachable && !task.Framework.Info.Checkpoint;
 

@@ -3,7 +3,8 @@ namespace MesosMock.Simulation.Actions;
 /// <summary>Parameters that several actions on agents share.</summary>
 internal static class AgentParameters
 {
-    /// <summary>Without it the configuration decides.</summary>
+    /// <summary>The time that the master takes to detect a lost agent. Without this parameter the
+    /// configuration decides.</summary>
     public static ActionParameter Detect { get; } =
         new("detect", ParameterType.Duration, "time until the master marks it unreachable")
         {

@@ -91,7 +91,7 @@ internal static class BreakActions
         },
     ];
 
-    /// <summary>What has come of an attempt to go on.</summary>
+    /// <summary>Describes the outcome of an attempt to resume a stopped cluster.</summary>
     public static string DescribeGoingOn(Simulator simulator) =>
         simulator.Messages.NextStopped is { View: var next }
             ? $"stopped again at {next.Text} {next.Way}"

@@ -89,13 +89,13 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
         Undo = UndoKind.Healing,
     };
 
-    /// <summary>Whether it applies to a rule that is not over.</summary>
+    /// <summary>Whether the action applies to a fault rule that has not ended.</summary>
     public Func<FaultRule, bool> AppliesTo { get; init; } = _ => true;
 
     /// <summary>Acts, and returns what it did in words that follow the rule's number.</summary>
     public required Func<FaultRule, string> Act { get; init; }
 
-    /// <summary>The action that undoes it for the same rule; null for none.</summary>
+    /// <summary>The action that undoes this action for the same rule; null for none.</summary>
     public string? UndoneBy { get; init; }
 
     public override ActionOutcome Run(ActionContext context)
@@ -134,15 +134,16 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
     }
 }
 
-/// <summary>The rules that affect targets which are to be healed.</summary>
+/// <summary>The fault rules that affect targets which are to be healed.</summary>
 /// <param name="simulator">The simulator.</param>
 /// <param name="kind">Agents or frameworks.</param>
 internal sealed class TargetFaults(Simulator simulator, FaultTargetKind kind)
 {
     public bool Affects(FaultSubject subject) => ActiveRules.Any(rule => rule.Concerns(subject));
 
-    /// <summary>Heals the rules that affect no other target.</summary>
-    /// <returns>A text about the rules that go on, since they affect others, too.</returns>
+    /// <summary>Heals the fault rules that affect only the targets being healed.</summary>
+    /// <returns>A text about the rules that stay active, since they also affect other
+    /// targets.</returns>
     public string Heal(IEnumerable<FaultSubject> subjects)
     {
         var healed = subjects.ToArray();
@@ -436,7 +437,7 @@ internal sealed class FaultShortcut(
     /// <summary>
     /// A rule follows only the replacements of its targets, so a number of tasks is picked now.
     /// </summary>
-    /// <returns>None if the rule is to take tasks as they come.</returns>
+    /// <returns>No tasks if the rule is to select tasks as they appear.</returns>
     private IReadOnlyList<ClusterTask> PickTasks(ActionContext context)
     {
         var definition = FaultCatalogue.Find(FaultIdOf(context))!; // every action here has a fault
@@ -451,10 +452,8 @@ internal sealed class FaultShortcut(
         return tasks.Length < count ? [] : context.Pick(tasks, task => task.Id.Value);
     }
 
-    /// <summary>
-    /// Agents and frameworks must exist before the action. A rule for tasks is mostly meant for
-    /// later ones.
-    /// </summary>
+    /// <summary>Agents and frameworks must exist before the action. A fault rule for tasks is
+    /// mostly meant for tasks that are launched later.</summary>
     private ActionRefusal? RefuseUnknown(ActionContext context) => info.Targets switch
     {
         TargetKind.Agent => context.FindTargets<Agent>(TargetKind.Agent).Refusal,

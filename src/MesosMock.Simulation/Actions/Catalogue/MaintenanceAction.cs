@@ -41,8 +41,10 @@ internal static class MaintenanceAction
         agent.WindowOfAction is { } window
         && simulator.Maintenance.WindowOf(MaintenancePlan.MachineOf(agent)) == window;
 
-    /// <summary>Ends this action's windows. Those that were posted to the master stay.</summary>
-    /// <returns>What it did; null if none of the agents has such a window.</returns>
+    /// <summary>Ends this action's maintenance windows. Those that were posted to the master
+    /// stay.</summary>
+    /// <returns>A description of the effect; null if none of the agents has such a
+    /// window.</returns>
     public static string? CallOff(IEnumerable<Agent> agents, Simulator simulator)
     {
         var scheduled = agents.Where(agent => HasWindow(agent, simulator)).ToArray();

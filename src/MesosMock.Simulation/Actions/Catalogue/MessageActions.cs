@@ -1,6 +1,6 @@
 namespace MesosMock.Simulation.Actions;
 
-/// <summary>Actions on messages that are held on their way.</summary>
+/// <summary>Actions on messages that are held in transit.</summary>
 internal static class MessageActions
 {
     private const int ListedMax = 50;

@@ -5,7 +5,7 @@ internal static class OperatorAction
 {
     public static AgentAction Of(AgentAction call) => new(call.Info)
     {
-        // A call that still waits may change what is possible.
+        // An operator call that still waits for a leader may change whether the action is possible.
         Refuse = (agent, context) => context.Simulator.Masters.WaitingCalls.Concern(agent)
             ? null
             : call.Refuse(agent, context),

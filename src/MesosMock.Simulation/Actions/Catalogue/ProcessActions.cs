@@ -156,7 +156,7 @@ internal static class ProcessActions
         }
         else if (task.Stage == TaskStage.Ended)
         {
-            // It has ended with an executor that it shared with an earlier target.
+            // The task has ended with an executor that it shared with an earlier target.
             return;
         }
         else if (task.Executor is { IsDefault: false } executor)

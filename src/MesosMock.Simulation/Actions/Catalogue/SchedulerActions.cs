@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Actions;
 
-/// <summary>Actions on the process of the framework. The host carries them out, or refuses them.
-/// </summary>
+/// <summary>Actions on the process of the framework. The program that hosts the mock carries them
+/// out, or refuses them.</summary>
 internal static class SchedulerActions
 {
     public const string Noun = "scheduler";

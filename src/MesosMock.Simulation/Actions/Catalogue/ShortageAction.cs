@@ -33,7 +33,8 @@ internal sealed class ShortageAction : ClusterAction
             + "memory pressure, insufficient resources, scarcity, no room",
     };
 
-    /// <summary>Whether a line ends a shortage, so that its time means nothing.</summary>
+    /// <summary>Whether an action line ends a resource shortage, so that its duration means
+    /// nothing.</summary>
     public static bool IsEnd(ParsedAction line) =>
         line.Action is ShortageAction && line.Arguments.Ratio(Share) == 0;
 

@@ -6,7 +6,8 @@ namespace MesosMock.Simulation.Actions;
 internal sealed class TaskAction(ActionInfo info)
     : TargetedAction<ClusterTask>(info with { Targets = TargetKind.Task }, NameOf, NameOf)
 {
-    /// <summary>Part of an answer, and so of the digests of released records.</summary>
+    /// <summary>This text is part of a response, and so of the digests in record files of earlier
+    /// releases.</summary>
     public const string StateIsSent = "the state is told";
 
     private const string Grace = "grace";
@@ -255,8 +256,8 @@ internal static class TaskForecast
     /// For example <c>4 tasks of web become TASK_UNREACHABLE after 1 s</c>; null without tasks.
     /// </summary>
     /// <param name="tasks">Living tasks.</param>
-    /// <param name="nextState">The next state of each.</param>
-    /// <param name="when">When that happens, such as <c>at once</c>.</param>
+    /// <param name="nextState">The next state of each task.</param>
+    /// <param name="when">When the state changes, such as <c>at once</c>.</param>
     public static string? Of(
         IEnumerable<ClusterTask> tasks, Func<ClusterTask, TaskState> nextState, string when)
     {

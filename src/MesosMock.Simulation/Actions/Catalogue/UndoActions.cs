@@ -73,7 +73,8 @@ internal sealed class UndoAction : ClusterAction
         return UndoLast(context);
     }
 
-    /// <summary>Finds the action; with <c>--if-last</c> only if none came after it.</summary>
+    /// <summary>Finds the action to undo; with <c>--if-last</c> only if none came after
+    /// it.</summary>
     private static (PastAction? Found, ActionRefusal? Refusal) Find(
         long sequence, ActionContext context)
     {
@@ -197,8 +198,8 @@ internal sealed class HealAllAction(string name, string help) : ClusterAction
         + "a shortage, and resumes time at 1x. Gone agents, permanent ratios without --every, "
         + "drains and deactivations stay.");
 
-    /// <summary>An action of its own, so that journals and records keep the word that was sent.
-    /// </summary>
+    /// <summary>The older name of <c>heal</c> is an action of its own, so that journals and record
+    /// files keep the word that was sent.</summary>
     public static HealAllAction Released { get; } = new(ReleasedName, $"An older name of {Name}.");
 
     public override ActionInfo Info { get; } = new(name, "heal all", help)

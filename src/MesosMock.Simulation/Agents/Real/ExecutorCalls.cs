@@ -10,8 +10,8 @@ internal sealed class ExecutorCalls(Simulator simulator)
     private readonly Dictionary<(AgentId, FrameworkId, ExecutorId), ExecutorConnection>
         _connections = [];
 
-    /// <summary>What a call must have (src/common/validation.cpp, validateExecutorCall).</summary>
-    /// <returns>Its mistake; null if it has none.</returns>
+    /// <summary>Validates a call (src/common/validation.cpp, validateExecutorCall).</summary>
+    /// <returns>The error; null if the call is valid.</returns>
     public static string? Validate(Call call) => call.Type switch
     {
         null => "Expecting 'type' to be present",
@@ -23,8 +23,8 @@ internal sealed class ExecutorCalls(Simulator simulator)
         _ => null,
     };
 
-    /// <summary>What the status of a call must have.</summary>
-    /// <returns>Its mistake; null if it has none.</returns>
+    /// <summary>Validates the status in a call.</summary>
+    /// <returns>The error; null if the status is valid.</returns>
     public static string? ValidateStatus(Call call, TaskStatusInfo status)
     {
         var sender = $"executor {call.ExecutorId.Value} of framework {call.FrameworkId.Value}";
@@ -44,7 +44,8 @@ internal sealed class ExecutorCalls(Simulator simulator)
         };
     }
 
-    /// <summary>Why an agent refuses a valid call; null if it takes it. Changes nothing.</summary>
+    /// <summary>Why an agent refuses a valid call; null if the call is accepted. Changes
+    /// nothing.</summary>
     public static CallReply? Refuse(AgentId agentId, Call call, Simulator simulator)
     {
         if (simulator.RealTasks?.Calls.Find(agentId, call) is { } connection)
@@ -70,7 +71,7 @@ internal sealed class ExecutorCalls(Simulator simulator)
 
     public void Add(ExecutorConnection connection) => _connections[KeyOf(connection)] = connection;
 
-    /// <summary>Forgets a connection, unless a newer executor has its id.</summary>
+    /// <summary>Forgets an executor's connection, unless a newer executor has its id.</summary>
     public void Remove(ExecutorConnection connection)
     {
         if (_connections.GetValueOrDefault(KeyOf(connection)) == connection)

@@ -21,8 +21,9 @@ internal sealed class ExecutorConnection(
     private const double TimestampMax = 1e11;
 
     /// <summary>
-    /// An agent drops a second end of a task until the first is acknowledged
-    /// (Executor::updateTaskState). Its containerizer and disk make that take longer than here.
+    /// An agent drops a task's second terminal update until the first is acknowledged
+    /// (Executor::updateTaskState). A real agent's containerizer and disk make that take longer
+    /// than in the mock.
     /// </summary>
     private static readonly TimeSpan AcknowledgementTimeMin = TimeSpan.FromMilliseconds(250);
 
@@ -35,8 +36,8 @@ internal sealed class ExecutorConnection(
     // executor still runs them, so the number of its tasks bounds this set.
     private readonly Dictionary<TaskId, ClusterTask> _endedByMock = [];
 
-    // What the master sends while the agent waits for the executor after a restart. A real agent
-    // registers with the master only after that wait, whose timeout bounds this list.
+    // The events that the master sends while the agent waits for the executor after a restart. A
+    // real agent registers with the master only after that wait, whose timeout bounds this list.
     private readonly List<Event> _duringRecovery = [];
     private RegistrationTimeout? _timeout;
     private bool _isRecovering;
@@ -87,8 +88,8 @@ internal sealed class ExecutorConnection(
         return IsRegistered;
     }
 
-    /// <summary>Follows the agent's process, and passes on what waits in either direction.
-    /// </summary>
+    /// <summary>Tracks the agent's process, and forwards queued messages in both
+    /// directions.</summary>
     public void Update()
     {
         if (!Agent.IsRunning)
@@ -294,12 +295,13 @@ internal sealed class ExecutorConnection(
         }
     }
 
-    /// <returns>Whether the agent takes the update as one of its tasks.</returns>
+    /// <returns>Whether the agent accepts the update as belonging to one of its tasks.</returns>
     private bool TryAcceptNew(TaskStatusInfo status)
     {
         if (TryDiscardForEndedTask(status))
         {
-            // The scheduler has heard of one end, and a real cluster would not tell it of another.
+            // The scheduler has received one terminal update, and a real cluster would not send
+            // another.
             return true;
         }
 
@@ -415,7 +417,7 @@ internal sealed class ExecutorConnection(
     private static bool IsAssigned(ClusterTask task) =>
         task.Stage is TaskStage.Starting or TaskStage.Running;
 
-    /// <summary>An agent gives an executor a whole group or nothing of it.</summary>
+    /// <summary>An agent gives an executor all tasks of a group or none.</summary>
     private void LaunchWithGroup(ClusterTask task)
     {
         var group = task.Group ?? [task];
@@ -521,10 +523,10 @@ internal sealed class ExecutorConnection(
     {
         public ClusterTask Task => task;
 
-        /// <summary>Whether it waits for the executor to subscribe.</summary>
+        /// <summary>Whether the task waits for the executor to subscribe.</summary>
         public bool IsQueued { get; set; }
 
-        /// <summary>Whether its LAUNCH was sent; the executor may have missed it.</summary>
+        /// <summary>Whether the task's LAUNCH was sent; the executor may have missed it.</summary>
         public bool IsSent { get; set; }
 
         /// <summary>Whether the agent restarted before the LAUNCH. It keeps no TaskInfo.</summary>
@@ -532,14 +534,17 @@ internal sealed class ExecutorConnection(
 
         public bool HasReported { get; set; }
 
-        /// <summary>The journal's entry that has led to its KILL; null without a KILL.</summary>
+        /// <summary>The journal entry that caused the task's KILL; null without a KILL.</summary>
         public long? KillCause { get; set; }
 
-        /// <summary>Whether the executor has reported its end.</summary>
+        /// <summary>Whether the executor has reported the task's end.</summary>
         public bool HasEnded { get; set; }
 
-        /// <summary>Empty after each turn, unless the master takes the task for lost. Like an
-        /// agent's queue of unacknowledged updates, it then has no limit.</summary>
+        /// <summary>
+        /// The task's updates that wait to be reported. Empty after each turn, unless the master
+        /// considers the task lost. Like an agent's queue of unacknowledged updates, this queue
+        /// then has no limit.
+        /// </summary>
         public Queue<TaskStatusInfo> Updates { get; } = new();
     }
 

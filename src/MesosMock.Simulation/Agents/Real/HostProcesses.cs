@@ -1,6 +1,7 @@
 namespace MesosMock.Simulation.Agents;
 
-/// <summary>Asks the host to start, signal and check processes, and takes its answers.</summary>
+/// <summary>Asks the server to start, signal and check the processes of real tasks, and handles its
+/// answers.</summary>
 internal sealed class HostProcesses(Simulator simulator)
 {
     private const long NoCause = 0;
@@ -15,7 +16,7 @@ internal sealed class HostProcesses(Simulator simulator)
         return new RealProcess(_lastNumber, first);
     }
 
-    /// <summary>Starts a process, or notes in it why that fails.</summary>
+    /// <summary>Starts a process, or records on the process why it cannot start.</summary>
     public void Start(RealProcess process, IReadOnlyList<VolumeTarget> volumes)
     {
         var options = simulator.Options.RealTasks;
@@ -71,7 +72,7 @@ internal sealed class HostProcesses(Simulator simulator)
         SetRealTimer(new SignalTimer(() => Signal(process, ProcessSignal.Kill)), grace);
 
     /// <param name="process">A process that runs.</param>
-    /// <param name="span">Time until it is resumed; null for never.</param>
+    /// <param name="span">Time until the process is resumed; null for never.</param>
     public void Pause(RealProcess process, TimeSpan? span)
     {
         SetPaused(process, isPaused: true);
@@ -93,10 +94,11 @@ internal sealed class HostProcesses(Simulator simulator)
         return paused.Count;
     }
 
-    /// <summary>Runs a check once.</summary>
-    /// <param name="task">Its task.</param>
-    /// <param name="checker">The timer that repeats it, among the task's check timers.</param>
-    /// <param name="target">What it looks at.</param>
+    /// <summary>Runs a real task's check or health check once.</summary>
+    /// <param name="task">The checked task.</param>
+    /// <param name="checker">The timer that repeats the check; one of the task's check
+    /// timers.</param>
+    /// <param name="target">The target that the check probes.</param>
     /// <param name="onResult">Gets the result, as in <see cref="Command.CheckDone"/>, if the task
     /// still runs then.</param>
     public void Check(ClusterTask task, Timer checker, CheckTarget target, Action<int?> onResult)
@@ -120,10 +122,8 @@ internal sealed class HostProcesses(Simulator simulator)
         }
     }
 
-    /// <summary>
-    /// A time that a process is given, in simulated time. A process does not run faster when
-    /// simulated time does.
-    /// </summary>
+    /// <summary>Converts a process's real time span to simulated time. A process does not run
+    /// faster when simulated time does.</summary>
     public static TimeSpan AsSimulated(TimeSpan real, Simulator simulator) =>
         TaskChecks.Span(real.TotalSeconds * simulator.Clock.Speed);
 
@@ -156,7 +156,8 @@ internal sealed class HostProcesses(Simulator simulator)
         }
     }
 
-    /// <summary>The process of a command; null if it is unknown.</summary>
+    /// <summary>The process with the number that a simulator command names; null if it is
+    /// unknown.</summary>
     public RealProcess? Find(long number) => _running.GetValueOrDefault(number);
 
     /// <summary>The task of a check that runs; null if it is unknown.</summary>
@@ -172,7 +173,8 @@ internal sealed class HostProcesses(Simulator simulator)
             process.Status = ended.Status;
             if (WaitStatus.ExitCodeOf(ended.Status) > 0)
             {
-                // The status update does not say why, and the sandbox may be gone after the run.
+                // The status update does not say why the process ended, and the sandbox may be gone
+                // after the mock stops.
                 Warn(process, $"The process of {process.Name} {ended.Describe()}");
             }
         }
@@ -198,7 +200,8 @@ internal sealed class HostProcesses(Simulator simulator)
         Warn(process, $"Cannot start {process.Name}: {cause}");
     }
 
-    /// <summary>Reports show the warnings that name the framework.</summary>
+    /// <summary>Names the framework in the warning, since reports show only such
+    /// warnings.</summary>
     private void Warn(RealProcess process, string text) => simulator.Emit(
         new Effect.Note(NoteLevel.Warning, text) { Framework = process.First.Framework.Info.Name });
 

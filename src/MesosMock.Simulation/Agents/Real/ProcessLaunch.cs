@@ -38,8 +38,8 @@ internal sealed class ProcessLaunch
         ? TimeSpan.FromSeconds(1)
         : TimeSpan.Zero;
 
-    /// <summary>Why an agent would not start it (src/secret/resolver.cpp); null if it would.
-    /// </summary>
+    /// <summary>Why an agent would not start the process (src/secret/resolver.cpp); null if it
+    /// would.</summary>
     public string? Problem
     {
         get
@@ -78,7 +78,8 @@ internal sealed class ProcessLaunch
         return new ProgramLaunch(value, arguments, sandbox, environment);
     }
 
-    /// <summary>The sandbox of a task's executor. It gives the task its container.</summary>
+    /// <summary>The sandbox of a task's executor. This call also gives the task its
+    /// container.</summary>
     public static string ExecutorSandboxOf(ClusterTask task, Simulator simulator)
     {
         var container = simulator.Containers.GetOrCreate(task, TaskState.Running);

@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Agents;
 
-/// <summary>What the checks of real tasks look at (src/checks/checker_process.cpp).</summary>
+/// <summary>The targets that the checks of real tasks probe
+/// (src/checks/checker_process.cpp).</summary>
 internal static class CheckTargets
 {
     public static CheckTarget Of(HealthCheck check, ProgramLaunch task)

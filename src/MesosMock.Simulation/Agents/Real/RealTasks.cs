@@ -3,9 +3,9 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Agents;
 
 /// <summary>
-/// Decides which tasks run as processes of the host, and keeps tasks and processes in step. Tasks
-/// end in many places, so no such place knows of processes: <see cref="EndTurn"/> finds those that
-/// have lost their task, and the tasks that have lost their process.
+/// Decides which tasks run as processes of the host, and keeps tasks and processes in sync. Tasks
+/// end in many places in the code, so none of them handles processes: <see cref="EndTurn"/> finds
+/// the processes that have lost their task, and the tasks that have lost their process.
 /// </summary>
 internal sealed class RealTasks(Simulator simulator)
 {
@@ -135,7 +135,7 @@ internal sealed class RealTasks(Simulator simulator)
         }
     }
 
-    /// <summary>Brings tasks and processes in step after each command and each timer.</summary>
+    /// <summary>Synchronizes tasks and processes after each command and each timer.</summary>
     public void EndTurn()
     {
         // The end of one task may end others, such as the rest of its group.
@@ -151,7 +151,7 @@ internal sealed class RealTasks(Simulator simulator)
     }
 
     /// <summary>The sandbox of the newest real task with an id; null if there is none.</summary>
-    /// <param name="framework">The id or the name of its framework; null for any.</param>
+    /// <param name="framework">The id or the name of the task's framework; null for any.</param>
     /// <param name="id">The id of the task.</param>
     public string? FindSandbox(string? framework, string id)
     {

@@ -21,8 +21,9 @@ internal sealed class SandboxVolumes(Simulator simulator)
         return hasSourcePath && !volume.ContainerPath.StartsWith('/');
     }
 
-    /// <summary>Links what a task and its executor ask for, before the task is started.</summary>
-    /// <returns>What the links of the volumes lead to.</returns>
+    /// <summary>Links the volumes that a task and its executor ask for, before the task is
+    /// started.</summary>
+    /// <returns>The targets of the volumes' links.</returns>
     public List<VolumeTarget> Link(ClusterTask task)
     {
         var targets = new List<VolumeTarget>();

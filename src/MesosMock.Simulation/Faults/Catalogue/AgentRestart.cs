@@ -29,7 +29,8 @@ internal sealed class AgentRestart : AgentFault
         Simulator.AgentOutages.Restart(agent, down);
         if (!Value(ExecutorsSurvive))
         {
-            // Due at the same moment as the agent's return but set later, so it fires after it.
+            // This timer is due at the same moment as the agent's return but set later, so it fires
+            // after the return.
             After(down, () => EndExecutors(agent));
         }
     }

@@ -1,10 +1,11 @@
 namespace MesosMock.Simulation.Faults;
 
-/// <summary>All faults, one per line.</summary>
+/// <summary>The catalogue of all faults, one per source line.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class FaultCatalogue
 {
-    /// <summary>The healing of a fault that just ends; the page does not repeat it.</summary>
+    /// <summary>The healing text of a fault that just ends; the documentation of the faults does
+    /// not repeat it.</summary>
     internal const string OnlyStops = "The fault ends.";
 
     private static readonly Dictionary<string, FaultDefinition> ById;
@@ -148,7 +149,7 @@ public static class FaultCatalogue
         _ => true,
     };
 
-    /// <summary>Lists all ids if none is similar.</summary>
+    /// <summary>The error for an unknown fault id; it lists all ids if none is similar.</summary>
     private static string DescribeUnknown(string id)
     {
         var problem = $"\"{id}\" is not the id of a fault";

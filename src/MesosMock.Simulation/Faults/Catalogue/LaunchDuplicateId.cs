@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class LaunchDuplicateId : Fault, ILaunchFault
 {
-    /// <summary>Ids that are kept; the oldest are dropped.</summary>
+    /// <summary>The most task ids that the fault remembers; the oldest are dropped.</summary>
     private const int IdsMax = 1_000_000;
 
     private static readonly TypedParameter<DuplicateKind> OnDuplicate = Parameter.Choice(

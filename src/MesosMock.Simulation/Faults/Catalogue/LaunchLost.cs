@@ -16,7 +16,7 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
 
     private static readonly object UnusedValue = new();
 
-    // A set that does not keep its tasks alive.
+    // A set that does not keep its tasks from being garbage collected.
     private readonly ConditionalWeakTable<ClusterTask, object> _lost = [];
 
     public override FaultDefinition Definition => new()
@@ -107,7 +107,7 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
         return false;
     }
 
-    /// <summary>Reports the task as an agent does that never received it.</summary>
+    /// <summary>Reports the task like an agent that never received it.</summary>
     private void Drop(ClusterTask task)
     {
         Simulator.TaskLifecycle.Finish(task, Simulator.Statuses.FromAgent(

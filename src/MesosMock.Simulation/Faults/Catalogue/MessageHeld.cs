@@ -23,7 +23,8 @@ internal sealed class MessageHeld : Fault, IEventFault, ICallFault
 
     private readonly HashSet<Bytes> _lost = [];
 
-    /// <summary>What can be held: events that leave a stream open, and calls on one.</summary>
+    /// <summary>The messages that can be held: events that leave a stream open, and calls on an
+    /// open stream.</summary>
     private enum MessageType
     {
         Offers,
@@ -68,7 +69,7 @@ internal sealed class MessageHeld : Fault, IEventFault, ICallFault
         Parameters = [Types, Task],
     };
 
-    /// <summary>Whether an entry stands for a message that can be held.</summary>
+    /// <summary>Whether a journal entry stands for a call or event that can be held.</summary>
     public static bool CanHold(in JournalEntry entry) =>
         entry.Kind is JournalKind.Call or JournalKind.Event && TypeNames.Contains(entry.Type);
 

@@ -98,7 +98,8 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
     {
         Simulator.Faults.ReconsiderOffers();
 
-        // Turns count from the start of the cluster, so the first one of a rule is shorter.
+        // The periods of withholding agents count from the start of the cluster, so a fault rule's
+        // first period is shorter.
         var elapsed = Simulator.Now - Simulator.Started;
         After(Turn - TimeSpan.FromTicks(elapsed.Ticks % Turn.Ticks), NextTurn);
     }

@@ -66,7 +66,8 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
 
     private void PlanFailure(ClusterTask task)
     {
-        // This is noted first, because the new plan gives the task a short life.
+        // Whether the task is a service is noted first, because the new plan gives the task a short
+        // life.
         task.IsKnownAsService = task.IsService(Simulator);
         task.Plan = TaskPlan.EndingAs(TaskState.Failed, Value(AfterTime)) with
         {

@@ -45,7 +45,7 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
         Parameters = [Copies, Spacing, AfterAck, TerminalOnly, Stale],
     };
 
-    /// <summary>Whether copies come because acknowledgements are lost.</summary>
+    /// <summary>Whether the fault duplicates updates by losing their acknowledgements.</summary>
     private bool LosesAcknowledgements =>
         Value(AfterAck) && !Value(Stale) && Simulator.Options.RequireAcknowledgement;
 

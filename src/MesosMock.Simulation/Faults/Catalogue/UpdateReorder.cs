@@ -49,7 +49,7 @@ internal sealed class UpdateReorder : UpdateFault
             && held.Status.TaskId == status.TaskId);
         if (hasHeldUpdate && !Value(SameTask))
         {
-            // It would overtake an earlier update of its task, or is a copy of that one.
+            // The update would overtake an earlier update of its task, or is a copy of that update.
             return EventVerdict.Drop;
         }
 

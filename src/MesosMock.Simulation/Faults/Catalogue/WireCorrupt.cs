@@ -55,7 +55,7 @@ internal sealed class WireCorrupt : Fault, IEventFault
 
         if (Value(Kind) == CorruptionKind.Truncate)
         {
-            // Only the end of the connection follows the beginning of the record.
+            // After the beginning of the record, nothing is sent before the connection closes.
             _closingStreamId = framework.StreamId;
             After(TimeSpan.Zero, () => Simulator.Frameworks.Cut(framework, StreamCut.Fin));
         }

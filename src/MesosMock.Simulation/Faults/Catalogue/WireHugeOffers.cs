@@ -68,7 +68,7 @@ internal sealed class WireHugeOffers : Fault, IActiveFault
         Text = new() { Value = "a value that is long enough to weigh something" },
     };
 
-    /// <summary>Ranges with a gap after each, so that no two of them join.</summary>
+    /// <summary>Port ranges with a gap after each, so that no two of them join.</summary>
     private string Ports()
     {
         const int FirstPort = 1024;

@@ -1,6 +1,6 @@
 namespace MesosMock.Simulation.Faults;
 
-/// <summary>A fault that causes outages of agents; healing ends those that are left.</summary>
+/// <summary>A fault that causes outages of agents; healing ends the remaining outages.</summary>
 internal abstract class AgentFault : Fault, IActiveFault
 {
     private readonly List<Agent> _affected = [];

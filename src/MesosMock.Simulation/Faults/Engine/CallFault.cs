@@ -39,7 +39,8 @@ internal abstract class CallFault : Fault, ICallFault
         }
     }
 
-    /// <summary>Whether the calls are carried out all the same.</summary>
+    /// <summary>Whether the calls are carried out although the fault changes their
+    /// answer.</summary>
     protected virtual bool IsApplied => false;
 
     public CallVerdict OnCall(Framework framework, Call call)

@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Faults;
 
-/// <summary>What happens to a call.</summary>
-/// <param name="IsApplied">Whether it is carried out.</param>
+/// <summary>What a fault does with a scheduler call.</summary>
+/// <param name="IsApplied">Whether the call is carried out.</param>
 /// <param name="Reply">The reply to the caller; null for the handler's own reply.</param>
 internal readonly record struct CallVerdict(bool IsApplied, CallReply? Reply)
 {

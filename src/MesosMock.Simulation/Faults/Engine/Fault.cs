@@ -1,9 +1,7 @@
 namespace MesosMock.Simulation.Faults;
 
-/// <summary>
-/// What one rule does. A fault implements the interface of each injection point at which it
-/// intercepts; its rule decides whether it may.
-/// </summary>
+/// <summary>The behaviour of one rule. A fault implements the interface of each injection point at
+/// which it intercepts; its rule decides whether it may fire.</summary>
 internal abstract class Fault
 {
     private readonly Dictionary<FaultParameter, object?> _values =
@@ -13,31 +11,33 @@ internal abstract class Fault
 
     public FaultRule Rule { get; set; } = null!; // set as soon as both are made
 
-    /// <summary>What no framework can do while this fault hits each of its attempts.</summary>
+    /// <summary>The activities that are impossible for a framework while this fault hits each
+    /// attempt.</summary>
     public virtual Blocks BlocksWhenFiring => Blocks.Nothing;
 
-    /// <summary>Whether an earlier firing goes on to hit what frameworks try.</summary>
+    /// <summary>Whether an earlier firing still affects the attempts of frameworks.</summary>
     public virtual bool IsActing => false;
 
     /// <summary>Whether an earlier firing may still have an effect that healing ends.</summary>
     public virtual bool MayLinger => this is not IActiveFault || IsActing;
 
-    /// <summary>Whether its timers still concern a framework, and come to an end.</summary>
+    /// <summary>Whether the fault's timers still affect a framework, and will eventually
+    /// end.</summary>
     public virtual bool HasStepsLeft => true;
 
     protected Simulator Simulator => Rule.Simulator;
 
-    /// <summary>Called when its rule is armed, to start continuous effects.</summary>
+    /// <summary>Called when the fault's rule is armed, to start continuous effects.</summary>
     public virtual void OnArmed()
     {
     }
 
-    /// <summary>Undoes what it did, as far as possible.</summary>
+    /// <summary>Undoes the fault's effects, as far as possible.</summary>
     public virtual void Heal()
     {
     }
 
-    /// <summary>What an earlier firing still keeps a framework from doing.</summary>
+    /// <summary>The activities of a framework that an earlier firing still blocks.</summary>
     public virtual Blocks BlocksNow(Framework framework) => Blocks.Nothing;
 
     /// <inheritdoc cref="FaultRule.TryFire"/>
@@ -62,7 +62,8 @@ internal abstract class Fault
         return words.Count == 0 || words.Contains(value);
     }
 
-    /// <summary>Runs an action later, unless the rule heals before; null is never.</summary>
+    /// <summary>Runs a callback after a delay, unless the fault rule heals before; a null delay is
+    /// never.</summary>
     protected void After(TimeSpan? delay, Action act)
     {
         if (delay is { } span)
@@ -95,7 +96,8 @@ internal abstract class Fault
     }
 }
 
-/// <summary>What a fault can make impossible. The judge blames no framework for that.</summary>
+/// <summary>Activities that a fault can make impossible. The judge blames no framework for
+/// them.</summary>
 [Flags]
 internal enum Blocks
 {

@@ -13,19 +13,20 @@ public sealed record FaultDefinition
     /// <summary>A short title.</summary>
     public required string Title { get; init; }
 
-    /// <summary>The kind of its targets.</summary>
+    /// <summary>The kind of the fault's targets.</summary>
     public required FaultTargetKind Target { get; init; }
 
-    /// <summary>What happens, in a few sentences.</summary>
+    /// <summary>What the fault does, in a few sentences.</summary>
     public required string Does { get; init; }
 
-    /// <summary>What a correct framework does about it.</summary>
+    /// <summary>How a correct framework handles the fault.</summary>
     public required string Must { get; init; }
 
-    /// <summary>What happens to its effects when it heals.</summary>
+    /// <summary>What happens to the fault's effects when it heals.</summary>
     public required string Heals { get; init; }
 
-    /// <summary>Where it occurred, as owner/repository#number or a file of Mesos.</summary>
+    /// <summary>Where the failure occurred, as owner/repository#number or a file of
+    /// Mesos.</summary>
     public required IReadOnlyList<string> Evidence { get; init; }
 
     /// <summary>The fault's parameters.</summary>
@@ -36,7 +37,7 @@ public sealed record FaultDefinition
     /// </summary>
     public bool ActsByItself { get; internal init; }
 
-    /// <summary>What people in the field call it, with commas between the terms.</summary>
+    /// <summary>Common industry terms for the fault, separated by commas.</summary>
     internal string Keywords { get; init; } = "";
 
     /// <summary>The part of the fault that needs finite capacity; null for none.</summary>
@@ -51,12 +52,13 @@ public sealed record FaultDefinition
     /// </summary>
     internal bool AffectsReplacements { get; init; }
 
-    /// <summary>Whether it also follows targets whose name other tasks have, too.</summary>
+    /// <summary>Whether the fault also follows targets that share their name with other
+    /// tasks.</summary>
     internal bool FollowsSharedNames { get; init; }
 
     /// <summary>Whether an existing task can be affected, or only its replacement.</summary>
     internal Func<ClusterTask, bool> CanStillAffect { get; init; } = _ => true;
 
-    /// <summary>Creates it for a rule; set by the catalogue.</summary>
+    /// <summary>Creates the fault for a rule; set by the catalogue.</summary>
     internal Func<Fault>? Create { get; init; }
 }

@@ -25,8 +25,8 @@ internal static class FaultDurations
             : rule;
     }
 
-    /// <summary>Why the rule would heal before it does what it was told; null if it would not.
-    /// </summary>
+    /// <summary>Why the fault rule would heal before it has its configured effect; null if it would
+    /// not.</summary>
     /// <param name="rule">A result of <see cref="PassOn"/>.</param>
     public static string? FindEarlyHealing(FaultOptions rule)
     {

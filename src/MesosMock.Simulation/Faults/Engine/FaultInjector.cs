@@ -3,10 +3,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Faults;
 
-/// <summary>
-/// The injection points. Each asks the living faults in the order of their rules; the first that
-/// intercepts decides.
-/// </summary>
+/// <summary>The injection points. Each asks the live faults in the order of their rules; the first
+/// fault that intercepts decides.</summary>
 internal static class FaultInjector
 {
     public static CallReply Call(
@@ -101,7 +99,7 @@ internal static class FaultInjector
     public static bool HoldsStage(ITaskStageFault[]? faults, ClusterTask task) =>
         Any(faults, task, static (fault, task) => fault.OnLeavingStage(task));
 
-    /// <summary>The rule that keeps an agent out of a role's offers; null for none.</summary>
+    /// <summary>The fault rule that keeps an agent out of a role's offers; null for none.</summary>
     public static FaultRule? FindWithholding(
         IOfferFault[]? faults, RoleSubscription subscription, Agent agent)
     {
@@ -173,10 +171,8 @@ internal static class FaultInjector
         return CallReply.Accepted;
     }
 
-    /// <summary>
-    /// Whether a fault takes an opportunity; those after it are not asked. The opportunity is an
-    /// argument so that nothing is allocated while there are no faults.
-    /// </summary>
+    /// <summary>Whether a fault takes an opportunity; later faults are not asked. The opportunity
+    /// is an argument so that nothing is allocated while there are no faults.</summary>
     private static bool Any<TFault, TOpportunity>(
         TFault[]? faults, TOpportunity opportunity, Func<TFault, TOpportunity, bool> takes)
     {

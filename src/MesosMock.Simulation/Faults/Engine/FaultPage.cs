@@ -73,7 +73,7 @@ public static partial class FaultPage
 
     private const int ColumnsMax = 120;
 
-    /// <summary>Writes the page.</summary>
+    /// <summary>Writes the documentation page of all faults.</summary>
     public static string Write()
     {
         var page = new StringBuilder(Introduction.ReplaceLineEndings("\n"));
@@ -122,7 +122,8 @@ public static partial class FaultPage
         _ => "Other faults",
     };
 
-    /// <summary>The parameters that a family shares, and then its faults.</summary>
+    /// <summary>Documents the parameters that a family of faults shares, and then its
+    /// faults.</summary>
     private static void AppendSection(StringBuilder page, FaultDefinition[] family)
     {
         var sharedTexts = new List<string>();
@@ -173,7 +174,8 @@ public static partial class FaultPage
         return $"`{parameter.Name} = {defaultText}`{ValuesOf(parameter)}: {parameter.Help}";
     }
 
-    /// <summary>The allowed values, unless the default and the introduction tell them.</summary>
+    /// <summary>The allowed values, unless they follow from the default and the
+    /// introduction.</summary>
     private static string ValuesOf(FaultParameter parameter) =>
         parameter.ValuesOnPage is { Length: <= ValuesLengthMax } values ? $" ({values})" : "";
 

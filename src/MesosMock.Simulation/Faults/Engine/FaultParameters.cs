@@ -80,9 +80,9 @@ internal static class Parameter
 }
 
 /// <summary>A parameter of a fault.</summary>
-/// <param name="Name">Its name in a file: lower case with underscores.</param>
-/// <param name="Type">The type of its value.</param>
-/// <param name="Default">The text of its default value.</param>
+/// <param name="Name">The parameter's name in a file: lower case with underscores.</param>
+/// <param name="Type">The type of the parameter's value.</param>
+/// <param name="Default">The text of the parameter's default value.</param>
 /// <param name="Allowed">The allowed values in a few words.</param>
 /// <param name="Help">One sentence.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -106,7 +106,7 @@ internal sealed record TypedParameter<T>(
     public override string? Check(string text) =>
         Values.Read(text, out _) is { } error ? Values.Explain(error, text) : null;
 
-    /// <summary>The value that checked options give it, or else its default.</summary>
+    /// <summary>The parameter's value in validated options, or else its default.</summary>
     public T ValueIn(FaultOptions options)
     {
         var givenTexts = options.Parameters
@@ -176,7 +176,7 @@ public static class FaultText
 /// <param name="Key">The key, such as <c>target</c> or <c>parameters.copies</c>.</param>
 /// <param name="Message">The error, and what is allowed.</param>
 /// <param name="Given">The unknown name; null for other errors.</param>
-/// <param name="Known">The names that are valid there.</param>
+/// <param name="Known">The names that would be valid instead.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FaultProblem(
     string Key, string Message, string? Given = null, IReadOnlyList<string>? Known = null);

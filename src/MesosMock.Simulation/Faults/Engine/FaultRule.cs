@@ -44,7 +44,7 @@ internal sealed class FaultRule
 
     public int Number { get; }
 
-    /// <summary>The key of its random draws.</summary>
+    /// <summary>The key of the rule's random draws.</summary>
     public string Key { get; }
 
     public FaultDefinition Definition { get; }
@@ -60,13 +60,14 @@ internal sealed class FaultRule
 
     public FaultState State { get; private set; } = FaultState.Disarmed;
 
-    /// <summary>Whether what it did is undone, and it does nothing more.</summary>
+    /// <summary>Whether the rule's effects are undone, and it does nothing more.</summary>
     public bool IsOver => State is FaultState.Healed or FaultState.Expired;
 
-    /// <summary>Whether it is spent, and has left nothing to heal.</summary>
+    /// <summary>Whether the rule has fired for the last time, and has left nothing to
+    /// heal.</summary>
     public bool HasRunOut => State == FaultState.Spent && _timers.Count == 0 && !Fault.MayLinger;
 
-    /// <summary>Whether it may hit something again.</summary>
+    /// <summary>Whether the fault rule may hit something again.</summary>
     public bool GoesOn => State == FaultState.Armed || Fault.IsActing;
 
     /// <summary>When the rule heals by itself; null for never.</summary>
@@ -83,14 +84,14 @@ internal sealed class FaultRule
     /// <summary>The tasks that the rule already affects; it does not select them again.</summary>
     public IEnumerable<ClusterTask> Held => _held;
 
-    /// <summary>Whether the injection points of its fault must ask it.</summary>
+    /// <summary>Whether the fault's injection points must consult this rule.</summary>
     public bool IsAlive => Options.Probability > 0 && HasStarted && !IsOver;
 
     private bool HasStarted =>
         State is FaultState.Armed or FaultState.Spent || _forcedFirings > 0 || Fired > 0;
 
-    /// <summary>A note if the rule's mode asks for one target, and it may hit more; else null.
-    /// </summary>
+    /// <summary>A note if the fault rule's mode asks for one target but the rule may hit more; else
+    /// null.</summary>
     public static string? DescribeIgnoredMode(FaultOptions rule)
     {
         var isPassive = FaultCatalogue.Find(rule.Fault) is { ActsByItself: false };
@@ -100,8 +101,8 @@ internal sealed class FaultRule
             : null;
     }
 
-    /// <summary>When the rule does its last planned step; null if it has none, or has no end.
-    /// </summary>
+    /// <summary>When the fault rule last acts, as planned; null if nothing is planned, or the rule
+    /// has no end.</summary>
     public Instant? FindLastStep()
     {
         var lastsUntilHealed = GoesOn || (Fault is IActiveFault && Fault.MayLinger);
@@ -163,7 +164,7 @@ internal sealed class FaultRule
     /// Fires regardless of chance and time: an active fault now, a passive one at its next
     /// opportunity.
     /// </summary>
-    /// <returns>How many subjects it took.</returns>
+    /// <returns>How many subjects the rule hit.</returns>
     public int Fire()
     {
         if (Options.Probability <= 0)
@@ -183,7 +184,7 @@ internal sealed class FaultRule
         return 0;
     }
 
-    /// <summary>Stops it; what it did stays.</summary>
+    /// <summary>Stops the rule; its effects stay.</summary>
     public void Disarm()
     {
         if (State is FaultState.Armed or FaultState.Spent)
@@ -196,10 +197,10 @@ internal sealed class FaultRule
         }
     }
 
-    /// <summary>Undoes what it did, and stops it.</summary>
+    /// <summary>Undoes the rule's effects, and stops the rule.</summary>
     public void Heal() => End(FaultState.Healed);
 
-    /// <summary>Stops it after its last firing; what it did stays.</summary>
+    /// <summary>Stops the rule after its last firing; its effects stay.</summary>
     public void StopFiring()
     {
         if (State == FaultState.Armed)
@@ -209,7 +210,7 @@ internal sealed class FaultRule
         }
     }
 
-    /// <summary>Replacement tasks of its targets, by framework and name.</summary>
+    /// <summary>Replacement tasks of the rule's targets, by framework and name.</summary>
     public ImmutableHashSet<(FrameworkId Framework, string Name)> ReplacementTasks =>
         _successors.Lines;
 
@@ -283,7 +284,7 @@ internal sealed class FaultRule
         return Simulator.Random.Uniform($"{Key}.{what}", subject, occurrence);
     }
 
-    /// <summary>Acts at one of the times of a fault that acts by itself.</summary>
+    /// <summary>Runs a fault that acts by itself, at one of its scheduled times.</summary>
     /// <returns>Whether there was anything to act on.</returns>
     public bool Tick(IActiveFault active)
     {
@@ -320,8 +321,8 @@ internal sealed class FaultRule
         _hits[framework.Info.Name] = Simulator.Now;
     }
 
-    /// <summary>When it last hit a message or a task of a framework; null if it never has.
-    /// </summary>
+    /// <summary>When the rule last hit a message or a task of a framework; null if it never
+    /// has.</summary>
     public Instant? LastHitOf(Framework framework) =>
         _hits.TryGetValue(framework.Info.Name, out var time) ? time : null;
 
@@ -354,9 +355,8 @@ internal sealed class FaultRule
         return Opportunities > Options.Skip && !isCoolingDown && draw < Options.Probability;
     }
 
-    /// <summary>
-    /// With a percentage or a number above one, only some subjects are taken, always the same.
-    /// </summary>
+    /// <summary>If the fault rule's mode is a percentage or a number above one, only some subjects
+    /// are selected, always the same.</summary>
     private bool TrySelect(in FaultSubject subject)
     {
         if (_mode.Percent is { } percent)
@@ -439,7 +439,7 @@ internal sealed class FaultRule
         }
     }
 
-    /// <summary>Offers the streams that are open already to the fault.</summary>
+    /// <summary>Lets the fault act on the streams that are already open.</summary>
     private void ApplyToOpenStreams(Func<bool> shouldContinue)
     {
         if (Fault is IStreamFault fault)
@@ -454,7 +454,7 @@ internal sealed class FaultRule
         }
     }
 
-    /// <summary>Offers the running tasks of its target to the fault.</summary>
+    /// <summary>Lets the fault act on the running tasks that the rule targets.</summary>
     private void ApplyToRunningTasks(Func<bool> shouldContinue)
     {
         if (Fault is ITaskStageFault fault)
@@ -474,7 +474,7 @@ internal sealed class FaultRule
         Simulator.Emit(new Effect.Fault(Number, Definition.Id, moment, subject));
 }
 
-/// <summary>The state of a rule.</summary>
+/// <summary>The state of a fault rule.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum FaultState
 {
@@ -494,7 +494,7 @@ public enum FaultState
     Expired,
 }
 
-/// <summary>What happened to a rule.</summary>
+/// <summary>What happened to a fault rule.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum FaultMoment
 {
@@ -517,7 +517,7 @@ public enum FaultMoment
     Expired,
 }
 
-/// <summary>An action that a rule takes later; healing cancels it.</summary>
+/// <summary>A callback that a fault rule runs later; healing cancels it.</summary>
 internal sealed class FaultTimer(FaultRule rule, Action act) : Timer
 {
     public override void Fire(Simulator simulator)

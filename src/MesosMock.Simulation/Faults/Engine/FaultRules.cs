@@ -1,12 +1,10 @@
 namespace MesosMock.Simulation.Faults;
 
-/// <summary>
-/// The rules of a run by number. Each injection point has a list here, which is null while no
-/// living rule intercepts there, so that asking costs one comparison.
-/// </summary>
+/// <summary>The fault rules of a cluster by number. Each injection point has a list here, which is
+/// null while no living rule intercepts there, so that asking costs one comparison.</summary>
 internal sealed class FaultRules(Simulator simulator)
 {
-    /// <summary>The most living rules at one time; further ones are refused.</summary>
+    /// <summary>The most living fault rules at one time; further ones are refused.</summary>
     public const int AliveMax = 1000;
 
     /// <summary>The most listed rules; then the oldest healed ones are removed.</summary>
@@ -25,7 +23,7 @@ internal sealed class FaultRules(Simulator simulator)
     /// <summary>How often any fault fired, without dry runs.</summary>
     public long FiredTotal { get; private set; }
 
-    /// <summary>How the rules change the streams.</summary>
+    /// <summary>How the fault rules change the schedulers' event streams.</summary>
     public StreamFaults Shapes { get; } = new(simulator);
 
     /// <summary>What a fault did to the call that is being handled; null for nothing.</summary>
@@ -49,10 +47,8 @@ internal sealed class FaultRules(Simulator simulator)
 
     public IReadFault[]? Reads { get; private set; }
 
-    /// <summary>
-    /// Applies the rules of the configuration, which are already checked. Rules that are missing in
-    /// it are healed, new ones are added, and the others stay as they are.
-    /// </summary>
+    /// <summary>Applies the configuration's fault rules, which are already validated. Rules that it
+    /// no longer has are healed, new ones are added, and the others stay as they are.</summary>
     public void Reconfigure(IReadOnlyList<FaultOptions> faults)
     {
         var wanted = faults.ToList();
@@ -79,7 +75,8 @@ internal sealed class FaultRules(Simulator simulator)
             }
             else
             {
-                // Each is valid by itself, but with those added by hand there are too many.
+                // Each rule is valid by itself, but together with the manually added rules there
+                // are too many.
                 simulator.Warn($"{fault.Fault}: {problem?.Message}");
             }
         }
@@ -133,7 +130,7 @@ internal sealed class FaultRules(Simulator simulator)
     public FaultRule? Find(int number) => _rules.Find(rule => rule.Number == number);
 
     /// <summary>Heals every rule that is not healed yet.</summary>
-    /// <returns>Those rules, in the order of their numbers.</returns>
+    /// <returns>The healed rules, in the order of their numbers.</returns>
     public IReadOnlyList<FaultRule> HealAll()
     {
         FaultRule[] rules = [.. _rules.Where(rule => !rule.IsOver)];
@@ -200,7 +197,7 @@ internal sealed class FaultRules(Simulator simulator)
 
     private static bool IsSame(FaultOptions left, FaultOptions other)
     {
-        // A record compares lists by reference, so the parameters are compared separately.
+        // A C# record compares lists by reference, so the parameters are compared separately.
         var withOtherParameters = left with { Parameters = other.Parameters };
         return withOtherParameters == other && left.Parameters.SequenceEqual(other.Parameters);
     }

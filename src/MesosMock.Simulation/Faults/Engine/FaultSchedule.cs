@@ -14,10 +14,10 @@ internal sealed class FaultSchedule(FaultRule rule)
 
     private FaultTimer? _timer;
 
-    /// <summary>Whether an opportunity may be taken now.</summary>
+    /// <summary>Whether the fault rule's schedule lets it fire now.</summary>
     public bool IsOpen { get; private set; } = true;
 
-    /// <summary>The next of the rule's times; null for none.</summary>
+    /// <summary>The fault rule's next scheduled time; null for none.</summary>
     public Instant? NextAt => _timer is { IsWaiting: true } timer ? timer.Due : null;
 
     public void Start()

@@ -85,15 +85,15 @@ internal static class FaultSettings
         [.. Targets, .. Limits, .. Times, .. States];
 }
 
-/// <summary>An option that every rule has.</summary>
-/// <param name="Parameter">Its parameter in lines.</param>
+/// <summary>An option that every fault rule has.</summary>
+/// <param name="Parameter">The option's parameter in action lines.</param>
 internal abstract record FaultSetting(ActionParameter Parameter)
 {
     /// <summary>The setting's key in files, such as <c>dry_run</c>.</summary>
     public string Key { get; } = Parameter.Name.Replace('-', '_');
 
-    /// <summary>Reads its value in the form of lines.</summary>
-    /// <returns>The rule with that value; null if it is not allowed.</returns>
+    /// <summary>Reads the option's value as action lines write it.</summary>
+    /// <returns>The rule with the new value; null if the value is not allowed.</returns>
     public FaultOptions? Read(FaultOptions rule, string text)
     {
         if (Parameter.TakesNever && DurationText.IsNone(text))
@@ -130,8 +130,8 @@ internal abstract record FaultSetting(ActionParameter Parameter)
 }
 
 /// <summary>An option whose values are of one type.</summary>
-/// <param name="Parameter">Its parameter in lines.</param>
-/// <param name="Get">Returns its value in a rule.</param>
+/// <param name="Parameter">The option's parameter in action lines.</param>
+/// <param name="Get">Returns the option's value in a rule.</param>
 /// <param name="Set">Returns the rule with another value.</param>
 internal sealed record FaultSetting<T>(
     ActionParameter Parameter,

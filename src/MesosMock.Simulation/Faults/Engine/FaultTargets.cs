@@ -22,13 +22,14 @@ internal static class FaultTargets
         };
 }
 
-/// <summary>What an opportunity is about: selectors match it, draws are keyed by it.</summary>
+/// <summary>The subject of an opportunity to fire: selectors match it, and random draws are keyed
+/// by it.</summary>
 /// <param name="Key">Stable between runs, whatever else happens.</param>
-/// <param name="Text">Its name in the journal.</param>
-/// <param name="Framework">The framework that it belongs to; null without one.</param>
-/// <param name="Agent">The agent that it belongs to; null without one.</param>
-/// <param name="Task">The task; null if it is about none.</param>
-/// <param name="Offer">The offer; null if it is about none.</param>
+/// <param name="Text">The subject's name in the journal.</param>
+/// <param name="Framework">The framework that the subject belongs to; null without one.</param>
+/// <param name="Agent">The agent that the subject belongs to; null without one.</param>
+/// <param name="Task">The task; null if the subject concerns no task.</param>
+/// <param name="Offer">The offer; null if the subject concerns no offer.</param>
 internal readonly record struct FaultSubject(
     ulong Key,
     string Text,
@@ -44,10 +45,8 @@ internal readonly record struct FaultSubject(
     /// <summary>The key of the draws that are made for each message.</summary>
     public ulong MessageKey => Key ^ Part;
 
-    /// <summary>
-    /// Whether a selector matches it, or what it belongs to: an agent selects its tasks, a
-    /// framework its calls.
-    /// </summary>
+    /// <summary>Whether a selector matches the subject or its owner: an agent selects its tasks, a
+    /// framework its calls.</summary>
     public bool Matches(Selector selector) => selector.Kind is null
         || (Task is { } task && selector.Matches(task))
         || (Offer is { } offer && selector.Matches(offer))
@@ -77,7 +76,7 @@ internal readonly record struct FaultSubject(
         task?.Agent,
         task);
 
-    /// <summary>An offer has no lasting name, so agent and framework identify it.</summary>
+    /// <summary>An offer has no stable name, so its agent and framework identify it.</summary>
     public static FaultSubject Of(Offer offer) => new(
         DeterministicRandom.Subject(offer.Framework.Info.Name, $"offer of {offer.Agent.Index}"),
         $"offer {offer.Id.Value}",
@@ -128,7 +127,7 @@ public enum FaultTargetKind
     /// <summary>Agents.</summary>
     Agent,
 
-    /// <summary>Frameworks, by themselves or through their streams.</summary>
+    /// <summary>Frameworks as targets of a fault, directly or through their streams.</summary>
     Framework,
 
     /// <summary>Tasks.</summary>
@@ -157,16 +156,17 @@ public enum FaultTargetKind
 /// </summary>
 internal sealed class ReplacementTasks
 {
-    /// <summary>The names, sorted and without duplicates.</summary>
+    /// <summary>The names of the replacement tasks, sorted and without duplicates.</summary>
     public IReadOnlyList<string> Names =>
         [.. Lines.Select(key => key.Name).Distinct().Order(StringComparer.Ordinal)];
 
-    /// <summary>The frameworks and names that identify them; never changes.</summary>
+    /// <summary>The frameworks and names that identify the replacement tasks; immutable.</summary>
     public ImmutableHashSet<(FrameworkId Framework, string Name)> Lines { get; private set; } = [];
 
     public bool Contains(ClusterTask task) => Lines.Contains(KeyOf(task));
 
-    /// <summary>Whether a task that was added was left out, since others have its name.</summary>
+    /// <summary>Whether a task that was added was left out, since other tasks share its
+    /// name.</summary>
     public bool HasSharedName(ClusterTask task)
     {
         var hasOwnName = task.Info.Name != task.Id.Value;

@@ -6,10 +6,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Faults;
 
-/// <summary>
-/// Events and calls that are held on their way, the oldest first. They are treated like data in a
-/// connection: when that ends, they are lost.
-/// </summary>
+/// <summary>Events and calls that are held in transit, the oldest first. They are treated like data
+/// in a connection: when the connection ends, they are lost.</summary>
 internal sealed class HeldMessages(Simulator simulator)
 {
     private readonly PagedList<HeldMessage, HeldMessageView> _held = new(static held => held.View);
@@ -27,7 +25,7 @@ internal sealed class HeldMessages(Simulator simulator)
     public HeldMessage? Find(int number) =>
         _held.FirstOrDefault(candidate => candidate.View.Number == number);
 
-    /// <summary>Whether one more can be held; logs a warning once if not.</summary>
+    /// <summary>Whether one more message can be held; logs a warning once if not.</summary>
     public bool HasRoom()
     {
         var isFull = _held.Count >= HeldMessageView.CountMax;
@@ -62,11 +60,11 @@ internal sealed class HeldMessages(Simulator simulator)
             && held.View.Message is TrafficMessage.ToScheduler message
             && message.ResentUuid == uuid);
 
-    /// <summary>Whether a rule holds any message of a framework.</summary>
+    /// <summary>Whether a fault rule holds back any call or event of a framework.</summary>
     public bool Has(Framework framework, MessageHeld holder) =>
         _held.Any(held => held.Framework == framework && held.Holder == holder);
 
-    /// <summary>Sends a message on.</summary>
+    /// <summary>Forwards a held message.</summary>
     /// <param name="held">The message; it is not held any more.</param>
     /// <param name="changed">The message to send instead; null for the held one.</param>
     /// <returns>A master's reply to a call; 202 for an event.</returns>
@@ -86,9 +84,9 @@ internal sealed class HeldMessages(Simulator simulator)
         return reply;
     }
 
-    /// <summary>Sends on the held messages in order, except those lost meanwhile.</summary>
-    /// <param name="holder">The fault that holds them; null for all.</param>
-    /// <returns>How many were sent.</returns>
+    /// <summary>Forwards the held messages in order, except those lost meanwhile.</summary>
+    /// <param name="holder">The fault that holds the messages; null for all.</param>
+    /// <returns>How many messages were sent.</returns>
     public int SendAll(MessageHeld? holder = null)
     {
         var sent = 0;
@@ -149,7 +147,7 @@ internal sealed class HeldMessages(Simulator simulator)
         }
     }
 
-    /// <summary>An event meets the faults first, and then the breakpoints.</summary>
+    /// <summary>An event passes through the faults first, and then the breakpoints.</summary>
     private void DeliverEvent(HeldMessage held, Event message)
     {
         simulator.StatusUpdateManager.OnReleased(held.Framework, message);
@@ -178,23 +176,25 @@ internal sealed class HeldMessages(Simulator simulator)
     }
 }
 
-/// <summary>A message that is held on its way.</summary>
+/// <summary>A call or event that is held in transit.</summary>
 internal sealed class HeldMessage(HeldMessageView view, Framework framework, MessageHeld? holder)
 {
     public HeldMessageView View => view;
 
     public Framework Framework => framework;
 
-    /// <summary>The fault that holds it; null if it waits at a breakpoint.</summary>
+    /// <summary>The fault that holds the message; null if the message waits at a
+    /// breakpoint.</summary>
     public MessageHeld? Holder => holder;
 
-    /// <summary>The journal entry that has led to it.</summary>
+    /// <summary>The journal entry that caused the message.</summary>
     public long Cause { get; init; }
 
-    /// <summary>The breakpoints that it has hit.</summary>
+    /// <summary>The breakpoints that the message has hit.</summary>
     public IReadOnlyList<Breakpoint> Hits { get; set; } = [];
 
-    /// <summary>What a fault does to its record; null for nothing.</summary>
+    /// <summary>How a fault corrupts the held event's RecordIO record; null for not at
+    /// all.</summary>
     public RecordDamage? Damage { get; set; }
 
     public PageSlot PageSlot { get; set; }
@@ -203,7 +203,7 @@ internal sealed class HeldMessage(HeldMessageView view, Framework framework, Mes
 /// <summary>Reads the message that is sent instead of a held one.</summary>
 internal static class ChangedMessage
 {
-    /// <summary>The most characters of a changed message.</summary>
+    /// <summary>The most characters of the JSON that replaces a held call or event.</summary>
     public const int LengthMax = 1_000_000;
 
     /// <summary>Reads the JSON of a changed message.</summary>

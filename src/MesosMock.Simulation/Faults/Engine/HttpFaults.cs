@@ -2,14 +2,12 @@ using System.Collections.Immutable;
 
 namespace MesosMock.Simulation.Faults;
 
-/// <summary>
-/// What faults do to requests before the cluster sees them; the host carries it out. Of each kind
-/// the last one counts.
-/// </summary>
+/// <summary>Fault effects that the HTTP server applies to requests before the cluster sees them.
+/// The last effect of each kind wins.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record HttpFaults
 {
-    /// <summary>Nothing.</summary>
+    /// <summary>No faults.</summary>
     public static HttpFaults None { get; } = new();
 
     /// <summary>Redirects that lead nowhere.</summary>
@@ -21,7 +19,7 @@ public sealed record HttpFaults
     /// <summary>What is wrong with the certificate that new connections get.</summary>
     public ImmutableList<CertificateFlaw> Certificates { get; init; } = [];
 
-    /// <summary>How many faults keep frameworks from ZooKeeper.</summary>
+    /// <summary>How many faults cut frameworks off from ZooKeeper.</summary>
     internal int ZooKeeperOutages { get; init; }
 
     /// <summary>How many faults keep the ports of the masters closed.</summary>
@@ -29,8 +27,8 @@ public sealed record HttpFaults
 }
 
 /// <summary>A redirect that no master should give.</summary>
-/// <param name="Location">Where it points.</param>
-/// <param name="Status">Its status code.</param>
+/// <param name="Location">Where the redirect points.</param>
+/// <param name="Status">The redirect's status code.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record BadRedirect(BadLocation Location, int Status);
 
@@ -38,10 +36,10 @@ public sealed record BadRedirect(BadLocation Location, int Status);
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum BadLocation
 {
-    /// <summary>Every master points to the next one, the leader too.</summary>
+    /// <summary>Every master, even the leader, redirects to the next one.</summary>
     Loop,
 
-    /// <summary>Nothing: it is as a master writes it.</summary>
+    /// <summary>The location is correct, as a master writes it.</summary>
     Usual,
 
     /// <summary>Host and port alone, as in the example of Mesos's documentation.</summary>
@@ -60,13 +58,14 @@ public enum BadLocation
     Empty,
 }
 
-/// <summary>Credentials that a master no longer takes.</summary>
-/// <param name="Principals">A pattern with <c>*</c> and <c>?</c> for their principals.</param>
-/// <param name="NewSecret">The secret that counts instead; null if none does.</param>
+/// <summary>Credentials that a master no longer accepts.</summary>
+/// <param name="Principals">A pattern with <c>*</c> and <c>?</c> for the affected
+/// principals.</param>
+/// <param name="NewSecret">The secret that is valid instead; null if none is.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ExpiredCredential(string Principals, string? NewSecret)
 {
-    /// <summary>The newest of a list that concerns a principal; null if none does.</summary>
+    /// <summary>The newest entry of a list that matches a principal; null if none does.</summary>
     public static ExpiredCredential? Find(IReadOnlyList<ExpiredCredential> all, string principal) =>
         all.LastOrDefault(fault => new Glob(fault.Principals).Matches(principal));
 }

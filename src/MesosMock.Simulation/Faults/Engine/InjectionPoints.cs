@@ -9,7 +9,7 @@ internal interface IActiveFault
     /// <summary>Whether the fault can act on a target as it is now.</summary>
     bool CanAct(in FaultSubject target);
 
-    /// <summary>How many targets it takes; null uses the mode of its rule.</summary>
+    /// <summary>How many targets the fault takes; null uses the mode of its rule.</summary>
     int? Wanted(int candidates) => null;
 
     void Act(in FaultSubject target);
@@ -39,7 +39,7 @@ internal interface ISubscribeFault
 /// <summary>A fault that intercepts requests that only read.</summary>
 internal interface IReadFault
 {
-    /// <summary>Called when such a request arrives.</summary>
+    /// <summary>Called when a read-only request arrives.</summary>
     /// <param name="endpoint">One of <see cref="ReadEndpoints.All"/>.</param>
     /// <param name="agent">The agent that is asked; null for a master.</param>
     /// <returns>Another answer, or what happens to the usual one; null for nothing.</returns>
@@ -58,7 +58,8 @@ internal interface IEventFault
 internal interface IKillFault
 {
     /// <summary>Called for a KILL of a task that the master knows.</summary>
-    /// <returns>Whether the fault took it: the task does not receive it.</returns>
+    /// <returns>Whether the fault intercepted the KILL, so that the task does not receive
+    /// it.</returns>
     bool OnKill(ClusterTask task, KillCall call);
 }
 
@@ -66,15 +67,16 @@ internal interface IKillFault
 internal interface ILaunchFault
 {
     /// <summary>Called when a valid task is about to be launched.</summary>
-    /// <returns>A reason to refuse it; null to launch it.</returns>
+    /// <returns>A reason to refuse the task; null to launch it.</returns>
     string? Refuse(Framework framework, TaskInfo task) => null;
 
     /// <summary>Called when a valid task is about to be launched and in no table yet.</summary>
-    /// <returns>Whether it disappears before the master records it.</returns>
+    /// <returns>Whether the task disappears before the master records it.</returns>
     bool DropsLaunch(ClusterTask task) => false;
 
-    /// <summary>Called when the master has the task, and the agent not yet.</summary>
-    /// <returns>Whether the fault took it: it does not start as usual.</returns>
+    /// <summary>Called when the master has the task, but the agent does not have it yet.</summary>
+    /// <returns>Whether the fault intercepted the task, so that it does not start as
+    /// usual.</returns>
     bool OnLaunched(ClusterTask task) => false;
 }
 
@@ -82,7 +84,8 @@ internal interface ILaunchFault
 internal interface ITaskStageFault
 {
     /// <summary>Called when a task is about to leave its stage.</summary>
-    /// <returns>Whether the fault took it: it stays, or changed in another way.</returns>
+    /// <returns>Whether the fault intercepted the change: the task stays in its stage, or changed
+    /// in another way.</returns>
     bool OnLeavingStage(ClusterTask task);
 
     /// <summary>Called for tasks that run already when the rule is armed or fired.</summary>
@@ -107,7 +110,8 @@ internal interface IOfferFault
 internal interface IStreamFault
 {
     /// <summary>Called when a SUBSCRIBE arrives; its 200 is already sent.</summary>
-    /// <returns>Whether the fault took it: the master does not know of it yet.</returns>
+    /// <returns>Whether the fault intercepted the SUBSCRIBE, so that the master does not know of it
+    /// yet.</returns>
     bool OnSubscribe(string streamId, Call call) => false;
 
     /// <summary>Called for a new stream, and for open ones when the rule starts.</summary>

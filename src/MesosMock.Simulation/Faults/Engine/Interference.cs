@@ -2,10 +2,10 @@ namespace MesosMock.Simulation.Faults;
 
 /// <summary>What a fault did to one call or event, so that a console can mark it.</summary>
 /// <param name="Kind">What became of the message.</param>
-/// <param name="Rule">The rule that did it; null if that is not known.</param>
+/// <param name="Rule">The rule that interfered; null if it is not known.</param>
 internal sealed record Interference(InterferenceKind Kind, FaultName? Rule)
 {
-    /// <summary>Whether the message has not arrived when it was sent.</summary>
+    /// <summary>Whether the message was withheld instead of delivered when it was sent.</summary>
     public bool IsWithheld => Kind is InterferenceKind.Lost or InterferenceKind.Swallowed
         or InterferenceKind.Held;
 
@@ -14,7 +14,8 @@ internal sealed record Interference(InterferenceKind Kind, FaultName? Rule)
     public static Interference AtBreakpoint(InterferenceKind kind) =>
         new(kind, Rule: null) { IsAtBreakpoint = true };
 
-    /// <summary>What a rule did that has fired on a message, or has taken it.</summary>
+    /// <summary>The interference of a rule that has fired on a message, or has intercepted
+    /// it.</summary>
     public static Interference Of(FaultRule rule, bool isTaken)
     {
         var kind = rule.Fault switch
@@ -27,8 +28,8 @@ internal sealed record Interference(InterferenceKind Kind, FaultName? Rule)
         return new Interference(kind, new FaultName(rule.Number, rule.Definition.Id));
     }
 
-    /// <summary>What a changed stream does to a record; null if it arrives as usual.
-    /// </summary>
+    /// <summary>What the faults of a stream do to a RecordIO record; null if it arrives as
+    /// usual.</summary>
     public static Interference? Of(StreamShape shape, FaultName? rule, bool isHeartbeat)
     {
         var kind = isHeartbeat ? KindForHeartbeat(shape) : KindForEvent(shape);
@@ -84,7 +85,7 @@ internal enum InterferenceKind
     /// <summary>The message was written to a silent stream, and never arrives.</summary>
     Swallowed,
 
-    /// <summary>The message arrives when the fault ends, or a user sends it on.</summary>
+    /// <summary>The message arrives when the fault ends, or when a user forwards it.</summary>
     Held,
     Delayed,
     Corrupted,

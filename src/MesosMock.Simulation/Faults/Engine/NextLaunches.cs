@@ -27,7 +27,7 @@ internal sealed class NextLaunches
         }
     }
 
-    /// <summary>A task starts, and may take the place of one that is over.</summary>
+    /// <summary>A task starts, and may replace a task that has ended.</summary>
     public void OnStarting(ClusterTask task)
     {
         if (_newestTasks.Count == 0 || _newestTasks.Contains(task))

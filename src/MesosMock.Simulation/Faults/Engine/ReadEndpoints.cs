@@ -2,17 +2,15 @@ using MesosMock.Protocol.V1.Master;
 
 namespace MesosMock.Simulation.Faults;
 
-/// <summary>
-/// What can be read of a master or an agent: endpoints by their paths without the process, and the
-/// calls of the operator API that change nothing, by their names.
-/// </summary>
+/// <summary>The read-only requests of a master or an agent: endpoints by their paths without the
+/// process, and the calls of the operator API that change nothing, by their names.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class ReadEndpoints
 {
     private const string Master = "master";
     private const string Examples = "endpoints such as state, metrics/snapshot, GET_STATE";
 
-    // These are written from a snapshot of the cluster.
+    // These endpoints are written from a snapshot of the cluster.
     private static readonly string[] ClusterViews =
     [
         "state", "state-summary", WireNames.Agents, "tasks", "frameworks", "roles",
@@ -32,23 +30,23 @@ public static class ReadEndpoints
             CallType.GetMaintenanceStatus, CallType.GetMaintenanceSchedule, CallType.GetWeights,
             CallType.GetQuota, CallType.ListFiles, CallType.ReadFile),
 
-        // Only agents have these.
+        // Only agents have these endpoints.
         "containers", "monitor/statistics", "GET_CONTAINERS",
     ];
 
-    /// <summary>All names, those that show the cluster first.</summary>
+    /// <summary>The names of all read-only endpoints, those that show the cluster first.</summary>
     public static IReadOnlyList<string> All { get; } = [.. ClusterViews, .. Others];
 
     /// <summary>The name of the endpoint at a path.</summary>
     /// <param name="path">Such as <c>/master/state</c>.</param>
-    /// <returns>The name; null if it is none that is only read.</returns>
+    /// <returns>The name; null if the path is not a read-only endpoint.</returns>
     public static string? OfPath(string path)
     {
         ArgumentNullException.ThrowIfNull(path);
         return Find(All, path);
     }
 
-    /// <summary>The name of a call.</summary>
+    /// <summary>The endpoint name of a read-only operator call.</summary>
     /// <returns>The name; null if the call changes something.</returns>
     public static string? OfCall(CallType call)
     {

@@ -1,6 +1,7 @@
 namespace MesosMock.Simulation.Faults;
 
-/// <summary>A fault that gives what is read of a master or an agent another form.</summary>
+/// <summary>A fault that alters the responses of a master or an agent to read-only
+/// requests.</summary>
 internal abstract class ReadFault : Fault, IReadFault
 {
     protected static readonly TypedParameter<IReadOnlyList<string>> Endpoints =
@@ -8,7 +9,7 @@ internal abstract class ReadFault : Fault, IReadFault
 
     protected static readonly TypedParameter<Selector?> Agents = CreateAgentsParameter();
 
-    /// <summary>The parameter that names the reads.</summary>
+    /// <summary>The fault parameter that names the affected read-only endpoints.</summary>
     protected virtual TypedParameter<IReadOnlyList<string>> EndpointsParameter => Endpoints;
 
     public CallReply? OnRead(string endpoint, Agent? agent)

@@ -8,7 +8,7 @@ internal sealed class StreamFaults(Simulator simulator)
 {
     private readonly Dictionary<string, List<Change>> _changes = [];
 
-    /// <summary>Whether no rule changes any stream.</summary>
+    /// <summary>Whether no fault rule changes any event stream.</summary>
     public bool IsEmpty => _changes.Count == 0;
 
     /// <summary>Whether a stream is open and no event gets through.</summary>
@@ -17,7 +17,8 @@ internal sealed class StreamFaults(Simulator simulator)
         && _changes.TryGetValue(streamId, out var changes)
         && changes.Exists(Silences);
 
-    /// <summary>Sets the change of a rule to a stream, which replaces its last one.</summary>
+    /// <summary>Sets how a fault rule changes a stream, replacing that rule's earlier
+    /// change.</summary>
     public void Set(string streamId, FaultRule rule, Func<StreamShape, StreamShape> change)
     {
         if (!_changes.TryGetValue(streamId, out var changes))
@@ -31,7 +32,7 @@ internal sealed class StreamFaults(Simulator simulator)
         Send(streamId, changes);
     }
 
-    /// <summary>Removes the change of a rule to a stream.</summary>
+    /// <summary>Removes the change that a fault rule made to a stream.</summary>
     public void Clear(string streamId, FaultRule rule)
     {
         if (!_changes.TryGetValue(streamId, out var changes))
@@ -46,7 +47,7 @@ internal sealed class StreamFaults(Simulator simulator)
         }
     }
 
-    /// <summary>Removes the changes of a rule to all streams.</summary>
+    /// <summary>Removes the changes that a fault rule made to all streams.</summary>
     public void Clear(FaultRule rule)
     {
         foreach (var streamId in _changes.Keys.Order(StringComparer.Ordinal).ToArray())
@@ -95,19 +96,19 @@ public sealed record StreamShape
     /// <summary>Whether nothing is written; events wait until the silence ends.</summary>
     public bool IsSilent { get; init; }
 
-    /// <summary>Whether heartbeats are written although it is silent.</summary>
+    /// <summary>Whether heartbeats are written although the stream is silent.</summary>
     public bool KeepsHeartbeats { get; init; }
 
     /// <summary>Whether events of a silent stream are dropped instead of waiting.</summary>
     public bool Discards { get; init; }
 
-    /// <summary>Whether heartbeats alone are left out.</summary>
+    /// <summary>Whether the stream omits heartbeats but still carries other events.</summary>
     public bool DropsHeartbeats { get; init; }
 
-    /// <summary>The delay of every record.</summary>
+    /// <summary>The delay of every RecordIO record of the stream.</summary>
     public TimeSpan Latency { get; init; }
 
-    /// <summary>The largest random change of that delay, in both directions.</summary>
+    /// <summary>The largest random change of a record's delay, in both directions.</summary>
     public TimeSpan Jitter { get; init; }
 
     /// <summary>The additional delay of heartbeats.</summary>
@@ -147,19 +148,21 @@ public enum StreamCut
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum StreamSplit
 {
-    /// <summary>Nowhere.</summary>
+    /// <summary>The record is not split.</summary>
     None,
 
-    /// <summary>Into pieces of one size.</summary>
+    /// <summary>A RecordIO record is split into pieces of one size.</summary>
     Bytes,
 
-    /// <summary>Into pieces of changing size.</summary>
+    /// <summary>A RecordIO record is split into pieces of changing size.</summary>
     Random,
 
-    /// <summary>In the middle of the length line, and after it.</summary>
+    /// <summary>A RecordIO record is split in the middle of its length line, and after that
+    /// line.</summary>
     InsideLength,
 
-    /// <summary>In the middle of a multi-byte character, or of the body.</summary>
+    /// <summary>A RecordIO record is split in the middle of a multi-byte character, or of its
+    /// body.</summary>
     InsideUtf8,
 }
 
@@ -169,7 +172,7 @@ public enum StreamSplit
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RecordDamage(RecordDamageKind Kind, double Place)
 {
-    /// <summary>Bytes that are sent before it; null to use the place.</summary>
+    /// <summary>Bytes that are sent before the damage; null to use the relative position.</summary>
     public int? Bytes { get; init; }
 }
 

@@ -42,7 +42,8 @@ internal sealed class CallStreamId : FrameworkRule
         }
     }
 
-    /// <summary>Whoever answers an offer has read the stream that brought it.</summary>
+    /// <summary>A framework that answers an offer has read the stream that delivered the
+    /// offer.</summary>
     private bool KnowsOf(SeenStream stream, in SeenCall seen)
     {
         var offers = seen.Call.Accept?.OfferIds ?? seen.Call.Decline?.OfferIds ?? [];

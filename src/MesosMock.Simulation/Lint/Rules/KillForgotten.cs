@@ -86,7 +86,8 @@ internal sealed class KillForgotten : FrameworkRule
         }
     }
 
-    /// <summary>The answer says that the task still runs, so the KILL is still owed.</summary>
+    /// <summary>The answer to a RECONCILE says that the task still runs, so the framework still has
+    /// to repeat its KILL.</summary>
     private void OnReconcile(TaskId id, in SeenCall seen)
     {
         if (!_lostKills.TryGetValue(id, out var kill) || kill.IsReconciled)

@@ -15,7 +15,8 @@ internal sealed class KillReconnected : FrameworkRule
     private bool _followsLoss;
     private Suspicion? _suspicion;
 
-    // The age of the youngest task that it killed without a reconnection; null before the first.
+    // The age of the youngest task that the framework killed without a reconnection; null before
+    // the first such kill.
     private TimeSpan? _usualAge;
 
     public override LintRuleInfo Info => field ??= new()
@@ -73,10 +74,8 @@ internal sealed class KillReconnected : FrameworkRule
         }
     }
 
-    /// <summary>
-    /// The killed tasks may have been the first to reach a time limit. Only a replacement that is
-    /// left to run much longer proves that there is none.
-    /// </summary>
+    /// <summary>The killed tasks may have been the first to reach a time limit. Only a replacement
+    /// that is left to run much longer proves that there is no such limit.</summary>
     public override void OnTick(SeenStream stream)
     {
         if (_suspicion is not { } suspicion)
@@ -152,7 +151,8 @@ internal sealed class KillReconnected : FrameworkRule
 
     private void NoteKill(SeenTask task, TimeSpan age, SeenStream stream, long entry)
     {
-        // Tasks that came back with an agent while it was away are known only to the master.
+        // Tasks that came back with an agent while the framework was away are known only to the
+        // master.
         _taskCountsByName ??= Framework.Record.Tasks
             .Concat(Framework.Record.UnreachableTasks)
             .CountBy(known => known.Info.Name)
@@ -178,7 +178,8 @@ internal sealed class KillReconnected : FrameworkRule
 
     private bool HasUnreplacedLoss()
     {
-        // It may have heard of the loss only now, or had no time to react before its stream ended.
+        // The framework may have learned of the loss only now, or had no time to react before its
+        // stream ended.
         var recently = (Framework.Streams[^2].EndedAt ?? Now) - Repeats.Minute;
         var lastLaunch = Framework.Tasks.All.Max(task => task.LaunchedAt);
         return Framework.Tasks.All.Any(task => !task.IsLive && !task.IsKillAsked
@@ -187,8 +188,8 @@ internal sealed class KillReconnected : FrameworkRule
     }
 
     /// <param name="Replacement">The first task that was launched anew.</param>
-    /// <param name="Age">The age at which the task before it was killed.</param>
-    /// <param name="Claim">What to report once it is proven.</param>
+    /// <param name="Age">The age at which the replaced task was killed.</param>
+    /// <param name="Claim">The claim to report once the suspicion is proven.</param>
     private sealed record Suspicion(TaskId Replacement, TimeSpan Age, Claim Claim)
     {
         public TimeSpan ProvenAfter => (2 * Age) + Window;

@@ -8,8 +8,8 @@ internal sealed class LaunchNoPause : FrameworkRule
 
     private static readonly TimeSpan LifetimeMax = Seconds(5);
 
-    // Failures are counted by task name and by the stem of the task id. Only a look at all tasks
-    // of a name shows which of the two identifies the work.
+    // Failures are counted by task name and by the stem of the task id. Only a scan of all tasks of
+    // a name shows which of the two identifies the work.
     private readonly RecentMap<Chain> _byName = new();
     private readonly RecentMap<Chain> _byId = new();
 
@@ -80,7 +80,7 @@ internal sealed class LaunchNoPause : FrameworkRule
         var hasFailedBefore = _byName.Find(name).Failures.Count > 0;
         if (hasFailedBefore)
         {
-            // Names that return are those of replicas, and each of them has its own pauses.
+            // Recurring names belong to replicas, and each replica has its own pauses.
             _byNameStem.Set(nameStem, Chain.Empty);
         }
 
@@ -125,7 +125,7 @@ internal sealed class LaunchNoPause : FrameworkRule
             && failure.LaunchEntry > before.LastEntry
             && pause < Repeats.Minute;
 
-        // If the id has no stem, only the command tells a replacement from other work.
+        // If the id has no stem, only the command distinguishes a replacement from other work.
         var isSameWork = hasStem || SeenTasks.AreSame(before.Command, failure.Command);
         var chain = followsFailure && isSameWork ? before.After(pause) : Chain.Empty;
         chain = chain with
@@ -144,7 +144,8 @@ internal sealed class LaunchNoPause : FrameworkRule
         return chain;
     }
 
-    /// <summary>Goes through all tasks, so it is asked only when a loop is complete.</summary>
+    /// <summary>Scans all tasks, so it is called only once a whole loop of failed launches has been
+    /// seen.</summary>
     private bool NameIdentifiesWork(string name)
     {
         var census = new WorkCensus(

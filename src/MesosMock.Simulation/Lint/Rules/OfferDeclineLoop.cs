@@ -41,7 +41,7 @@ internal sealed class OfferDeclineLoop : FrameworkRule
             return;
         }
 
-        // A framework of many roles gets as many offers of one agent at a time.
+        // A framework with many roles gets one offer of an agent for each role at a time.
         foreach (var id in offerIds ?? [])
         {
             if (Framework.Offers.Find(id) is not { State: SeenOfferState.Open } offer)

@@ -7,7 +7,7 @@ internal sealed class OfferHeld : FrameworkRule
     private static readonly TimeSpan HintAfter = Seconds(60);
     private static readonly TimeSpan WarningAfter = Seconds(300);
 
-    // The numbers of the newest offers that were reported.
+    // The numbers of the newest offers that were reported as held for too long.
     private long _newestHinted;
     private long _newestWarned;
 
@@ -43,7 +43,8 @@ internal sealed class OfferHeld : FrameworkRule
         _newestHinted = ReportHeld(HintAfter, newestReported, Severity.Hint);
     }
 
-    /// <summary>Reports offers above a number that are held for too long.</summary>
+    /// <summary>Reports the offers that are held for too long and are newer than a given offer
+    /// number.</summary>
     /// <returns>The number of the newest offer that is reported.</returns>
     private long ReportHeld(TimeSpan limit, long reportedUpTo, Severity severity)
     {

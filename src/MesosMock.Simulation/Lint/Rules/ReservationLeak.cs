@@ -6,7 +6,7 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class ReservationLeak : FrameworkRule
 {
-    // Fewer may wait for a clean-up that is under way.
+    // Fewer unused reservations may be waiting for a clean-up that is under way.
     private const int UnusedMin = 3;
 
     // This many of the newest reservations are remembered for each agent.
@@ -192,7 +192,7 @@ internal sealed class ReservationLeak : FrameworkRule
         }
     }
 
-    /// <summary>Those of one agent's reservations that could have served instead.</summary>
+    /// <summary>The reservations on one agent that could have been used instead.</summary>
     private IEnumerable<Reservation> FindUnused(List<Reservation> made, Reservation next)
     {
         ResourceSet? idle = null;
@@ -214,11 +214,12 @@ internal sealed class ReservationLeak : FrameworkRule
         }
     }
 
-    /// <summary>What was reserved for a launch, without what became a volume.</summary>
+    /// <summary>The resources reserved for a launch, except those that became a volume.</summary>
     private sealed record Reservation(
         string Work, TaskId Task, Agent Agent, ResourceSet Resources, long Entry)
     {
-        /// <summary>When it was first offered after its task had ended; null before.</summary>
+        /// <summary>When the reservation was first offered after its task had ended; null
+        /// before.</summary>
         public TimeSpan? OfferedAt { get; set; }
 
         public long OfferEntry { get; set; }

@@ -6,7 +6,7 @@ internal sealed class SubHotLoop : AttemptRule
 
     private const int Leader = 0;
 
-    // The failures fit into this window if they are less than 1 s apart.
+    // Failed SUBSCRIBEs fit into this time window if they are less than 1 s apart.
     private static readonly TimeSpan Window = Seconds(FailuresMin - 1);
 
     // Failures are counted by the master's number, since asking each master in turn is one try.
@@ -74,7 +74,8 @@ internal sealed class SubHotLoop : AttemptRule
             return;
         }
 
-        // A follower's answers are not in the journal, so the message has to tell them.
+        // The answers of a master that does not lead are not in the journal, so the finding's
+        // message has to include them.
         var answer = attempt.Follower is { Status: var status }
             ? $"; master {master} answered {status}"
             : "";

@@ -25,10 +25,8 @@ internal sealed class TaskTwoCopies : FrameworkRule
 
     public override Traffic Watches => Traffic.Update | Traffic.Kill;
 
-    /// <summary>
-    /// Only a KILL after the return counts: the master keeps none for an unreachable task
-    /// (src/master/master.cpp, Master::kill).
-    /// </summary>
+    /// <summary>Only a KILL after the task has come back counts: the master keeps none for an
+    /// unreachable task (src/master/master.cpp, Master::kill).</summary>
     public override void OnCall(in SeenCall seen)
     {
         if (seen.Kill is { } kill && Framework.Tasks.Find(kill.TaskId) is { } task)
@@ -123,7 +121,7 @@ internal sealed class TaskTwoCopies : FrameworkRule
             .Where(HasTwoLiveTasks)
             .ToDictionary(tasks => tasks.Key, tasks => tasks.ToArray());
 
-    /// <summary>The one other live task of a key, if no two ever shared the key.</summary>
+    /// <summary>The only other live task with a key, if no two tasks ever shared the key.</summary>
     private SeenTask? FindReplacement(
         SeenTask old, TaskReturn back, string? key, Dictionary<string, SeenTask[]> pairs)
     {

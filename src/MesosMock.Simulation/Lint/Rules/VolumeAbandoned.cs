@@ -84,7 +84,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
 
     public override void OnTick(SeenStream stream)
     {
-        // The oldest is the first.
+        // The oldest move comes first.
         while (_moves is [var move, ..] && Framework.Since(move.At) > Limit)
         {
             _moves.RemoveAt(0);
@@ -293,7 +293,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
         return volume;
     }
 
-    /// <summary>Whether a task was the last to use a volume that can still be had.</summary>
+    /// <summary>Whether a task was the last to use a volume that is still available.</summary>
     private static bool IsLeftBehind(ClusterTask task, SeenVolume volume)
     {
         var agent = task.Agent;
@@ -319,20 +319,21 @@ internal sealed class VolumeAbandoned : FrameworkRule
 
         public bool IsJudged { get; init; }
 
-        /// <summary>Whether the framework has created it, and launched nothing on it.</summary>
+        /// <summary>Whether the framework has created the volume, and launched nothing on
+        /// it.</summary>
         public bool IsEmpty { get; set; }
 
-        /// <summary>The last task that was launched on it; null for none.</summary>
+        /// <summary>The last task that was launched on the volume; null for none.</summary>
         public ClusterTask? User { get; set; }
     }
 
     /// <summary>The last launch of a piece of work.</summary>
-    /// <param name="Task">The master's record of it.</param>
-    /// <param name="Volumes">Its volumes, and those of its executor.</param>
-    /// <param name="Entry">Its number in the journal.</param>
+    /// <param name="Task">The master's record of the task.</param>
+    /// <param name="Volumes">The volumes of the task and of its executor.</param>
+    /// <param name="Entry">The launch's number in the journal.</param>
     private sealed record Placement(ClusterTask Task, SeenVolume[] Volumes, long Entry)
     {
-        /// <summary>Whether it was launched on empty volumes, or on none.</summary>
+        /// <summary>Whether the task was launched on empty volumes, or on none.</summary>
         public bool StartsWithoutData { get; init; }
 
         /// <summary>Whether an earlier task of the work ran on these volumes.</summary>

@@ -33,8 +33,8 @@ internal abstract class Allocator(Simulator simulator)
         }
     }
 
-    /// <summary>After a run without an offer, leaves out the runs until something can change.
-    /// </summary>
+    /// <summary>After an allocation run without an offer, skips further runs until something can
+    /// change.</summary>
     public void SkipIdleRuns(Instant end)
     {
         var due = _cycle.Due;
@@ -75,7 +75,8 @@ internal abstract class Allocator(Simulator simulator)
         }
     }
 
-    /// <summary>Offers a new or changed agent at once instead of in the next run.</summary>
+    /// <summary>Offers a new or changed agent at once instead of in the next allocation
+    /// run.</summary>
     public abstract void RunFor(Agent agent);
 
     public abstract void Add(RoleSubscription subscription);
@@ -138,7 +139,8 @@ internal abstract class Allocator(Simulator simulator)
         Charge(framework, role, resources);
     }
 
-    /// <summary>Resources of an agent are no longer used. The next run offers them again.</summary>
+    /// <summary>Resources of an agent are no longer used. The next allocation run offers them
+    /// again.</summary>
     public void Release(Framework framework, string role, Agent agent, ResourceSet resources)
     {
         var exhaustible = Exhaustible(resources);
@@ -161,10 +163,12 @@ internal abstract class Allocator(Simulator simulator)
     {
     }
 
-    /// <summary>What of an agent can be offered now, in the order of offers.</summary>
+    /// <summary>The resources of an agent that can be offered now, in the order that offers
+    /// use.</summary>
     public abstract ResourceSet FreeOf(Agent agent);
 
-    /// <summary>An operation changes free resources of an agent; offered in the next run.</summary>
+    /// <summary>An operation changes free resources of an agent; the next allocation run offers
+    /// them.</summary>
     public void ConvertFree(Agent agent, ResourceSet consumed, ResourceSet converted)
     {
         Convert(agent, consumed, converted);
@@ -192,10 +196,11 @@ internal abstract class Allocator(Simulator simulator)
         }
     }
 
-    /// <summary>Returns the unused resources of an offer.</summary>
+    /// <summary>Gives the unused resources of an offer back to the allocator.</summary>
     /// <param name="offer">The offer, already removed from the list.</param>
     /// <param name="unused">The part that is not used.</param>
-    /// <param name="refusal">How long the framework refuses them; null for no filter.</param>
+    /// <param name="refusal">How long the framework refuses the unused resources; null for no
+    /// filter.</param>
     public void Recover(Offer offer, ResourceSet unused, TimeSpan? refusal = null)
     {
         OnOfferEnded(offer);
@@ -207,7 +212,8 @@ internal abstract class Allocator(Simulator simulator)
             Refund(offer.Framework, offer.Role, unused);
             if (!freed.IsEmpty && !freed.Reserved.IsEmpty)
             {
-                // Even with infinite capacity, the other frameworks of a role wait for these.
+                // Even with infinite capacity, the other frameworks of a role wait for these
+                // resources.
                 Reconsider(offer.Agent);
             }
 
@@ -229,13 +235,15 @@ internal abstract class Allocator(Simulator simulator)
 
     /// <summary>Records that an ACCEPT uses or converts resources of an offer.</summary>
     /// <param name="offer">The offer, already removed from the list.</param>
-    /// <param name="offered">What was left of it when it was accepted.</param>
-    /// <param name="used">What is used or made.</param>
+    /// <param name="offered">The resources that were left in the offer when it was
+    /// accepted.</param>
+    /// <param name="used">The resources that are used or created.</param>
     public virtual void Claim(Offer offer, ResourceSet offered, ResourceSet used)
     {
     }
 
-    /// <summary>All filters made since the last call expire together, role by role.</summary>
+    /// <summary>All offer filters made since this method was last called expire together, role by
+    /// role.</summary>
     public void EndFilterBatch() => _newExpiries.Clear();
 
     /// <summary>Clears the filters of a role, as REVIVE and disconnection do.</summary>
@@ -245,22 +253,23 @@ internal abstract class Allocator(Simulator simulator)
         Reconsider(subscription);
     }
 
-    /// <summary>A run outside the interval, such as for a new framework or a REVIVE.</summary>
+    /// <summary>An allocation run outside the interval, such as for a new framework or a
+    /// REVIVE.</summary>
     public abstract void RunFor(Framework framework);
 
     /// <summary>The part of some resources that an agent has only once.</summary>
     public abstract ResourceSet Owned(ResourceSet resources);
 
-    /// <summary>The part that nobody else is offered as long as an offer holds it.</summary>
+    /// <summary>The resources that no other framework is offered as long as an offer holds
+    /// them.</summary>
     public virtual ResourceSet HeldBack(ResourceSet offered) => Exhaustible(offered);
 
-    /// <summary>
-    /// Gives a function that applies the rules of the next run without making an offer. It is valid
-    /// until the cluster changes.
-    /// </summary>
+    /// <summary>Gives a function that decides as the next allocation run would, without making an
+    /// offer. It is valid until the cluster changes.</summary>
     public virtual Func<RoleSubscription, Agent, OfferDecision> StartDryRun() => Decide;
 
-    /// <summary>The first rule that prevents an offer whatever is free; null for none.</summary>
+    /// <summary>The first cause that prevents an offer regardless of the free resources; null for
+    /// none.</summary>
     public NoOfferCause? FindCause(RoleSubscription subscription, Agent agent) =>
         Policy.FindCause(agent)
         ?? Eligibility.FindCause(subscription, agent, Simulator)
@@ -285,7 +294,8 @@ internal abstract class Allocator(Simulator simulator)
         return Policy.Decide(subscription, agent, resources);
     }
 
-    /// <summary>What a filter has to block if this part of an offer is not used.</summary>
+    /// <summary>The resources that a filter has to block if this part of an offer is not
+    /// used.</summary>
     protected virtual ResourceSet Refused(Offer offer, ResourceSet unused) => unused;
 
     protected virtual void Charge(Framework framework, string role, ResourceSet resources)
@@ -307,7 +317,7 @@ internal abstract class Allocator(Simulator simulator)
         Batch.Add(Simulator.Offers.Add(subscription, agent, resources));
     }
 
-    /// <summary>Weights in the registry rank above those of the flag.</summary>
+    /// <summary>Weights in the registry override those of the flag.</summary>
     private void SetFirstWeights()
     {
         if (!Simulator.Roles.Weights.IsEmpty)
@@ -322,7 +332,8 @@ internal abstract class Allocator(Simulator simulator)
         }
     }
 
-    /// <summary>The part that is not free once it is allocated: all but shared resources.</summary>
+    /// <summary>The resources that are not free once they are allocated: all but shared
+    /// resources.</summary>
     private ResourceSet Exhaustible(ResourceSet resources) => Owned(resources).NonShared;
 
     private FilterExpiry GetOrStartExpiry(Offer offer, TimeSpan duration)
@@ -336,7 +347,8 @@ internal abstract class Allocator(Simulator simulator)
             }
         }
 
-        // A filter shorter than the interval would expire before it could block an offer.
+        // An offer filter shorter than the allocation interval would expire before it could block
+        // an offer.
         var interval = Simulator.Options.AllocationInterval;
         var expiry = new FilterExpiry(subscription, Simulator.Timers)
         {

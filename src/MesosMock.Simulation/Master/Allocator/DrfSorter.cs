@@ -42,7 +42,8 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
     /// <summary>A role with a higher weight may have proportionally more than others.</summary>
     public void SetWeight(string role, double weight) => NodeToChange(role).Weight = weight;
 
-    /// <summary>The order at this moment; later changes do not affect the list.</summary>
+    /// <summary>The DRF order at this moment, smallest share first; later changes do not affect the
+    /// list.</summary>
     public IReadOnlyList<RoleSubscription> SmallestFirst()
     {
         if (_sorted is null)
@@ -120,7 +121,7 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
     }
 
     /// <summary>Moves an entry in front of all earlier entries that it precedes.</summary>
-    /// <returns>Its new index.</returns>
+    /// <returns>The entry's new index.</returns>
     private static int MoveToSortedPlace<T>(List<T> entries, int index)
         where T : ShareEntry
     {

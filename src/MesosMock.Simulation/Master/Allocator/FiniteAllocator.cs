@@ -89,7 +89,7 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
     {
         if (Simulator.Roles.HasQuota)
         {
-            // What is held back on one agent depends on all the others.
+            // With quotas, the resources held back on one agent depend on all other agents.
             _changed.Clear();
             _changedIndexes.Clear();
             RunUnderQuota([.. Simulator.AgentTable.All]);

@@ -6,6 +6,7 @@ internal static class FiniteCapacity
     public const string Hint =
         "has no effect with infinite capacity, the default; set [mesos] capacity = \"finite\"";
 
-    /// <summary>Short enough for a row of a menu.</summary>
+    /// <summary>The hint that finite capacity is needed, short enough for a row of a console
+    /// menu.</summary>
     public const string Needed = "needs --like-mesos or [mesos] capacity = \"finite\"";
 }

@@ -113,7 +113,8 @@ internal sealed class InfiniteAllocator(Simulator simulator) : Allocator(simulat
 
     public override ResourceSet HeldBack(ResourceSet offered) => offered.Reserved.NonShared;
 
-    // The used part is offered again at once, so the filter must cover the whole offer.
+    // With infinite capacity the used part of an offer is offered again at once, so the filter must
+    // cover the whole offer.
     protected override ResourceSet Refused(Offer offer, ResourceSet unused) => offer.Resources;
 
     protected override void OnOfferEnded(Offer offer) =>

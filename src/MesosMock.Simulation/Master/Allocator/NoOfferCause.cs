@@ -1,9 +1,7 @@
 namespace MesosMock.Simulation.Master;
 
-/// <summary>
-/// Why an agent is not offered to one role of a framework. The later a value stands, the nearer
-/// the role is to an offer.
-/// </summary>
+/// <summary>Why an agent is not offered to one role of a framework. The later a value is listed,
+/// the closer the role is to an offer.</summary>
 internal enum NoOfferCause
 {
     AgentAway,
@@ -24,7 +22,7 @@ internal enum NoOfferCause
     Disconnected,
     Suppressed,
 
-    /// <summary>What the role could use is below the minimum of an offer.</summary>
+    /// <summary>The resources that the role could use are below the minimum of an offer.</summary>
     TooLittleFree,
     QuotaLimit,
 
@@ -39,9 +37,10 @@ internal enum NoOfferCause
     None,
 }
 
-/// <summary>What the allocator's rules make of one role of a framework and one agent.</summary>
+/// <summary>The allocator's decision for one role of a framework and one agent.</summary>
 /// <param name="Cause">The rule that prevents an offer.</param>
-/// <param name="Resources">What the offer would have; empty if an earlier rule applies.</param>
+/// <param name="Resources">The resources that the offer would have; empty if an earlier rule
+/// applies.</param>
 internal readonly record struct OfferDecision(NoOfferCause Cause, ResourceSet Resources)
 {
     public OfferDecision(NoOfferCause cause)

@@ -33,7 +33,8 @@ internal sealed class AgentSlots
         }
     }
 
-    /// <summary>Takes all candidates, in the order in which they were marked.</summary>
+    /// <summary>Takes all agents that are marked for the next allocation run, in the order in which
+    /// they were marked.</summary>
     public void TakeCandidates(List<int> into)
     {
         into.AddRange(_candidates);
@@ -62,7 +63,7 @@ internal sealed class AgentSlots
         FilterCount++;
     }
 
-    /// <summary>Removes one filter; returns whether it still existed.</summary>
+    /// <summary>Removes one offer filter; returns whether it still existed.</summary>
     public bool RemoveFilter(Agent agent, ResourceSet refused, FilterExpiry expiry)
     {
         ref var slot = ref At(agent.Index);
@@ -140,7 +141,7 @@ internal sealed class FilterExpiry(RoleSubscription subscription, TimerQueue tim
         subscription.Slots.AddFilter(agent, new OfferFilter(refused, this));
     }
 
-    /// <summary>One of its filters was cleared early.</summary>
+    /// <summary>One of this timer's filters was cleared early.</summary>
     public void OnFilterCleared()
     {
         _activeFilters--;
@@ -163,8 +164,8 @@ internal sealed class FilterExpiry(RoleSubscription subscription, TimerQueue tim
 }
 
 /// <summary>Resources of one agent that a framework refused for one role, temporarily.</summary>
-/// <param name="Refused">What was refused; more or other resources are not blocked.</param>
-/// <param name="Expiry">The timer that ends it.</param>
+/// <param name="Refused">The refused resources; more or other resources are not blocked.</param>
+/// <param name="Expiry">The timer that ends the filter.</param>
 internal sealed record OfferFilter(ResourceSet Refused, FilterExpiry Expiry)
 {
     public OfferFilter? Next { get; init; }
@@ -216,7 +217,7 @@ internal sealed record OfferFilter(ResourceSet Refused, FilterExpiry Expiry)
 /// <summary>How long `Filters.refuse_seconds` blocks offers.</summary>
 internal static class RefusalPeriod
 {
-    /// <summary>Mesos's default, also used for negative values.</summary>
+    /// <summary>Mesos's default of <c>refuse_seconds</c>, also used for negative values.</summary>
     private const double SecondsDefault = 5;
 
     /// <summary>Mesos limits a filter to 365 days.</summary>

@@ -2,10 +2,8 @@ using System.Globalization;
 
 namespace MesosMock.Simulation.Master;
 
-/// <summary>
-/// What a master's flags keep out of offers (src/master/allocator/mesos/hierarchical.cpp: recover,
-/// isWhitelisted and allocatable).
-/// </summary>
+/// <summary>How a master's flags restrict offers (src/master/allocator/mesos/hierarchical.cpp:
+/// recover, isWhitelisted and allocatable).</summary>
 internal sealed class OfferPolicy(Simulator simulator)
 {
     private const double AmountMax = 1e15;
@@ -83,7 +81,8 @@ internal sealed class OfferPolicy(Simulator simulator)
         return new(isFiltered ? NoOfferCause.Filtered : NoOfferCause.None, resources);
     }
 
-    /// <summary>The amounts of which an offer must have one; empty if any will do.</summary>
+    /// <summary>The minimum amounts, of which an offer must meet one; empty if there is no
+    /// minimum.</summary>
     public IReadOnlyList<ResourceQuantities> MinimumsOf(RoleSubscription subscription) =>
         subscription.MinAllocatable ?? _minimums;
 

@@ -10,14 +10,15 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal sealed class OfferWriter
 {
-    // With finite capacity each agent has a set of its own. To keep the forms of 40,000 of them
-    // took 85 MB.
+    // With finite capacity each agent has its own resource set. Caching the wire forms of 40,000
+    // sets took 85 MB.
     private const int SetsMax = 256;
 
     private readonly Dictionary<ResourceSet, Dictionary<ResourceFormat, Repeated<Resource>>>
         _written = new(ReferenceEqualityComparer.Instance);
 
-    // The last result, because the offers of one run are mostly alike.
+    // The last wire form of resources, cached because the offers of one allocation run are mostly
+    // alike.
     private (ResourceSet? Set, ResourceFormat Format, Repeated<Resource> Wire) _lastWritten;
 
     public WireOffer Write(Offer offer)

@@ -14,7 +14,7 @@ internal sealed class QuotaAllocation
     private readonly List<(RoleSubscription Subscription, Agent Agent, ResourceSet Resources)>
         _grants = [];
 
-    // What guarantees still need, and what is left for them.
+    // The headroom that guarantees still need, and the headroom that is available.
     private ResourceQuantities _requiredHeadroom;
     private ResourceQuantities _availableHeadroom = ResourceQuantities.None;
 
@@ -44,10 +44,12 @@ internal sealed class QuotaAllocation
     /// <summary>First stage: guaranteed resources that roles do not have yet.</summary>
     public void Guarantee(IReadOnlyList<Agent> agents) => Visit(agents, GrantGuarantee);
 
-    /// <summary>Second stage: the rest.</summary>
+    /// <summary>Second stage of an allocation with quotas: fair sharing of what the guarantees
+    /// leave.</summary>
     public void Share(IReadOnlyList<Agent> agents) => Visit(agents, GrantShare);
 
-    /// <summary>What both stages would decide if they came to this role and agent first.</summary>
+    /// <summary>What both stages of an allocation with quotas would decide if they came to this
+    /// role and agent first.</summary>
     public OfferDecision Decide(RoleSubscription subscription, Agent agent)
     {
         if (_simulator.Allocator.FindCause(subscription, agent) is { } cause)
@@ -161,7 +163,8 @@ internal sealed class QuotaAllocation
         return new(ResourceSet.Empty, outsideQuota, LeaveHeadroom(WithinLimits(role, available)));
     }
 
-    /// <summary>The chargeable part that the role's limits still allow.</summary>
+    /// <summary>The part of some resources that counts for quotas and that the role's quota limits
+    /// still allow.</summary>
     private ResourceSet WithinLimits(string role, ResourceSet available)
     {
         var remainingLimits = _simulator.Roles.QuotaOf(role).Limits.Subtract(Consumed(role));
@@ -182,7 +185,7 @@ internal sealed class QuotaAllocation
             : ResourceSet.Empty;
     }
 
-    /// <summary>The part that guarantees do not need.</summary>
+    /// <summary>The resources that guarantees do not need.</summary>
     private ResourceSet LeaveHeadroom(ResourceSet resources)
     {
         if (_requiredHeadroom.IsEmpty || resources.IsEmpty)
@@ -242,12 +245,13 @@ internal sealed class QuotaAllocation
         return sum;
     }
 
-    /// <summary>What counts for quotas: unreserved scalars that are not revocable.</summary>
+    /// <summary>The resources that count for quotas: unreserved scalars that are not
+    /// revocable.</summary>
     private static ResourceSet Chargeable(ResourceSet resources) => ResourceSet.Of(
         resources.Unreserved.NonRevocable.Items.ToArray()
             .Where(item => item.Key.Kind == Protocol.V1.ValueKind.Scalar));
 
-    /// <summary>What one stage would grant.</summary>
+    /// <summary>The resources that one stage of an allocation with quotas would grant.</summary>
     /// <param name="Guaranteed">The part that meets the role's guarantee.</param>
     /// <param name="OutsideQuota">The part that counts for no quota.</param>
     /// <param name="Extra">The part beyond the guarantee, within the role's limits.</param>

@@ -1,9 +1,7 @@
 namespace MesosMock.Simulation.Master;
 
-/// <summary>
-/// What a master asks its authorizer about. Each is named after its key in a file of ACLs
-/// (include/mesos/authorizer/acls.proto).
-/// </summary>
+/// <summary>The actions that a master asks its authorizer about. Each is named after its key in a
+/// file of ACLs (include/mesos/authorizer/acls.proto).</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum AclAction
 {

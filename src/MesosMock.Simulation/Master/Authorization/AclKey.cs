@@ -2,8 +2,9 @@ namespace MesosMock.Simulation.Master;
 
 /// <summary>A list of rules in a file of ACLs (include/mesos/authorizer/acls.proto).</summary>
 /// <param name="Name">The key of the list.</param>
-/// <param name="Objects">The key of what its rules are about.</param>
-/// <param name="Action">What it decides; null if no master asks.</param>
+/// <param name="Objects">The key of the objects in the list's rules.</param>
+/// <param name="Action">The action that the list authorizes; null if no master asks about
+/// it.</param>
 internal sealed record AclKey(string Name, string Objects, AclAction? Action = null)
 {
     public const string Roles = "roles";
@@ -50,7 +51,7 @@ internal sealed record AclKey(string Name, string Objects, AclAction? Action = n
         AnyOrNone("start_maintenances", Machines, AclAction.StartMaintenances),
         AnyOrNone("stop_maintenances", Machines, AclAction.StopMaintenances),
 
-        // Only agents ask about these. A master checks their form all the same.
+        // Only agents use these ACLs. A master still validates their form.
         new("access_sandboxes", Users),
         new("attach_containers_input", Users),
         new("attach_containers_output", Users),
@@ -73,10 +74,8 @@ internal sealed record AclKey(string Name, string Objects, AclAction? Action = n
         AnyOrNone("prune_images", "images"),
     ];
 
-    /// <summary>
-    /// Whether objects may be listed; if not, a master starts only with ANY or NONE
-    /// (src/authorizer/local/authorizer.cpp, LocalAuthorizer::validate).
-    /// </summary>
+    /// <summary>Whether the ACL's rules may name specific objects; if not, a master starts only
+    /// with ANY or NONE (src/authorizer/local/authorizer.cpp, LocalAuthorizer::validate).</summary>
     public bool TakesValues { get; private init; } = true;
 
     public static AclKey Of(AclAction action) => All.First(key => key.Action == action);

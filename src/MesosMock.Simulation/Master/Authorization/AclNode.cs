@@ -4,9 +4,9 @@ using System.Text.Json;
 namespace MesosMock.Simulation.Master;
 
 /// <summary>A JSON value in a file of ACLs, with the line in which it begins.</summary>
-/// <param name="Kind">Its first token.</param>
+/// <param name="Kind">The value's first token.</param>
 /// <param name="Line">From 1.</param>
-/// <param name="Name">Its key; empty outside an object.</param>
+/// <param name="Name">The value's key; empty outside an object.</param>
 internal sealed record AclNode(JsonTokenType Kind, int Line, string Name)
 {
     /// <summary>The content of a string.</summary>
@@ -36,8 +36,9 @@ internal sealed record AclNode(JsonTokenType Kind, int Line, string Name)
         _ => [this],
     };
 
-    /// <summary>Reads a whole text.</summary>
-    /// <returns>Its value; null if it is not JSON, which is then added to the problems.</returns>
+    /// <summary>Parses the whole JSON text of a file of ACLs.</summary>
+    /// <returns>The root value; null if the text is not JSON, which is then added to the
+    /// problems.</returns>
     public static AclNode? Parse(string text, List<AclRemark> problems)
     {
         var bytes = Encoding.UTF8.GetBytes(text);
@@ -78,7 +79,8 @@ internal sealed record AclNode(JsonTokenType Kind, int Line, string Name)
             var lineIndex = (int)(error.LineNumber ?? 0);
             var offset = (int)(error.BytePositionInLine ?? 0);
 
-            // A file that does not begin as JSON may be any file, so nothing of it is shown.
+            // A file that does not begin as JSON may be any file, so the error shows none of its
+            // content.
             var beginsAsJson = top.Children is [{ Kind: JsonTokenType.StartObject }, ..];
             var cause = beginsAsJson || string.IsNullOrWhiteSpace(text)
                 ? Describe(text, lineIndex, offset)
@@ -132,7 +134,7 @@ internal sealed record AclNode(JsonTokenType Kind, int Line, string Name)
     }
 }
 
-/// <summary>What is wrong or without effect in a file of ACLs.</summary>
+/// <summary>An error or an ineffective entry in a file of ACLs.</summary>
 /// <param name="Line">From 1.</param>
 /// <param name="Text">The key and the cause.</param>
 internal sealed record AclRemark(int Line, string Text);

@@ -51,7 +51,7 @@ internal sealed class AclReader
         Authorizer = Problems.Count == 0 ? new Authorizer(isPermissive, rules) : null;
     }
 
-    /// <summary>What the text means; null if there are problems.</summary>
+    /// <summary>The authorizer that the text defines; null if there are problems.</summary>
     public Authorizer? Authorizer { get; }
 
     public List<AclRemark> Problems { get; } = [];

@@ -14,7 +14,7 @@ public sealed class Authorizer
         _rules = rules;
     }
 
-    /// <summary>A master's answer to an operator who is refused; it never tells why.</summary>
+    /// <summary>A master's answer to an operator who is refused; it never gives a reason.</summary>
     public static CallReply Forbidden => CallReply.Forbidden("403 Forbidden.");
 
     /// <summary>
@@ -25,7 +25,7 @@ public sealed class Authorizer
         .SelectMany(rule => rule.Principals.Values)
         .FirstOrDefault(principal => Allows(principal, AclAction.RegisterAgents));
 
-    /// <summary>Whether a request is allowed that no rule matches.</summary>
+    /// <summary>Whether a request is allowed that no ACL rule matches.</summary>
     internal bool IsPermissive { get; }
 
     /// <summary>Reads the ACLs of a cluster.</summary>
@@ -53,22 +53,22 @@ public sealed class Authorizer
             nameof(options));
     }
 
-    /// <summary>Whether an action may be refused to anybody at all.</summary>
+    /// <summary>Whether the ACLs may refuse an action to anybody at all.</summary>
     /// <param name="action">The action.</param>
     public bool Restricts(AclAction action) => !IsPermissive || _rules.ContainsKey(action);
 
-    /// <summary>Decides a request: by the first rule that matches it.</summary>
-    /// <param name="principal">Who asks; null for somebody without a name.</param>
-    /// <param name="action">What for.</param>
+    /// <summary>Authorizes a request by the first ACL rule that matches it.</summary>
+    /// <param name="principal">The requesting principal; null for an anonymous request.</param>
+    /// <param name="action">The requested action.</param>
     /// <param name="value">The role, user, principal or path; null for any.</param>
     public bool Allows(string? principal, AclAction action, string? value = null) =>
         Find(principal, action, value)?.Allows ?? IsPermissive;
 
     /// <summary>Decides a request, and explains a refusal for the log.</summary>
-    /// <param name="principal">Who asks; null for somebody without a name.</param>
-    /// <param name="action">What for.</param>
+    /// <param name="principal">The requesting principal; null for an anonymous request.</param>
+    /// <param name="action">The requested action.</param>
     /// <param name="value">The role, user, principal or path; null for any.</param>
-    /// <returns>Which rule refuses it; null if it is allowed.</returns>
+    /// <returns>Which rule refuses the request; null if it is allowed.</returns>
     public string? Refuse(string? principal, AclAction action, string? value = null)
     {
         var rule = Find(principal, action, value);
@@ -104,19 +104,19 @@ public sealed class Authorizer
     }
 }
 
-/// <summary>One rule of an action.</summary>
-/// <param name="Principals">Whom it is about.</param>
-/// <param name="Objects">What it is about.</param>
-/// <param name="Line">Where it begins in its text.</param>
+/// <summary>One ACL rule for an action of the authorizer.</summary>
+/// <param name="Principals">The principals that the rule applies to.</param>
+/// <param name="Objects">The objects that the rule applies to.</param>
+/// <param name="Line">The line at which the rule begins.</param>
 internal sealed record AclRule(AclEntity Principals, AclEntity Objects, int Line)
 {
     public bool Allows =>
         Principals.Type != AclEntityType.None && Objects.Type != AclEntityType.None;
 }
 
-/// <summary>The principals or the objects of a rule.</summary>
-/// <param name="Type">Whether they are listed.</param>
-/// <param name="Values">The listed ones.</param>
+/// <summary>The principals or the objects of an ACL rule.</summary>
+/// <param name="Type">Whether the principals or objects are listed.</param>
+/// <param name="Values">The listed principals or objects.</param>
 /// <param name="Prefixes">For each listed role <c>parent/%</c>, the prefix <c>parent/</c>.</param>
 internal sealed record AclEntity(AclEntityType Type, string[] Values, string[] Prefixes)
 {

@@ -5,18 +5,19 @@ namespace MesosMock.Simulation.Master;
 /// <summary>The principal of a request to the master, and the ACLs that apply.</summary>
 /// <param name="simulator">Gets a warning for each refusal, since callers are not told why.</param>
 /// <param name="authorizer">Null if everything is allowed.</param>
-/// <param name="principal">Null for somebody without a name.</param>
+/// <param name="principal">Null for an anonymous caller.</param>
 internal readonly struct Caller(Simulator simulator, Authorizer? authorizer, string? principal)
 {
     public string? Principal => principal;
 
-    /// <summary>An operator or an agent.</summary>
+    /// <summary>The caller to authorize for a request of an operator or an agent.</summary>
     public static Caller Of(string? principal, Simulator simulator) =>
         new(simulator, simulator.Authorizer, principal);
 
     /// <summary>
-    /// A framework is judged by the principal that it names, authenticated or not
-    /// (src/master/framework.cpp, Framework::createObjectApprovers). The mock's own are not judged.
+    /// A framework is authorized as the principal that it names, authenticated or not
+    /// (src/master/framework.cpp, Framework::createObjectApprovers). The mock's own frameworks are
+    /// not checked.
     /// </summary>
     public static Caller Of(Framework framework, Simulator simulator)
     {
@@ -24,7 +25,7 @@ internal readonly struct Caller(Simulator simulator, Authorizer? authorizer, str
         return new Caller(simulator, authorizer, framework.Info.Principal);
     }
 
-    /// <summary>Decides what is shown; what is left out is not logged.</summary>
+    /// <summary>Decides whether the caller may see an item; hidden items are not logged.</summary>
     public bool Sees(AclAction action, string? value = null) =>
         authorizer?.Allows(principal, action, value) ?? true;
 
@@ -40,7 +41,7 @@ internal readonly struct Caller(Simulator simulator, Authorizer? authorizer, str
         return false;
     }
 
-    /// <summary>Decides an action for several values; the first refusal counts.</summary>
+    /// <summary>Authorizes an action for several values; the first refusal counts.</summary>
     public bool MayAll(AclAction action, IEnumerable<string> values)
     {
         foreach (var value in values)
@@ -56,7 +57,7 @@ internal readonly struct Caller(Simulator simulator, Authorizer? authorizer, str
 
     // The methods below return the messages of src/master/authorization.cpp, or null.
 
-    /// <summary>Decides SUBSCRIBE and UPDATE_FRAMEWORK.</summary>
+    /// <summary>Authorizes SUBSCRIBE and UPDATE_FRAMEWORK.</summary>
     public MasterRefusal? RefuseRegistration(FrameworkInfo info)
     {
         if (authorizer is null)
@@ -64,7 +65,7 @@ internal readonly struct Caller(Simulator simulator, Authorizer? authorizer, str
             return null;
         }
 
-        // Without a role no rule is looked at.
+        // For a framework without a role, no ACL rule is checked.
         var roles = FrameworkInfoValidation.RolesOf(info);
         var isAllowed = roles.Count == 0
             ? authorizer.IsPermissive
@@ -80,11 +81,11 @@ internal readonly struct Caller(Simulator simulator, Authorizer? authorizer, str
                 + SetText.Print(roles));
     }
 
-    /// <summary>Decides a task of a LAUNCH.</summary>
+    /// <summary>Authorizes a task of a LAUNCH.</summary>
     public string? RefuseLaunch(TaskInfo task, Framework framework) =>
         DescribeRefused(task, framework) is { } action ? Refusal(action) : null;
 
-    /// <summary>Decides a LAUNCH_GROUP; the last task that is refused is named.</summary>
+    /// <summary>Authorizes a LAUNCH_GROUP; the message names the last refused task.</summary>
     public string? RefuseLaunch(TaskGroupInfo group, Framework framework)
     {
         string? refusal = null;
@@ -92,7 +93,7 @@ internal readonly struct Caller(Simulator simulator, Authorizer? authorizer, str
         {
             if (DescribeRefused(task, framework) is { } action)
             {
-                // The missing blank is Mesos's.
+                // The space is also missing in Mesos's message.
                 refusal = $"Task '{task.TaskId.Value}' is not authorized to{action}";
             }
         }
@@ -100,9 +101,10 @@ internal readonly struct Caller(Simulator simulator, Authorizer? authorizer, str
         return refusal;
     }
 
-    /// <summary>Decides a valid operation other than a launch.</summary>
+    /// <summary>Authorizes a valid operation other than a launch.</summary>
     /// <param name="operation">The operation.</param>
-    /// <param name="offerRole">The role of its offer; null for an operator's.</param>
+    /// <param name="offerRole">The role of the operation's offer; null for an operator's
+    /// operation.</param>
     public string? RefuseOperation(OfferOperation operation, string? offerRole)
     {
         if (authorizer is null)
@@ -130,6 +132,6 @@ internal readonly struct Caller(Simulator simulator, Authorizer? authorizer, str
                 + $"'{user}'";
     }
 
-    // The grammar is Mesos's (src/master/master.cpp, Master::_accept).
+    // The bad grammar of this error is Mesos's own (src/master/master.cpp, Master::_accept).
     private string Refusal(string action) => $"Principal '{principal}' no authorized to {action}";
 }

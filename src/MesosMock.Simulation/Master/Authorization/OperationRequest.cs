@@ -3,16 +3,14 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Master;
 
-/// <summary>
-/// One thing that must be allowed for an operation on resources (src/master/authorization.cpp,
-/// ActionObject).
-/// </summary>
-/// <param name="Action">What is asked for.</param>
+/// <summary>One authorization request for an operation on resources (src/master/authorization.cpp,
+/// ActionObject).</summary>
+/// <param name="Action">The requested action.</param>
 /// <param name="Value">The role or principal; null for any.</param>
-/// <param name="Resource">The resource that has that value.</param>
+/// <param name="Resource">The resource that has this role or principal.</param>
 internal sealed record OperationRequest(AclAction Action, string? Value, Resource? Resource)
 {
-    /// <summary>The requests of a valid operation, in a master's order.</summary>
+    /// <summary>The authorization requests of a valid operation, in a master's order.</summary>
     public static IEnumerable<OperationRequest> Of(OfferOperation operation) => operation switch
     {
         { Type: OfferOperationType.Reserve, Reserve: { Source.IsEmpty: false } move } =>
@@ -38,7 +36,8 @@ internal sealed record OperationRequest(AclAction Action, string? Value, Resourc
         _ => [],
     };
 
-    /// <summary>The request in a master's words, with the resource as a master keeps it.</summary>
+    /// <summary>The authorization request in a master's words, with the resource as a master keeps
+    /// it.</summary>
     public string Describe(string? offerRole)
     {
         if (Value is null || Resource is null)
@@ -90,7 +89,8 @@ internal sealed record OperationRequest(AclAction Action, string? Value, Resourc
         return unreserves.Concat(reserves);
     }
 
-    /// <summary>Requests for reservations without a principal come last.</summary>
+    /// <summary>Authorization requests to undo reservations without a principal come
+    /// last.</summary>
     private static IEnumerable<OperationRequest> UnreserveInnermost(Repeated<Resource> resources)
     {
         var requests = resources

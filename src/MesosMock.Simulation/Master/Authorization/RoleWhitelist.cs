@@ -4,7 +4,8 @@ namespace MesosMock.Simulation.Master;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class RoleWhitelist
 {
-    /// <summary>Whether a role may be used; its parents and children do not count.</summary>
+    /// <summary>Whether <c>--roles</c> allows a role; listing its parents or children does not
+    /// count.</summary>
     /// <param name="options">The settings of the cluster.</param>
     /// <param name="role">The role.</param>
     public static bool Contains(ClusterOptions options, string role)

@@ -77,7 +77,7 @@ internal sealed class FrameworkMetrics
 
     public void CountEvent(EventType type) => _events[(int)type]++;
 
-    /// <summary>A counter for each value but the first, which is the unknown one.</summary>
+    /// <summary>A counter for each enum value but the first, which is the unknown one.</summary>
     private static IEnumerable<(string Name, double Value)> ByType<T>(
         string kind, Func<T, long> count)
         where T : struct, Enum

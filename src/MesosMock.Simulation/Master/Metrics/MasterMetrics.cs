@@ -25,7 +25,7 @@ internal sealed class MasterMetrics
     private readonly ResourceTotals _offered = new();
     private readonly RoleHoldings _roleHoldings = new();
 
-    // The last run of equal offers, which is not in the totals yet.
+    // The last series of equal offers, which is not in the totals of the metrics yet.
     private (string Role, ResourceSet Resources, int Offers) _offerRun = ("", ResourceSet.Empty, 0);
 
     public long AllocationRuns { get; set; }
@@ -63,8 +63,8 @@ internal sealed class MasterMetrics
     /// <summary>An offer is made (1) or ends (-1).</summary>
     public void Offer(string role, ResourceSet resources, int sign)
     {
-        // Most offers come and go in runs with equal resources. A run is added to the totals at
-        // once, when another one begins or the totals are read.
+        // Most offers come and go in series with equal resources. A series is added to the totals
+        // as a whole, when another one begins or the totals are read.
         if (!ReferenceEquals(resources, _offerRun.Resources) || role != _offerRun.Role)
         {
             FlushOffers();
@@ -250,7 +250,7 @@ internal static class OperationMetrics
 /// <summary>The allocator's metrics (src/master/allocator/mesos/metrics.cpp).</summary>
 internal static class AllocatorMetrics
 {
-    // Mesos has no gpus here.
+    // The allocator's metrics in Mesos have no gpus.
     private static readonly string[] Names = ["cpus", "mem", "disk"];
 
     public static IEnumerable<(string Name, double Value)> Of(Simulator simulator)

@@ -16,10 +16,10 @@ public sealed class MetricGroup
         Metrics = metrics;
     }
 
-    /// <summary>The common prefix of the names.</summary>
+    /// <summary>The common prefix of the metrics' names.</summary>
     public string Prefix => _prefix.Value;
 
-    /// <summary>The rest of each name, and the value.</summary>
+    /// <summary>Each metric's name without the prefix, and its value.</summary>
     public IReadOnlyList<(string Name, double Value)> Metrics { get; }
 
     /// <summary>A group of a single metric.</summary>

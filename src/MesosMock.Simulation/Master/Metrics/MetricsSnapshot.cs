@@ -27,7 +27,8 @@ internal static class MetricsSnapshot
         ];
     }
 
-    /// <summary>A master that does not lead has counted nothing, and knows nobody.</summary>
+    /// <summary>A master that does not lead has counted nothing, and knows no agents or
+    /// frameworks.</summary>
     public static IReadOnlyList<MetricGroup> OfFollower(Simulator simulator, Instant startedAt)
     {
         var uptime = MetricNames.OfMaster("uptime_secs");
@@ -46,7 +47,7 @@ internal static class MetricsSnapshot
         return groups;
     }
 
-    /// <summary>Only messages of the old driver count here, so they stay at 0.</summary>
+    /// <summary>These metrics count only messages of the old driver, so they stay at 0.</summary>
     private static IEnumerable<(string Name, double Value)> Principals(Simulator simulator)
     {
         var principals = simulator.FrameworkTable.Known
@@ -73,11 +74,13 @@ internal static class MetricNames
 
     public static string OfMaster(string name) => Master + name;
 
-    /// <summary>A counter: `master/messages_kill_task`. A reason follows after a slash.</summary>
+    /// <summary>The metric name of a counter: `master/messages_kill_task`. A reason follows after a
+    /// slash.</summary>
     public static string OfCounter(MasterCounter counter) =>
         Master + OldName(Snake(counter)).Replace("_reason_", "/reason_", StringComparison.Ordinal);
 
-    /// <summary>Tasks that reached a terminal state: `master/tasks_finished`.</summary>
+    /// <summary>The metric name for tasks that reached a terminal state:
+    /// `master/tasks_finished`.</summary>
     public static string OfTasks(TaskState state) => $"{Master}tasks_{Snake(state)}";
 
     /// <summary>A state by its full name: `task_running`.</summary>
@@ -87,7 +90,8 @@ internal static class MetricNames
     public static string OfOperationState(OperationState state) =>
         Snake(state).Replace("operation_", "", StringComparison.Ordinal);
 
-    /// <summary>Tasks that ended, by source and reason; agents have their old name.</summary>
+    /// <summary>The metric name for tasks that ended, by source and reason; it has Mesos's old word
+    /// for agents.</summary>
     public static string OfTaskReason(
         TaskState state, TaskStatusSource source, TaskStatusReason reason) =>
         $"{Master}task_{Snake(state)}/source_{OldName(Snake(source))}"

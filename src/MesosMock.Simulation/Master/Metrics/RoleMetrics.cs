@@ -140,21 +140,21 @@ internal sealed class RoleHoldings
 
     public IEnumerable<string> Roles => _roles.Keys;
 
-    /// <summary>A role's used and offered thousandths by name, without its sub-roles.</summary>
+    /// <summary>A role's used and offered amounts in thousandths, by resource name, without its
+    /// sub-roles.</summary>
     public IReadOnlyDictionary<string, long> HeldBy(string role) =>
         _roles.TryGetValue(role, out var holding) ? holding.Held : Holding.None;
 
-    /// <summary>
-    /// The used part of that, neither reserved nor revocable: it counts as consumed quota, besides
-    /// reservations.
-    /// </summary>
+    /// <summary>The resources that a role uses and that are neither reserved nor revocable. They
+    /// count as consumed quota, besides reservations.</summary>
     public IReadOnlyDictionary<string, long> ChargedTo(string role) =>
         _roles.TryGetValue(role, out var holding) ? holding.Charged : Holding.None;
 
     public void Use(string role, ResourceSet resources, int sign) =>
         Add(role, resources, sign, isUsed: true);
 
-    /// <summary>A number of equal offers is made or, below 0, ends.</summary>
+    /// <summary>Records that a number of equal offers is made or, if the number is negative,
+    /// ends.</summary>
     public void Offer(string role, ResourceSet resources, int offers) =>
         Add(role, resources, offers, isUsed: false);
 
@@ -207,7 +207,7 @@ internal sealed class RoleHoldings
 /// </summary>
 internal sealed class ResourceTotals
 {
-    /// <summary>The kinds in a master's order.</summary>
+    /// <summary>The kinds of resources in the order of a master's metrics.</summary>
     public static readonly string[] Names = ["cpus", "gpus", "mem", "disk"];
 
     private readonly long[] _plain = new long[Names.Length];
@@ -215,7 +215,7 @@ internal sealed class ResourceTotals
 
     /// <summary>Adds or subtracts resources.</summary>
     /// <param name="resources">The resources.</param>
-    /// <param name="times">How often they are added or, below 0, subtracted.</param>
+    /// <param name="times">How often the resources are added or, if negative, subtracted.</param>
     public void Add(ResourceSet resources, int times)
     {
         foreach (ref readonly var item in resources.Items)
@@ -234,7 +234,7 @@ internal sealed class ResourceTotals
         }
     }
 
-    /// <summary>The sum of one kind, plain and revocable.</summary>
+    /// <summary>The sum of one kind of resource, plain and revocable.</summary>
     /// <param name="name">One of <see cref="Names"/>.</param>
     public double Of(string name)
     {

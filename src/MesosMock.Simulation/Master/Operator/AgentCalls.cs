@@ -6,7 +6,8 @@ namespace MesosMock.Simulation.Master;
 /// <summary>Operators' calls about agents (src/master/http.cpp).</summary>
 internal static class AgentCalls
 {
-    /// <summary>Longer grace periods are cut to this, which no run reaches.</summary>
+    /// <summary>Longer grace periods of a drain are cut to this, which no simulation
+    /// reaches.</summary>
     private const long SecondsMax = 1_000_000_000;
 
     /// <summary>DEACTIVATE_AGENT: no more offers; running tasks continue.</summary>

@@ -180,10 +180,8 @@ public static class OperatorAnswers
     };
 }
 
-/// <summary>
-/// Answers that grow with the cluster, in parts. Pure: to be called outside the simulator, on any
-/// thread.
-/// </summary>
+/// <summary>Operator API answers that grow with the cluster, written in parts. Pure: to be called
+/// outside the simulator, on any thread.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class LargeAnswers
 {
@@ -271,7 +269,8 @@ public abstract class AnswerPart
     /// <summary>The field's name on the wire.</summary>
     public string Name { get; }
 
-    /// <summary>A message whose fields are parts, in the order of its JSON form.</summary>
+    /// <summary>A protobuf message of a large answer, whose fields are parts, in the order of its
+    /// JSON form.</summary>
     public sealed class Message : AnswerPart
     {
         internal Message(string name, params IReadOnlyList<AnswerPart> fields)
@@ -281,7 +280,7 @@ public abstract class AnswerPart
         public IReadOnlyList<AnswerPart> Fields { get; }
     }
 
-    /// <summary>A number.</summary>
+    /// <summary>A numeric field of a large answer.</summary>
     public sealed class Number : AnswerPart
     {
         internal Number(string name, double value)
@@ -306,7 +305,8 @@ public abstract class AnswerPart
             _write = write;
         }
 
-        /// <summary>What the items are made of; every enumeration gives equal ones.</summary>
+        /// <summary>The sources from which the items are made; every enumeration gives equal
+        /// sources.</summary>
         public IEnumerable<object> Sources { get; }
 
         /// <summary>Always null. Kept for programs that read it.</summary>

@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1.Master;
 
 namespace MesosMock.Simulation.Master;
 
-/// <summary>Operator calls: the last checks, and one line for each call.</summary>
+/// <summary>Operator calls: the last validation, and one line of code that dispatches each
+/// call.</summary>
 internal static class OperatorCalls
 {
     /// <summary>
@@ -25,10 +26,8 @@ internal static class OperatorCalls
         return MayBegin(call, caller) ? Dispatch(call, caller, simulator) : Authorizer.Forbidden;
     }
 
-    /// <summary>
-    /// These calls are authorized before their object is looked up; the handlers of all others do
-    /// it after their checks.
-    /// </summary>
+    /// <summary>These calls are authorized before their object is looked up; the handlers of all
+    /// other calls authorize after their checks.</summary>
     private static bool MayBegin(Call call, Caller caller) => call.Type switch
     {
         CallType.GetFlags => caller.May(AclAction.ViewFlags),

@@ -11,9 +11,8 @@ internal sealed class OperatorSubscribers(Simulator simulator)
 
     public int Count => _streams.Count;
 
-    /// <summary>
-    /// Adds a stream. If there are too many, the oldest ends after the new one has begun.
-    /// </summary>
+    /// <summary>Adds an operator's event stream. If there are too many, the oldest ends after the
+    /// new one has begun.</summary>
     public void Add(string streamId)
     {
         simulator.SendSnapshot(streamId);
@@ -42,7 +41,8 @@ internal sealed class OperatorSubscribers(Simulator simulator)
 
     public void Publish(Event message) => simulator.Emit(new Effect.Publish(message));
 
-    /// <summary>Publishes an event about a task, which the ACLs may hide from some.</summary>
+    /// <summary>Publishes an event about a task, which the ACLs may hide from some
+    /// operators.</summary>
     public void Publish(Event message, ClusterTask task)
     {
         if (simulator.Authorizer is not null)

@@ -3,7 +3,8 @@ using MesosMock.Protocol.V1.Quota;
 
 namespace MesosMock.Simulation.Master;
 
-/// <summary>The short calls about quotas (src/master/quota_handler.cpp).</summary>
+/// <summary>The operator calls about quotas whose handlers are short
+/// (src/master/quota_handler.cpp).</summary>
 internal static class QuotaCalls
 {
     /// <summary>

@@ -93,7 +93,7 @@ internal static class ResourceCalls
         };
         if (OperationValidation.Validate(operation, context) is { } invalid)
         {
-            // Mesos names the agent in some of these messages only.
+            // Mesos names the agent in only some of these error messages.
             var place = operation.Type is OfferOperationType.Unreserve or OfferOperationType.Destroy
                 ? ""
                 : $" on agent {agent.Description}";

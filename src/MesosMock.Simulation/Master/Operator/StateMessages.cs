@@ -56,7 +56,7 @@ internal static class StateItems
     {
         var rights = cluster.Rights;
 
-        // In protobuf, Mesos inverts the filter for completed frameworks.
+        // In protobuf answers, Mesos inverts the authorization filter for completed frameworks.
         var completed = format == WireFormat.Json
             ? cluster.CompletedFrameworks.Where(framework => rights.Sees(framework.Info))
             : cluster.CompletedFrameworks.Where(framework => !rights.Sees(framework.Info));
@@ -108,7 +108,7 @@ internal static class AgentMessage
         new() { Type = AgentInfoCapabilityType.TaskResourceLimits },
     ];
 
-    /// <summary>As in answers.</summary>
+    /// <summary>The agent as it appears in answers of the operator API.</summary>
     public static GetAgentsResponseAgent Of(AgentView agent, string version) =>
         ForEvent(agent, version) with { AgentInfo = InfoOf(agent) };
 
@@ -118,7 +118,7 @@ internal static class AgentMessage
     /// </summary>
     public static AgentInfo InfoOf(AgentView agent) => agent.Info with { Checkpoint = true };
 
-    /// <summary>As in events.</summary>
+    /// <summary>The agent as it appears in events of the operator API.</summary>
     public static GetAgentsResponseAgent ForEvent(AgentView agent, string version) => new()
     {
         AgentInfo = agent.Info,
@@ -168,10 +168,8 @@ internal static class FrameworkMessage
         OfferConstraints = framework.OfferConstraints ?? new(),
     };
 
-    /// <summary>
-    /// As in events (src/common/protobuf_utils.cpp, createFrameworkAdded): all times, but no offers
-    /// or resources.
-    /// </summary>
+    /// <summary>The framework as it appears in events (src/common/protobuf_utils.cpp,
+    /// createFrameworkAdded): all times, but no offers or resources.</summary>
     public static GetFrameworksResponseFramework ForEvent(Framework framework) => new()
     {
         FrameworkInfo = framework.Info,

@@ -143,7 +143,8 @@ internal static class AcceptHandler
     private static void RecoverUnused(
         List<Offer> offers, OfferedResources grant, TimeSpan refusal, Simulator simulator)
     {
-        // The resources of all offers return with the first one; the other offers only end.
+        // The unused resources of all offers of the ACCEPT go back to the allocator with the first
+        // offer; the other offers only end.
         simulator.Allocator.Recover(offers[0], grant.Converted);
         simulator.Allocator.Recover(offers[0], grant.Declined, refusal);
         foreach (var offer in offers.Skip(1))
@@ -181,7 +182,7 @@ internal static class OfferList
     /// With infinite capacity several frameworks are offered the same ports. If another framework
     /// has taken a port that the operations need, the offer is reported as no longer valid.
     /// </summary>
-    /// <returns>Mesos's error message; null if all is still there.</returns>
+    /// <returns>Mesos's error message; null if all resources are still available.</returns>
     public static string? ValidateStillAvailable(
         Repeated<OfferOperation> operations, List<Offer> offers, Simulator simulator)
     {
@@ -282,7 +283,7 @@ internal sealed class OfferedResources(Offer offer, ResourceSet offered, Allocat
     private readonly ResourceSet _offered = offered;
     private readonly List<OfferOperation> _applied = [];
 
-    // Results of operations that this call may not use.
+    // Resources that operations have produced, and that the same ACCEPT may not use.
     private ResourceSet _forLater = ResourceSet.Empty;
     private ResourceSet _shared = offered.Shared;
     private long _printedLength;
@@ -297,9 +298,8 @@ internal sealed class OfferedResources(Offer offer, ResourceSet offered, Allocat
 
     public ResourceSet Remaining { get; private set; } = offered;
 
-    /// <summary>
-    /// What a task may use: one copy of a shared volume serves all tasks of the call.
-    /// </summary>
+    /// <summary>The resources that a task may use: one copy of a shared volume serves all tasks of
+    /// the call.</summary>
     public ResourceSet RemainingForTask => Remaining.NonShared.Add(_shared);
 
     /// <summary>Unused results of the operations, without those that were undone again.</summary>
@@ -318,7 +318,8 @@ internal sealed class OfferedResources(Offer offer, ResourceSet offered, Allocat
 
     private ResourceSet Unused => Remaining.Add(_forLater);
 
-    /// <summary>Differs from Mesos after very much text, which would use up the memory.</summary>
+    /// <summary>Prints resources for a refusal. Differs from Mesos: after very much text they are
+    /// omitted, since they would use up the memory.</summary>
     public string PrintForRefusal(ResourceSet available)
     {
         var text = _printedLength < CallLimits.RepeatedTextMax
@@ -341,7 +342,8 @@ internal sealed class OfferedResources(Offer offer, ResourceSet offered, Allocat
         Remaining = Remaining.Add(converted);
     }
 
-    /// <summary>An operation converts resources, and this call may not use the result.</summary>
+    /// <summary>An operation converts resources, and the same ACCEPT may not use the
+    /// result.</summary>
     public void ConvertForLater(ResourceSet consumed, ResourceSet converted)
     {
         Use(consumed);

@@ -3,16 +3,16 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Master;
 
 /// <summary>
-/// Lets a task share equal parts with the one that its framework launched before: most come in runs
-/// that differ only in their ids. It saves a fifth of the memory of 100,000 such tasks.
+/// Lets a task share equal parts with the task that its framework launched before: most tasks come
+/// in series that differ only in their ids. This saves a fifth of the memory of 100,000 such tasks.
 /// </summary>
 internal sealed class LastLaunch
 {
     private TaskInfo? _lastTask;
     private ResourcesView _lastResources = ResourcesView.Empty;
 
-    /// <summary>Makes a valid task the last one.</summary>
-    /// <returns>An equal description, and its resources.</returns>
+    /// <summary>Records a valid task as the last launch.</summary>
+    /// <returns>An equal TaskInfo, and its resources.</returns>
     public (TaskInfo Info, ResourcesView Resources) Deduplicate(TaskInfo info, Agent agent)
     {
         // The first task has no predecessor, and is compared with itself.

@@ -186,7 +186,7 @@ internal static class LaunchGroupOperation
         }
     }
 
-    /// <summary>A group travels in one message, so the loss of one task is that of all.</summary>
+    /// <summary>A group travels in one message, so if one task is lost, all are.</summary>
     private static bool IsDropped(
         OfferOperationLaunchGroup launch,
         ILaunchFault[] faults,
@@ -223,10 +223,9 @@ internal static class LaunchGroupOperation
 
 /// <summary>What the validation of a launch may know of the cluster.</summary>
 /// <param name="grant">The resources of the call.</param>
-/// <param name="isGroup">
-/// Whether it is a task group. A group needs a copy of a shared volume for each of its tasks: a
-/// shortcoming of Mesos (src/master/master.cpp, Master::_accept).
-/// </param>
+/// <param name="isGroup">Whether the launch is a task group. A group needs a copy of a shared
+/// volume for each of its tasks: a shortcoming of Mesos (src/master/master.cpp,
+/// Master::_accept).</param>
 internal sealed class LaunchContext(OfferedResources grant, bool isGroup) : ITaskValidationContext
 {
     public FrameworkId FrameworkId => grant.Framework.Id;

@@ -88,7 +88,8 @@ internal static class OfferCalls
         }
     }
 
-    /// <summary>No roles mean all, and one invalid role makes the whole call invalid.</summary>
+    /// <summary>In REVIVE and SUPPRESS an empty list of roles means all roles, and one invalid role
+    /// makes the whole call invalid.</summary>
     /// <returns>The framework's roles in the call; null if the call is to be dropped.</returns>
     private static List<RoleSubscription>? ReadRoles(
         string callName, Repeated<string> roles, Framework framework, Simulator simulator)

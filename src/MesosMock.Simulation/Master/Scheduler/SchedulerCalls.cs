@@ -3,7 +3,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Master;
 
-/// <summary>Scheduler calls: the last checks, and one line for each call.</summary>
+/// <summary>Scheduler calls: the last validation, and one line of code that dispatches each
+/// call.</summary>
 internal static class SchedulerCalls
 {
     public const string UnknownFramework = "Framework cannot be found";

@@ -12,7 +12,7 @@ internal static class CallLimits
 {
     public const string CutMark = "... (cut by the mock)";
 
-    /// <summary>The characters that the refusals of one call may repeat.</summary>
+    /// <summary>The most characters of text that the refusals of one call may repeat.</summary>
     public const int RepeatedTextMax = 10_000_000;
 
     private const int CutLengthMin = 500;
@@ -21,7 +21,7 @@ internal static class CallLimits
     private const int LaunchResourcesMax = 50_000;
     private const int CopiedValuesMax = 25_000_000;
 
-    /// <summary>Checks the operations of an ACCEPT.</summary>
+    /// <summary>Checks the operations of an ACCEPT against the mock's size limits.</summary>
     public static string? Validate(Repeated<OfferOperation> operations)
     {
         var size = default(Size);
@@ -33,7 +33,8 @@ internal static class CallLimits
         return size.Validate();
     }
 
-    /// <summary>Checks the resources of an operator's call.</summary>
+    /// <summary>Checks the resources of an operator's call against the mock's size
+    /// limits.</summary>
     public static string? Validate(Protocol.V1.Master.Call call)
     {
         var size = default(Size);
@@ -45,7 +46,7 @@ internal static class CallLimits
         return size.Validate();
     }
 
-    /// <summary>Cuts a long message that many tasks get.</summary>
+    /// <summary>Truncates a long error message that many tasks get.</summary>
     public static string Cut(string message, int copies)
     {
         var lengthMax = Math.Max(CutLengthMin, RepeatedTextMax / Math.Max(copies, 1));

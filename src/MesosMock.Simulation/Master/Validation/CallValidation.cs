@@ -4,10 +4,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Validation;
 
-/// <summary>
-/// What a scheduler call must have, regardless of its framework (Mesos src/master/validation.cpp,
-/// <c>scheduler::call::validate</c>). Stateless.
-/// </summary>
+/// <summary>Validates a scheduler call, regardless of its framework (Mesos
+/// src/master/validation.cpp, <c>scheduler::call::validate</c>). Stateless.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class CallValidation
 {

@@ -2,14 +2,12 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Master;
 
-/// <summary>
-/// Commands; Mesos checks only their environment (src/common/validation.cpp,
-/// <c>validateCommandInfo</c> and what it calls).
-/// </summary>
+/// <summary>Validates commands; Mesos checks only their environment (src/common/validation.cpp,
+/// <c>validateCommandInfo</c> and what it calls).</summary>
 internal static class CommandValidation
 {
     /// <param name="command">The command; null if there is none.</param>
-    /// <param name="owner">Whose it is, such as <c>Task's</c>.</param>
+    /// <param name="owner">The command's owner, such as <c>Task's</c>.</param>
     public static string? Validate(CommandInfo? command, string owner)
     {
         if (command?.Environment is not { } environment)
@@ -66,10 +64,8 @@ internal static class CommandValidation
     };
 }
 
-/// <summary>
-/// Checks and health checks of tasks
-/// (src/common/validation.cpp, <c>validateCheckInfo</c> and <c>validateHealthCheck</c>).
-/// </summary>
+/// <summary>Validates checks and health checks of tasks (src/common/validation.cpp,
+/// <c>validateCheckInfo</c> and <c>validateHealthCheck</c>).</summary>
 internal static class CheckValidation
 {
     public static string? Validate(CheckInfo check)
@@ -149,7 +145,7 @@ internal static class CheckValidation
 internal static class ContainerValidation
 {
     /// <param name="container">The container; null if there is none.</param>
-    /// <param name="owner">Whose it is, such as <c>Task's</c>.</param>
+    /// <param name="owner">The container's owner, such as <c>Task's</c>.</param>
     public static string? Validate(ContainerInfo? container, string owner)
     {
         if (container is null)

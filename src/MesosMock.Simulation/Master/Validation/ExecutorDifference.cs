@@ -7,7 +7,7 @@ namespace MesosMock.Simulation.Master;
 /// <summary>Names the field in which a launch differs from the executor that runs.</summary>
 internal static class ExecutorDifference
 {
-    // Both values must fit into one finding.
+    // Both values of the executor's differing field must fit into one lint finding.
     private const int ValueLengthMax = 150;
     private const int ContextLength = 40;
 
@@ -26,7 +26,7 @@ internal static class ExecutorDifference
 
     private static Difference Find(ExecutorInfo running, ExecutorInfo launched)
     {
-        // One field changes at a time, which leaves out those that a master takes for equal.
+        // One field is changed at a time, which skips the fields that a master considers equal.
         var command = running.Command ?? new();
         var other = launched.Command ?? new();
         ExecutorInfo[] variants =

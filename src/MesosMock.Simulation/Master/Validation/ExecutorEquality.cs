@@ -4,9 +4,9 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Master;
 
 /// <summary>
-/// Which executors a master takes for the same one (src/common/type_utils.cpp, operator== of
-/// ExecutorInfo and of what it holds): an absent field equals its default, the order of most lists
-/// is of no meaning, and some fields are not looked at.
+/// Which executors a master considers the same (src/common/type_utils.cpp, operator== of
+/// ExecutorInfo and of its parts): an absent field equals its default, the order of most lists does
+/// not matter, and some fields are ignored.
 /// </summary>
 internal static class ExecutorEquality
 {
@@ -38,7 +38,8 @@ internal static class ExecutorEquality
         && OrEmpty(left?.User) == OrEmpty(right?.User)
         && (left?.Shell ?? true) == (right?.Shell ?? true);
 
-    /// <summary>Neither networks nor limits nor the Mesos containerizer's part count.</summary>
+    /// <summary>In comparing executors' containers, neither networks nor limits nor the Mesos
+    /// containerizer's part count.</summary>
     private static bool SameContainer(ContainerInfo? left, ContainerInfo? right) =>
         (left?.Type ?? ContainerInfoType.Docker) == (right?.Type ?? ContainerInfoType.Docker)
         && OrEmpty(left?.Hostname) == OrEmpty(right?.Hostname)

@@ -52,7 +52,7 @@ internal static class FrameworkInfoValidation
             .Select(entry => entry.Key)
             .FirstOrDefault(role => !roles.Contains(role));
 
-        // The missing blank is Mesos's.
+        // The space is also missing in Mesos's message.
         return foreign is null
             ? null
             : $"Offer constraints specify `role_constraints` for a role '{foreign}'"
@@ -169,8 +169,8 @@ internal static class FrameworkUpdateValidation
         wanted with { User = current.User, Checkpoint = current.Checkpoint };
 
     /// <summary>
-    /// Whether an update changes nothing; roles and capabilities may come in another order
-    /// (src/common/type_utils_differencers.hpp, createFrameworkInfoDifferencer).
+    /// Whether an update of a FrameworkInfo changes nothing; roles and capabilities may come in
+    /// another order (src/common/type_utils_differencers.hpp, createFrameworkInfoDifferencer).
     /// </summary>
     public static bool AreSame(FrameworkInfo current, FrameworkInfo wanted)
     {

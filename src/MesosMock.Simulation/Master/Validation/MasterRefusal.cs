@@ -4,7 +4,7 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Master;
 
 /// <summary>Why the master refuses a launch or a subscription.</summary>
-/// <param name="Kind">The cause. Code decides by it; it is never sent or recorded.</param>
+/// <param name="Kind">The cause, for code to branch on; it is never sent or recorded.</param>
 /// <param name="Message">Mesos's error text.</param>
 internal sealed record MasterRefusal(RefusalKind Kind, string Message)
 {
@@ -34,7 +34,7 @@ internal enum RefusalKind
 {
     Other,
 
-    // Causes for a launch.
+    // Causes for refusing a launch.
     TaskIdInUse,
     WrongAgent,
     NoResources,
@@ -43,7 +43,7 @@ internal enum RefusalKind
     NeedsEitherCommandOrExecutor,
     ExecutorChanged,
 
-    // Causes for a subscription.
+    // Causes for refusing a subscription.
     NotAuthorized,
     RolesWithoutMultiRole,
     RoleWithMultiRole,

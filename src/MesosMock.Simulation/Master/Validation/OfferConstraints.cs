@@ -60,7 +60,8 @@ internal sealed class OfferConstraintsFilter
         return true;
     }
 
-    /// <summary>Differs from Mesos, which limits only each pattern.</summary>
+    /// <summary>Limits the total size of offer constraints. Differs from Mesos, which limits only
+    /// each pattern.</summary>
     private static string? ValidateSize(OfferConstraints? constraints)
     {
         var patterns = (constraints?.RoleConstraints ?? [])
@@ -90,7 +91,7 @@ internal sealed class OfferConstraintsFilter
             group => ValidateGroup(role, group.AttributeConstraints, regexSizeMax));
     }
 
-    // The missing blank in the first text is Mesos's.
+    // The space that is missing in the first text is also missing in Mesos.
     private static string? ValidateGroup(
         string role, Repeated<AttributeConstraint> group, int regexSizeMax)
     {
@@ -143,7 +144,7 @@ internal sealed class AttributeConstraintMatcher(AttributeConstraint constraint)
         {
             foreach (var attribute in agent.Attributes)
             {
-                // The first attribute of the name decides.
+                // If an agent has several attributes of one name, the first decides the constraint.
                 if (attribute.Name == name)
                 {
                     return MatchesAttribute(attribute);

@@ -37,7 +37,7 @@ internal static class OperationValidation
 /// </summary>
 internal sealed record OperationValidationContext
 {
-    /// <summary>The framework that requests it; null for an operator.</summary>
+    /// <summary>The framework that requests the operation; null for an operator.</summary>
     public FrameworkInfo? Framework { get; init; }
 
     /// <summary>
@@ -51,7 +51,8 @@ internal sealed record OperationValidationContext
     /// <summary>The agent's dynamic reservations and volumes.</summary>
     public ResourceSet Checkpointed { get; init; } = ResourceSet.Empty;
 
-    /// <summary>What tasks and executors use on the agent, one set for each framework.</summary>
+    /// <summary>The resources that tasks and executors use on the agent, one set for each
+    /// framework.</summary>
     public IReadOnlyList<ResourceSet> Used { get; init; } = [];
 }
 
@@ -62,7 +63,7 @@ internal sealed record OperationValidationContext
 /// </summary>
 internal static class OperationShapeValidation
 {
-    /// <summary>Checks body and resources, then the <c>id</c>.</summary>
+    /// <summary>Validates an operation's body and resources, then its <c>id</c>.</summary>
     /// <returns>
     /// The message for the TASK_ERROR updates of all tasks (LAUNCH, LAUNCH_GROUP) or for the
     /// OPERATION_ERROR (all others), or null if the operation is valid.
@@ -242,7 +243,7 @@ internal sealed class NeededResources(ITaskValidationContext context)
 }
 
 /// <summary>One resource of a task or operation and the role it is allocated to.</summary>
-/// <param name="Item">What is requested, as sent: it may be empty.</param>
+/// <param name="Item">The requested resource, as sent; it may be empty.</param>
 /// <param name="Role">
 /// The allocation role, or null for an operator's request, which takes unallocated resources.
 /// </param>

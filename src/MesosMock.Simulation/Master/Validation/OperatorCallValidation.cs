@@ -2,14 +2,12 @@ using MesosMock.Protocol.V1.Master;
 
 namespace MesosMock.Simulation.Validation;
 
-/// <summary>
-/// What an operator call must have, regardless of the cluster (Mesos src/master/validation.cpp,
-/// <c>master::call::validate</c>). Stateless.
-/// </summary>
+/// <summary>Validates an operator call, regardless of the cluster (Mesos src/master/validation.cpp,
+/// <c>master::call::validate</c>). Stateless.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class OperatorCallValidation
 {
-    /// <summary>The beginning of each such message in a master's answer.</summary>
+    /// <summary>The prefix of each validation error in a master's answer.</summary>
     public const string Prefix = "Failed to validate master::Call: ";
 
     private const string AgentMissing = "Expecting 'agent_id' to be present; only agent default"

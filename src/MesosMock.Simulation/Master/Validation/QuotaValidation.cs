@@ -10,7 +10,8 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal static class QuotaValidation
 {
-    /// <summary>Checks the newer form; its role is not nested.</summary>
+    /// <summary>Validates a QuotaConfig, the newer form of a quota; its role is not
+    /// nested.</summary>
     public static string? Validate(QuotaConfig config)
     {
         if (RoleValidation.Validate(config.Role) is { } roleError)
@@ -45,7 +46,7 @@ internal static class QuotaValidation
                 + $"'QuotaConfig.limits' {Print(limits)}";
     }
 
-    /// <summary>Checks the older form.</summary>
+    /// <summary>Validates a QuotaRequest, the older form of a quota.</summary>
     public static string? Validate(QuotaRequest request)
     {
         if (ResourceValidation.Validate(request.Guarantee) is { } shape)
@@ -94,7 +95,8 @@ internal static class QuotaValidation
     /// <summary>Whether guarantees exceed the resources of all registered agents.</summary>
     /// <param name="simulator">The cluster.</param>
     /// <param name="changed">Quotas that are to be set.</param>
-    /// <returns>Both sums, or null if there is enough.</returns>
+    /// <returns>The sums of guarantees and of capacity, or null if the capacity is
+    /// enough.</returns>
     public static (ResourceQuantities Guarantees, ResourceQuantities Capacity)? FindOvercommit(
         Simulator simulator, Dictionary<string, Quota> changed)
     {

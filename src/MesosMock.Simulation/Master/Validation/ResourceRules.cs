@@ -23,7 +23,8 @@ internal static class ResourceRules
         _ => null,
     };
 
-    /// <summary>Shape, gpus, disks and reservations, in this order.</summary>
+    /// <summary>Validates the shape of resources, then gpus, disks and reservations, in this
+    /// order.</summary>
     public static string? Validate(Repeated<Resource> resources, string? offerRole)
     {
         if (ResourceValidation.Validate(resources) is { } error)
@@ -35,7 +36,7 @@ internal static class ResourceRules
         return ValidateContent(requested, ResourceSet.FromWire(resources));
     }
 
-    /// <summary>The resources of a task or an executor by itself.</summary>
+    /// <summary>Validates the resources of a task or an executor by itself.</summary>
     /// <param name="resources">The resources.</param>
     /// <param name="role">The role of the accepted offers.</param>
     /// <param name="user"><c>Task</c> or <c>Executor</c>.</param>
@@ -68,9 +69,9 @@ internal static class ResourceRules
             : null;
     }
 
-    /// <summary>The resources of tasks and their executor together.</summary>
+    /// <summary>Validates the resources of tasks and their executor together.</summary>
     /// <param name="total">The sum.</param>
-    /// <param name="users">Who uses them, such as <c>Task and its executor</c>.</param>
+    /// <param name="users">Who uses the resources, such as <c>Task and its executor</c>.</param>
     public static string? ValidateTotal(ResourceSet total, string users)
     {
         if (ValidateUniquePersistenceIds(total) is { } duplicate)
@@ -174,7 +175,7 @@ internal static class ResourceRules
             return null;
         }
 
-        // Without any resource, Mesos ends here, too, and lists no provider.
+        // An empty list of resources gets this error in Mesos, too, with no provider listed.
         return providers.Contains(null)
             ? "Some resources have a resource provider and some do not"
             : "The resources have multiple resource providers: "
@@ -192,7 +193,7 @@ internal static class ResourceRules
         return countedSeparately != Count(together);
     }
 
-    /// <summary>Gpus, disks and reservations of well-shaped resources.</summary>
+    /// <summary>Validates the gpus, disks and reservations of well-shaped resources.</summary>
     private static string? ValidateContent(
         IReadOnlyList<RequestedResource> resources, ResourceSet sum)
     {

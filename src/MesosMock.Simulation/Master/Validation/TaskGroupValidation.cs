@@ -18,7 +18,7 @@ internal static class TaskGroupValidation
     /// </returns>
     /// <param name="group">The tasks; those without an executor already have the group's.</param>
     /// <param name="executor">The group's executor.</param>
-    /// <param name="context">What the simulator knows.</param>
+    /// <param name="context">The simulator's state that validation needs.</param>
     public static MasterRefusal? FindRefusal(
         TaskGroupInfo group, ExecutorInfo executor, ITaskValidationContext context)
     {

@@ -133,7 +133,8 @@ internal static class TaskValidation
         var executorResources = ResourceSet.FromWire(executor.Resources);
         if (ResourceRules.HaveOverlap([taskResources, executorResources]))
         {
-            // Differs from Mesos: it prints both as JSON here.
+            // Differs from Mesos, which prints the task's and the executor's resources as JSON
+            // here.
             return "There are overlapping resources in the task resources"
                 + $" {taskResources.Print(context.Role)} and executor resources"
                 + $" {executorResources.Print(context.Role)}";

@@ -10,19 +10,21 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
     // A framework that has only just subscribed is about to answer its first offers.
     private static readonly TimeSpan FirstAnswerTime = TimeSpan.FromSeconds(2);
 
-    /// <summary>The oldest comes first, which is the framework under test.</summary>
+    /// <summary>The connected frameworks; the oldest comes first, which is the framework under
+    /// test.</summary>
     private IEnumerable<Framework> Connected =>
         simulator.FrameworkTable.Known.Where(framework => framework.CanAnswer);
 
-    /// <summary>The lines for the web page, and for a wait that has run out.</summary>
+    /// <summary>The lines that say why frameworks launch nothing, for the web page and for a wait
+    /// that has timed out.</summary>
     public static IReadOnlyList<OfferNote> Summarize(Simulator simulator)
     {
         var launches = new LaunchReasons(new OfferReasons(simulator), simulator);
         return [.. launches.Connected.Take(FrameworksMax).SelectMany(launches.Explain)];
     }
 
-    /// <summary>The lines that a console shows without being asked. A framework that holds offers
-    /// comes after those that lack them.</summary>
+    /// <summary>The warnings about missing launches that a console shows without being asked. A
+    /// framework that holds offers comes after those that lack them.</summary>
     public IEnumerable<OfferNote> FindWarnings() => Connected
         .Where(framework => IsLate(framework) || FindRefusal(framework) is not null)
         .OrderBy(framework => framework.Offers.Count > 0)
@@ -85,7 +87,8 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
         return notes;
     }
 
-    /// <summary>What may keep an offer from the framework, or its answer from the master.</summary>
+    /// <summary>Finds interference that may keep an offer from reaching the framework, or its
+    /// answer from reaching the master.</summary>
     private IEnumerable<OfferNote> FindInterference(Framework framework)
     {
         if (simulator.Clock.IsPaused)

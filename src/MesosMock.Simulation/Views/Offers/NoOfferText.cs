@@ -1,15 +1,16 @@
 namespace MesosMock.Simulation.Views;
 
-/// <summary>A reason in words.</summary>
+/// <summary>Why an agent is not offered, in words.</summary>
 /// <param name="Brief">Two or three words, for a card.</param>
 /// <param name="Text">A sentence.</param>
-/// <param name="Advice">The call or setting that would end it; may be empty.</param>
+/// <param name="Advice">The call or setting that would remove the cause; may be empty.</param>
 internal sealed record NoOfferWords(string Brief, string Text, string Advice = "")
 {
-    /// <summary>The action that would end it; null for none.</summary>
+    /// <summary>The action line that would remove the cause of a missing offer; null for
+    /// none.</summary>
     public string? EndLine { get; init; }
 
-    /// <summary>What a wide card says.</summary>
+    /// <summary>Why an agent is not offered, as text for its wide card in the console.</summary>
     public string Summary { get; init; } = $"no offer: {Brief}";
 
     public OfferNote Note => new(Text, EndLine is null ? Advice : $"\"{EndLine}\" ends that");
@@ -150,7 +151,7 @@ internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator 
                 $"lower {setting}");
     }
 
-    /// <summary>The resources of the agent that the role cannot get now, each with why.</summary>
+    /// <summary>The agent's resources that the role cannot get now, each with the reason.</summary>
     private IEnumerable<(ResourceSet Resources, NoOfferWords Words)> FindUnavailable()
     {
         if (simulator.ResourcePressure.Shortage is { } shortage
@@ -306,8 +307,8 @@ internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator 
         };
     }
 
-    /// <summary>A framework may decline an offer for what it lacks, so this names that, too.
-    /// </summary>
+    /// <summary>A framework may decline an offer because resources are missing, so this names the
+    /// missing ones, too.</summary>
     private string DescribeContents(ResourceSet resources)
     {
         var lacks = FindUnavailable().Select(part => part.Words.Text).Take(ListedMax).ToList();
@@ -328,7 +329,7 @@ internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator 
         return lacks is [] ? contents : $"{contents}, since {string.Join(", and ", lacks)}";
     }
 
-    /// <summary>The quotas that have a say in the resources which an offer lacks.</summary>
+    /// <summary>The quotas that affect the resources which an offer lacks.</summary>
     private string DescribeQuotas(ResourceSet lacking)
     {
         var names = lacking.Quantities.Items.Select(item => item.Name).ToList();

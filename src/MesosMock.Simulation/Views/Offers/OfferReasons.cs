@@ -6,7 +6,7 @@ namespace MesosMock.Simulation.Views;
 /// <param name="Framework">The framework.</param>
 /// <param name="Cause">The allocator's rule; null if it has no agent or no role to decide on.
 /// </param>
-/// <param name="Agents">The agents to which that rule applies.</param>
+/// <param name="Agents">The agents to which the allocator's rule applies.</param>
 /// <param name="Note">The reason in words, with the details of the first agent.</param>
 internal sealed record OfferReason(
     FrameworkId Framework, NoOfferCause? Cause, IReadOnlyList<AgentId> Agents, OfferNote Note);
@@ -17,10 +17,11 @@ internal sealed record OfferReason(
 /// </summary>
 internal sealed class OfferReasons(Simulator simulator)
 {
-    /// <summary>The pairs of a role and an agent that are examined on request.</summary>
+    /// <summary>The most role and agent pairs that are examined on request.</summary>
     public const int PairsMax = 50_000;
 
-    /// <summary>The same for each snapshot of a console or the web page.</summary>
+    /// <summary>The most role and agent pairs that are examined for each snapshot of a console or
+    /// the web page.</summary>
     public const int WatchedPairsMax = 500;
 
     private const int FrameworksMax = 100;
@@ -28,7 +29,8 @@ internal sealed class OfferReasons(Simulator simulator)
     private const int ReasonsMax = 50;
     private const int ListedMax = 3;
 
-    // Up to this size, agents that share a rule but differ in its words get a reason each.
+    // Up to this group size, agents that are not offered for the same cause but with different
+    // explanations each get their own reason.
     private const int SplitGroupMax = 20;
 
     /// <summary>The users' frameworks; those that have launched nothing come first.</summary>
@@ -45,7 +47,7 @@ internal sealed class OfferReasons(Simulator simulator)
 
     public OfferDecision Decide(RoleSubscription role, Agent agent)
     {
-        // With a quota, the start of a dry run goes through all tasks.
+        // With a quota, starting a dry run of the allocator goes through all tasks.
         if (simulator.Allocator.FindCause(role, agent) is { } cause)
         {
             return new(cause);
@@ -60,7 +62,8 @@ internal sealed class OfferReasons(Simulator simulator)
     public NoOfferWords WordsOf(RoleSubscription role, Agent agent) =>
         new NoOfferText(role, agent, simulator).Of(Decide(role, agent));
 
-    /// <summary>The reasons of a framework, with those nearest to an offer first.</summary>
+    /// <summary>The reasons why a framework gets no offers, with those nearest to an offer
+    /// first.</summary>
     public IReadOnlyList<OfferReason> Of(Framework framework, int pairsMax)
     {
         if (FindEmptySide(framework) is { } note)
@@ -92,14 +95,16 @@ internal sealed class OfferReasons(Simulator simulator)
         return reasons;
     }
 
-    /// <summary>The frameworks share the limit, since the master stands still meanwhile.</summary>
+    /// <summary>All frameworks share the limit on examined role and agent pairs, since the master
+    /// is blocked meanwhile.</summary>
     public OfferReason[] OfAllFrameworks(int pairsMax = PairsMax)
     {
         var frameworks = Frameworks.Take(FrameworksMax).ToArray();
         return [.. frameworks.SelectMany(framework => Of(framework, pairsMax / frameworks.Length))];
     }
 
-    /// <summary>The short form for an agent's card, about the first framework.</summary>
+    /// <summary>Why the first framework gets no offer of an agent, in short for the agent's card in
+    /// the console.</summary>
     public AgentOfferNote Abbreviate(Agent agent)
     {
         var refused = agent.RefusedLaunch is { } launch && launch.IsCurrent(simulator)
@@ -191,7 +196,8 @@ internal sealed class OfferReasons(Simulator simulator)
         .SelectMany(group => Split(role, group.Key, [.. group]))
         .Select(group => ReasonOf(role, group));
 
-    /// <summary>Too little may be free for different reasons, such as reservations.</summary>
+    /// <summary>Free resources may be too small for different reasons, such as
+    /// reservations.</summary>
     private IEnumerable<Agent[]> Split(RoleSubscription role, NoOfferCause cause, Agent[] agents)
     {
         var mayDiffer = cause is NoOfferCause.TooLittleFree or NoOfferCause.AgentAway;

@@ -8,7 +8,7 @@ namespace MesosMock.Simulation.Views;
 /// </summary>
 internal sealed record OfferReport
 {
-    // A board with more agents has no cards.
+    // With more agents than this, the console's board shows no agent cards.
     private const int CardsMax = 300;
 
     /// <summary>The offers that ended last, the oldest first.</summary>
@@ -19,7 +19,8 @@ internal sealed record OfferReport
     /// <summary>Why frameworks have launched nothing, and their refused launches.</summary>
     public IReadOnlyList<OfferNote> Warnings { get; init; } = [];
 
-    /// <summary>Null unless the console has asked about an agent or a framework.</summary>
+    /// <summary>What the allocator knows of an agent or a framework; null unless the console has
+    /// asked about one.</summary>
     public OfferDescription? Description { get; init; }
 
     /// <param name="simulator">The cluster.</param>
@@ -40,32 +41,34 @@ internal sealed record OfferReport
 
 /// <summary>A reason for a missing offer or launch.</summary>
 /// <param name="Text">The reason.</param>
-/// <param name="Advice">The call, action or setting that would end it; may be empty.</param>
+/// <param name="Advice">The call, action or setting that would remove the cause; may be
+/// empty.</param>
 internal sealed record OfferNote(string Text, string Advice = "")
 {
     public string FullText => Advice is "" ? Text : $"{Text}; {Advice}";
 }
 
-/// <summary>What the card of an agent says.</summary>
+/// <summary>The note about offers on an agent's card in the console.</summary>
 /// <param name="Agent">The agent.</param>
-/// <param name="Reasons">Why it has no offer, in forms from long to short; may be empty.</param>
+/// <param name="Reasons">Why the agent has no offer, in wordings from long to short; may be
+/// empty.</param>
 /// <param name="RefusedTask">The task of a current refused launch; null for none.</param>
 internal sealed record AgentOfferNote(
     AgentId Agent, IReadOnlyList<string> Reasons, string? RefusedTask);
 
 /// <summary>What the allocator knows of one agent or framework.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="Filters">Its filters, in words.</param>
+/// <param name="Id">The id of the agent or framework.</param>
+/// <param name="Filters">The filters of the agent or framework, as text.</param>
 /// <param name="Reasons">Why there is no new offer, and the last refused launch.</param>
 internal sealed record OfferDescription(
     string Id, string Filters, IReadOnlyList<OfferNote> Reasons);
 
 /// <summary>An offer that is no longer outstanding.</summary>
 /// <param name="Offer">The offer.</param>
-/// <param name="Outcome">What became of it.</param>
-/// <param name="EndedAt">When it ended.</param>
-/// <param name="Result">Its tasks, operations and filter, in words; may be empty.</param>
-/// <param name="IsRefused">Whether the master has refused a launch on it.</param>
+/// <param name="Outcome">How the offer ended.</param>
+/// <param name="EndedAt">When the offer ended.</param>
+/// <param name="Result">The offer's tasks, operations and filter, as text; may be empty.</param>
+/// <param name="IsRefused">Whether the master has refused a launch on the offer.</param>
 internal sealed record EndedOfferView(
     OfferView Offer, OfferOutcome Outcome, Instant EndedAt, string Result, bool IsRefused)
 {

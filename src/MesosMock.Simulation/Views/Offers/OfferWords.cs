@@ -22,18 +22,20 @@ internal static class OfferWords
         ? NameOf(role.Framework)
         : $"{NameOf(role.Framework)} (role {Clip(role.Role)})";
 
-    /// <summary>Resources as the flag <c>--resources</c> has them.</summary>
+    /// <summary>Resources in the format of the <c>--resources</c> flag.</summary>
     public static string Of(ResourceSet resources) =>
         resources.IsEmpty ? "nothing" : Compact(resources.Print());
 
-    /// <summary>Removes the blanks from a list of resources, which so reads as one item.</summary>
+    /// <summary>Removes the spaces from a list of resources, so that it reads as one
+    /// item.</summary>
     public static string Compact(string resources) =>
         Clip(resources.Replace("; ", ";", StringComparison.Ordinal), ResourcesMax);
 
     public static string Describe(RefusedLaunch launch) =>
         $"refused {NameOf(launch.Task)}: {ShortId.Shorten(Clip(launch.Message, MessageMax))}";
 
-    /// <summary>Some names with commas, and how many of a total are left out.</summary>
+    /// <summary>Joins some names with commas, and says how many of the total are left
+    /// out.</summary>
     public static string List(IEnumerable<string> names, int total)
     {
         string[] listed = [.. names];

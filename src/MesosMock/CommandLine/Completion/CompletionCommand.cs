@@ -61,8 +61,7 @@ internal static class CompletionCommand
         return ExitCodes.Good;
     }
 
-    /// <summary>The words that can stand at the end of a line; none where a file is meant.
-    /// </summary>
+    /// <summary>The completions for the end of a line; none where a file is expected.</summary>
     private static IEnumerable<string> Complete(Command root, string line)
     {
         var words = line.TrimStart().Split(' ');

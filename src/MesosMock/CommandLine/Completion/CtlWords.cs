@@ -3,7 +3,7 @@ using MesosMock.Simulation.Emulation;
 
 namespace MesosMock.CommandLine;
 
-/// <summary>The words that can stand in a line of <c>ctl</c>. Needs no running mock.</summary>
+/// <summary>The completions for a <c>ctl</c> command line. Needs no running mock.</summary>
 internal static class CtlWords
 {
     /// <summary>The nouns of actions, and the queries.</summary>
@@ -11,7 +11,7 @@ internal static class CtlWords
         ActionCatalogue.Infos.Select(info => info.Name.Split(' ')[0])
             .Concat(CtlQuery.All.Select(query => query.Name));
 
-    /// <summary>What can follow the words, except options.</summary>
+    /// <summary>The completions that can follow the given words, except options.</summary>
     public static IEnumerable<string> After(string[] words) => LineOf(words) switch
     {
         [] => First,

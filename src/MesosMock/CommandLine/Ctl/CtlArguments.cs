@@ -19,7 +19,7 @@ internal sealed class CtlArguments
         var isInsecure = TryRemoveSwitch(AccessFlags.Insecure);
         Access = AccessFlags.Read(_access.GetValueOrDefault, isInsecure);
 
-        // After other words --file belongs to the line, as in "record start".
+        // After other words --file belongs to the action, as in "record start", and not to ctl.
         if (_words is [var first, ..] && IsFileOption(OptionNameOf(first)))
         {
             _words = ExtractOptions(_words, IsFileOption, ReadOption);
@@ -33,12 +33,13 @@ internal sealed class CtlArguments
         Problem ??= FindProblem();
     }
 
-    /// <summary>The words of the line.</summary>
+    /// <summary>The words of the action or query, without ctl's own options.</summary>
     public IReadOnlyList<string> Words => _words;
 
     public bool IsJson { get; }
 
-    /// <summary>The file of lines; null if there is none.</summary>
+    /// <summary>The file of actions and queries that <c>--file</c> names; null if there is
+    /// none.</summary>
     public string? File { get; private set; }
 
     /// <summary>Address of the mock master or of its control API.</summary>
@@ -47,7 +48,7 @@ internal sealed class CtlArguments
     /// <summary>Credentials and certificates. Their files are not read yet.</summary>
     public ClientAccess Access { get; }
 
-    /// <summary>The error; null if there is none.</summary>
+    /// <summary>The error in ctl's arguments; null if there is none.</summary>
     public string? Problem { get; private set; }
 
     /// <summary>The options of <c>ctl</c>, for its help.</summary>
@@ -66,7 +67,8 @@ internal sealed class CtlArguments
     /// </summary>
     /// <param name="words">The words.</param>
     /// <param name="isOption">Whether a name is that of an option.</param>
-    /// <param name="onOption">Gets each option with its value; null if that is missing.</param>
+    /// <param name="onOption">Receives each option with its value, or with null if the value is
+    /// missing.</param>
     /// <returns>The other words.</returns>
     public static List<string> ExtractOptions(
         IReadOnlyList<string> words, Func<string, bool> isOption, Action<string, string?> onOption)

@@ -31,7 +31,8 @@ internal sealed class CtlOptions
     /// <summary>The error; null if there is none.</summary>
     public string? Problem { get; private set; }
 
-    /// <summary>The one option that the control API does not get; null without it.</summary>
+    /// <summary>The value of <c>--fail-on</c>, the one option that is not sent to the control API;
+    /// null without it.</summary>
     public Severity? FailOn { get; }
 
     public string QueryString()

@@ -12,7 +12,7 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
     /// <summary>Journal entries that the API sends if no limit is given.</summary>
     private const int EntriesShown = 1000;
 
-    /// <summary>What stands before a refusal: the program's name, or file and line.</summary>
+    /// <summary>The prefix of a refusal: the program's name, or file and line.</summary>
     public string Place { get; init; } = CommandLineProgram.Name;
 
     /// <returns>The exit code.</returns>
@@ -36,8 +36,8 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
     private int PrintLines(ControlResponse answer, Func<JsonElement, IEnumerable<string>> format) =>
         PrintWith(answer, root => format(root).ToList().ForEach(WriteLine));
 
-    /// <summary>Each file goes to the stream that it came from, as with <c>docker logs</c>.
-    /// </summary>
+    /// <summary>Prints a task's stdout and stderr to the same streams of ctl, as <c>docker logs</c>
+    /// does.</summary>
     private int PrintOutput(ControlResponse answer) => PrintWith(answer, root =>
     {
         foreach (var line in TaskOutput.LinesOf(root.GetProperty("stdout").ToString()))
@@ -94,7 +94,7 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
 
         foreach (var clause in unverified.EnumerateArray())
         {
-            // Scripts read the number from standard output, so that keeps its one line.
+            // Scripts read the number from standard output, so standard output stays a single line.
             Context.Error.WriteLine(SafeText.Of($"not verified: {clause}"));
         }
     }
@@ -182,7 +182,7 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
         }
         catch (Exception error) when (error is JsonException or KeyNotFoundException)
         {
-            // Another server, or a mock without a control API, listens there.
+            // Another server, or a mock without a control API, listens at this address.
             var message = $"{Place}: no control API at this address (HTTP {answer.Status})";
             var firstLine = answer.Text.Split('\n', 2)[0].Trim();
             if (firstLine.Length is > 0 and <= ExcerptMax)
@@ -288,7 +288,8 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
         return Array.ConvertAll(cells, cell => cell.PadRight(width));
     }
 
-    /// <summary>Each master counts from 0, so ids stay whole if two would look the same.</summary>
+    /// <summary>Each master numbers its ids from 0, so a column's ids are not shortened if two
+    /// would look the same.</summary>
     private static string[] CellsOf(JsonElement[] rows, string column)
     {
         var whole = Array.ConvertAll(rows, row => Cell(row, column));

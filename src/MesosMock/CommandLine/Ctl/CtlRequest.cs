@@ -2,20 +2,21 @@ using System.Text.Json.Nodes;
 
 namespace MesosMock.CommandLine;
 
-/// <summary>What one line of <c>ctl</c> asks of the control API.</summary>
+/// <summary>The control API request for one line of <c>ctl</c>.</summary>
 /// <param name="Path">The route, with its query.</param>
-/// <param name="Body">What is posted; null for a GET.</param>
+/// <param name="Body">The POST body; null for a GET.</param>
 internal sealed record CtlRequest(string Path, JsonObject? Body)
 {
     private const string Actions = "actions";
 
-    /// <summary>Why the line cannot be sent; null if it can.</summary>
+    /// <summary>Why the ctl action or query cannot be sent; null if it can.</summary>
     public string? Problem { get; init; }
 
-    /// <summary>The mildest finding that makes it fail; null if none does.</summary>
+    /// <summary>The lowest severity of a finding that fails the request; null if no finding
+    /// does.</summary>
     public Severity? FailOn { get; private init; }
 
-    /// <summary>The name of its query; null if it is no query.</summary>
+    /// <summary>The name of the query; null if the request is not a query.</summary>
     public string? QueryName { get; private init; }
 
     public bool IsAction => Path == Actions && Body is not null;
@@ -51,8 +52,8 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
         return new(Actions, new JsonObject { ["action"] = ActionRequest.ToLine(words) });
     }
 
-    /// <summary>Reads a line of a file, and finds what is wrong whatever the cluster's state.
-    /// </summary>
+    /// <summary>Reads a line of a file, and finds the errors that do not depend on the cluster's
+    /// state.</summary>
     public static CtlRequest FromLine(string line)
     {
         var words = ActionLexer.Split(line);

@@ -11,10 +11,10 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
 {
     public const string StandardInput = "-";
 
-    /// <summary>The most characters of a line of standard input, which may be endless.</summary>
+    /// <summary>The maximum length of a line of standard input, which may be endless.</summary>
     public const int LineLengthMax = 2_000_000;
 
-    // A file of another type has a mistake in every line.
+    // The reported mistakes are limited: a file that is no ctl script has one in every line.
     private const int MistakesMax = 20;
 
     // Lines that were copied from the manual or from a shell begin with this.
@@ -22,7 +22,7 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
 
     private JsonNode? _lastActionSequence;
 
-    /// <summary>Whether no line was run.</summary>
+    /// <summary>Whether no line of the ctl script was run.</summary>
     public bool IsEmpty { get; private set; } = true;
 
     /// <returns>The exit code: that of the line that failed, if one did.</returns>
@@ -195,7 +195,7 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
             return Refuse($"{place}: {problem}");
         }
 
-        // What an action causes may be over before the next line begins to wait for it.
+        // An action's effects may be over before the next line begins to wait for them.
         if (request.IsWait && _lastActionSequence is not null)
         {
             request.Body?.TryAdd("after", _lastActionSequence.DeepClone());

@@ -66,7 +66,7 @@ internal static partial class ComposeFlags
         }
         catch (InvalidOperationException error)
         {
-            // The library throws this for some damaged texts, without a position.
+            // The YAML library throws this for some malformed texts, without a position.
             throw new FormatException("it is not YAML", error);
         }
     }

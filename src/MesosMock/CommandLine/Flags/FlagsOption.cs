@@ -2,12 +2,12 @@ using System.CommandLine;
 
 namespace MesosMock.CommandLine;
 
-/// <summary>The option that takes over the flags of a real master.</summary>
+/// <summary>The option that imports the flags of a real master.</summary>
 internal sealed class FlagsOption
 {
     public const string Name = "--flags-from";
 
-    // The flags may stand in the /state of a large cluster. A pipe has no length to look at first.
+    // The flags may be part of a large cluster's /state. A pipe has no length to check first.
     private const int FileBytesMax = 512 * 1024 * 1024;
     private const int PipeBytesMax = 64 * 1024 * 1024;
 
@@ -18,14 +18,15 @@ internal sealed class FlagsOption
         HelpName = "FILE",
     };
 
-    // A changed configuration is loaded again; the flags stay, as they may come from a pipe.
+    // When a changed configuration is reloaded, the imported master flags are not read again, as
+    // they may come from a pipe.
     private ImportedFlags? _flags;
 
     public void AddTo(Command command) => command.Add(_file);
 
     /// <summary>Loads a configuration with the flags of the file that the option names.</summary>
     /// <param name="result">The parsed command line.</param>
-    /// <param name="load">Loads it with these values for keys.</param>
+    /// <param name="load">Loads the configuration with the given values for keys.</param>
     public LoadedConfiguration Load(
         ParseResult result, Func<IReadOnlyList<FlagValue>, LoadedConfiguration> load)
     {
@@ -60,7 +61,8 @@ internal sealed class FlagsOption
             return loaded;
         }
 
-        // A list of ports says how many masters there are, and the file ranks above the quorum.
+        // A list of ports says how many masters there are, and the file takes precedence over the
+        // quorum.
         var keysWithoutQuorum = keys.Where(key => key.Key != ImportedFlags.CountKey).ToArray();
         return load(keysWithoutQuorum);
     }

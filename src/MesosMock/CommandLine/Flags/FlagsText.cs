@@ -14,7 +14,7 @@ internal static partial class FlagsText
 
     private const string NextFlagPattern = @" --\w+=""";
 
-    // A line that begins with a space or a closing brace continues the entry.
+    // A line that begins with a space or a closing brace continues the entry of the master's log.
     private const string EndOfEntryPattern = @"[ \t]*(\n(?![ }])|\z)";
 
     private const string StartOfNamePattern = @"(?<![\w${-])";
@@ -29,8 +29,8 @@ internal static partial class FlagsText
 
     private const string FlagPattern = $@"--(no-)?(?<name>{FlagNamePattern})(?![\w-])";
 
-    /// <returns>The flags; of two with one name the later one counts, as in Mesos.</returns>
-    /// <exception cref="FormatException">The text is damaged.</exception>
+    /// <returns>The flags; if two have the same name, the later one wins, as in Mesos.</returns>
+    /// <exception cref="FormatException">The text is malformed.</exception>
     public static List<SavedFlag> Read(string text)
     {
         text = Headers().Replace(text.TrimStart(TextFile.ByteOrderMark), "");
@@ -127,7 +127,8 @@ internal static partial class FlagsText
         ];
     }
 
-    /// <summary>A flag overrides a variable, and a variable overrides its old name.</summary>
+    /// <summary>A master's flag overrides its environment variable, which overrides the variable
+    /// with the old name.</summary>
     private static int PrecedenceOf(string prefix) => prefix switch
     {
         OldTlsPrefix => 0,
@@ -151,8 +152,8 @@ internal static partial class FlagsText
         };
     }
 
-    /// <summary>What looks like a flag in a place that was not understood, so that nothing is lost
-    /// in silence.</summary>
+    /// <summary>Finds text that looks like a flag in parts that were not understood, so that no
+    /// flag is silently lost.</summary>
     private static IEnumerable<SavedFlag> FindUnrecognized(string text, List<SavedFlag> found)
     {
         var linesByName = found.ToLookup(flag => flag.Name, flag => flag.Line);
@@ -231,7 +232,8 @@ internal static partial class FlagsText
         return (name, value);
     }
 
-    /// <summary>A member, or the object itself if a filter has taken that level away.</summary>
+    /// <summary>A JSON member, or the object itself if a tool such as jq has taken that level
+    /// away.</summary>
     private static JsonElement MemberOrSelf(JsonElement json, string name) =>
         json.TryGetProperty(name, out var member) ? member : json;
 

@@ -5,18 +5,19 @@ using System.Text.RegularExpressions;
 namespace MesosMock.CommandLine;
 
 /// <summary>
-/// Finds variables and flags in lines of a shell, a systemd unit, a Dockerfile, an environment
-/// file or <c>ps</c>. A parser of shells would not do: <c>env</c> and <c>ps</c> print values with
-/// blanks and without quotes.
+/// Finds variables and flags in shell lines, a systemd unit, a Dockerfile, an environment file or
+/// <c>ps</c>. A shell parser would not work: <c>env</c> and <c>ps</c> print values with spaces and
+/// without quotes.
 /// </summary>
 /// <param name="text">The text, with line feeds.</param>
-/// <param name="firstLine">The number of its first line in the file.</param>
+/// <param name="firstLine">The line number in the file at which the text begins.</param>
 internal sealed partial class ShellFlags(string text, int firstLine = 1)
 {
     // The characters that a backslash escapes between double quotes.
     private const string EscapedInQuotes = "\"\\$`";
 
-    // What ends a value without quotes. Examples in order: --port or PORT=, 2>, nohup, a newline.
+    // Patterns that end an unquoted value. Examples in order: --port or PORT=, 2>, nohup, a
+    // newline.
     private const string NextAssignment = """["']?(--[a-z]|[A-Z][A-Z0-9_]*=)|-[a-zA-Z]\b""";
     private const string ShellSyntax = "[#&|;<]|[0-9]?>";
     private const string NextProgram = @"\S*mesos-master|(exec|nohup|sudo|env|setsid)[ \t]";
@@ -26,14 +27,14 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
     private const string BlanksThenNextItem =
         $@"[ \t]+({NextAssignment}|{ShellSyntax}|{NextProgram})";
 
-    // What stands between words.
+    // Patterns for the separators between words.
     private const string BlanksOrListMarks = @"[ \t\[\],]+";
     private const string Comment = "#.*";
     private const string LineContinuation = $@"\\[ \t]*\n([ \t]*{Comment}\n)*";
     private const string AfterIndentation = @"(?<=(\A|\n)[ \t]*)";
     private const string SystemdComment = $"{AfterIndentation};.*";
 
-    // What stands before a value.
+    // Patterns for the text before a value.
     private const string OptionalQuote = """(?<quote>["'])?""";
     private const string VariableName = @"(?<name>(MESOS|LIBPROCESS_SSL|SSL)_(?>\w+))";
     private const string BlanksAfterEnvName = @"(?<=ENV[ \t]+\w+)[ \t]+";
@@ -59,7 +60,8 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
     // A quote around a whole command, as in sh -c "…"; null for none.
     private char? _outerQuote;
 
-    // The end that each pattern found last. A quote may cut many values before the same one.
+    // The last end position that each pattern found. A quote may cut off many values before that
+    // same position.
     private readonly Dictionary<Regex, int> _nextEnds = [];
 
     private enum Place
@@ -69,7 +71,7 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
         DockerOptions,
         DockerValue,
 
-        /// <summary>Among the arguments of the master.</summary>
+        /// <summary>The parser is among the arguments of the master.</summary>
         Flags,
     }
 
@@ -78,7 +80,7 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
     private bool IsAmongDockerOptions => _place is Place.DockerOptions or Place.DockerValue;
 
     /// <param name="areArguments">Whether the text begins among the master's arguments.</param>
-    /// <exception cref="FormatException">A quote has no end.</exception>
+    /// <exception cref="FormatException">A quote is not closed.</exception>
     public List<SavedWord> Read(bool areArguments = false)
     {
         _place = areArguments ? Place.Flags : Place.LineStart;
@@ -277,7 +279,7 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
             return "";
         }
 
-        // The output of env has no quotes around JSON of several lines, either.
+        // The output of env does not quote multi-line JSON either.
         var end = IsAmongDockerOptions ? WordEnd() : ValueEnd();
         var length = FindJsonLength() ?? LengthBefore(end);
         var value = text.AsSpan(_position, length);
@@ -353,7 +355,7 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
         }
         catch (JsonException)
         {
-            // The reader of the flag says what is wrong with it.
+            // The code that reads the flag reports the error.
             return null;
         }
     }
@@ -404,13 +406,14 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
 /// <summary>A word such as <c>MESOS_QUORUM=2</c> or <c>--quorum=2</c>, without its quotes.
 /// </summary>
 /// <param name="Text">The word.</param>
-/// <param name="Line">Its line; null if the format is not made of lines.</param>
+/// <param name="Line">The word's line number; null if the format is not made of lines.</param>
 internal sealed partial record SavedWord(string Text, int? Line)
 {
     /// <summary>Whether only an agent or a framework has such a flag.</summary>
     public bool IsOfOtherProgram => OfOtherProgram().IsMatch(Text);
 
-    /// <summary>Whether its value is unknown, because a shell would replace a part of it.</summary>
+    /// <summary>Whether the word's value is unknown, because a shell would expand part of
+    /// it.</summary>
     public bool HasVariable { get; init; }
 
     [GeneratedRegex(@"\A(MESOS_|--)(master|containerizers)(=|\z)", RegexOptions.IgnoreCase)]

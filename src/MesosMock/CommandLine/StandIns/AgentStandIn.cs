@@ -5,10 +5,8 @@ using MesosMock.Simulation.Agents;
 
 namespace MesosMock.CommandLine;
 
-/// <summary>
-/// The process of a stand-in for <c>mesos-agent</c>. The agent itself lives in the master's
-/// process, for as long as this one keeps its connection.
-/// </summary>
+/// <summary>The process of a stand-in for <c>mesos-agent</c>. The agent itself lives in the
+/// master's process, for as long as this process keeps its connection.</summary>
 internal sealed class AgentStandIn(string name, AgentStartFlags flags, TextWriter log)
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(200);
@@ -72,7 +70,7 @@ internal sealed class AgentStandIn(string name, AgentStartFlags flags, TextWrite
         }
         catch (OperationCanceledException)
         {
-            // SIGUSR1 has come while there was no master to tell.
+            // SIGUSR1 arrived while there was no master to notify.
             return ShutDown();
         }
     }
@@ -122,11 +120,11 @@ internal sealed class AgentStandIn(string name, AgentStartFlags flags, TextWrite
         {
             if (error is AccessException)
             {
-                // The master's configuration file may turn TLS on, of which a suite knows nothing.
+                // The master's configuration file may turn TLS on without the test suite knowing.
                 flags.TriesTls = !flags.TriesTls;
             }
 
-            // Suites start both programs at once.
+            // Test suites start the master and the agent at the same time.
             Log($"Waiting for the master at {master.Authority}: {error.Message}");
             return null;
         }
@@ -158,7 +156,7 @@ internal sealed class AgentStandIn(string name, AgentStartFlags flags, TextWrite
                 _directory?.Save(id);
                 _linesSinceRegistration.Clear();
 
-                // Suites wait for these lines of src/slave/slave.cpp.
+                // Test suites wait for these log lines of src/slave/slave.cpp.
                 Log(id == savedId
                     ? $"Re-registered with master master@{master.Authority}"
                     : $"Registered with master master@{master.Authority}; given agent ID {id}");
@@ -182,7 +180,8 @@ internal sealed class AgentStandIn(string name, AgentStartFlags flags, TextWrite
         return ExitCodes.Good;
     }
 
-    /// <summary>Leaves out the lines that each new attempt would repeat.</summary>
+    /// <summary>Logs a line, except those that each new attempt to reach the master would
+    /// repeat.</summary>
     private void Log(string line)
     {
         if (_linesSinceRegistration.Add(line))

@@ -10,7 +10,7 @@ internal sealed class AgentStartFlags
     private const long MegabytesPerGigabyte = 1024;
     private const string Tls = "LIBPROCESS_SSL_";
 
-    // The agent's own process uses these.
+    // The agent's own process uses these flags.
     private static readonly string[] LocalNames =
         ["master", "work_dir", $"{Tls}ENABLED", $"{Tls}CERT_FILE", $"{Tls}KEY_FILE"];
 
@@ -51,13 +51,15 @@ internal sealed class AgentStartFlags
     /// </summary>
     public Dictionary<string, string?> ForMaster { get; }
 
-    /// <summary>Null without the flag: each start then gives a new agent.</summary>
+    /// <summary>The agent's work directory. Null without the flag: each start then gives a new
+    /// agent.</summary>
     public string? WorkDirectory { get; }
 
     /// <summary>Whether the next attempt uses TLS although no variable asks for it.</summary>
     public bool TriesTls { get; set; }
 
-    /// <summary>Like an agent by default, it does not verify the master's certificate.</summary>
+    /// <summary>Like a real agent by default, the stand-in does not verify the master's
+    /// certificate.</summary>
     public ClientAccess Access => TriesTls || ValueOf($"{Tls}ENABLED") is "true" or "1"
         ? new()
         {
@@ -68,7 +70,7 @@ internal sealed class AgentStartFlags
         }
         : new() { Token = MockAddress.Token };
 
-    /// <summary>The names of the flags that nothing honours.</summary>
+    /// <summary>The names of the flags that are ignored.</summary>
     public IEnumerable<string> FindIgnored()
     {
         string[] known = [.. LocalNames, .. AgentFlagsReader.Names];
@@ -135,7 +137,7 @@ internal sealed class AgentStartFlags
         return isValid ? ResourceText.Complete(resources, detected) : resources;
     }
 
-    /// <returns>Megabytes: all but a spare part, and at least half.</returns>
+    /// <returns>Megabytes: the total minus a reserve, but at least half of the total.</returns>
     private static long Offered(long bytes, long spareGigabytes)
     {
         var all = bytes / Megabyte;

@@ -15,7 +15,7 @@ internal sealed class AgentWorkDirectory(string root)
 
     private string Latest => Path.Combine(_agents, "latest");
 
-    /// <exception cref="IOException">A real agent has its state there.</exception>
+    /// <exception cref="IOException">The work directory holds a real agent's state.</exception>
     public SavedAgentState Read()
     {
         if (Directory.Exists(Latest) && Directory.EnumerateFileSystemEntries(Latest).Any())

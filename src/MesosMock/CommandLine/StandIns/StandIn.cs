@@ -3,10 +3,11 @@ using MesosMock.Simulation;
 
 namespace MesosMock.CommandLine;
 
-/// <summary>A start of this program in place of one of Mesos.</summary>
-/// <param name="Name">The name of that program.</param>
+/// <summary>A start of this program in place of a Mesos program.</summary>
+/// <param name="Name">The name of the Mesos program.</param>
 /// <param name="Own">The options that <c>mesosmock stand-ins</c> was given.</param>
-/// <param name="Arguments">The arguments for that program, which can never be our options.</param>
+/// <param name="Arguments">The arguments for the Mesos program, which are never read as our
+/// options.</param>
 internal sealed record StandIn(string Name, string[] Own, string[] Arguments)
 {
     public const string MasterName = "mesos-master";
@@ -16,10 +17,8 @@ internal sealed record StandIn(string Name, string[] Own, string[] Arguments)
 
     public bool IsMaster => Name == MasterName;
 
-    /// <summary>
-    /// Recognizes a link with such a name, and the line of our scripts, which cannot set the name:
-    /// <c>mesosmock NAME OWN… -- ARGUMENTS…</c>.
-    /// </summary>
+    /// <summary>Recognizes a link named after a Mesos program, and the command line of our scripts,
+    /// which cannot set the name: <c>mesosmock NAME OWN… -- ARGUMENTS…</c>.</summary>
     /// <returns>Null for a usual start.</returns>
     public static StandIn? Find(string[] arguments)
     {
@@ -58,7 +57,8 @@ internal sealed record StandIn(string Name, string[] Own, string[] Arguments)
         var stray = Array.FindIndex(Arguments, word => word.Length > 0 && !IsFlag(word));
         if (stray >= 0)
         {
-            // Mesos skips it, too. It is not quoted, since it may be a secret.
+            // Mesos skips such an argument, too. The message does not quote it, since it may be a
+            // secret.
             context.Error.WriteLine(
                 $"{Name}: argument {stray + 1} has no effect; a flag is written as --NAME=VALUE");
         }
@@ -69,7 +69,8 @@ internal sealed record StandIn(string Name, string[] Own, string[] Arguments)
             : await AgentStandIn.RunAsync(this, context.Error);
     }
 
-    /// <returns>The variables and the flags; of two with one name the later one counts.</returns>
+    /// <returns>The variables and the flags; if two have the same name, the later one
+    /// wins.</returns>
     public List<SavedFlag> ReadFlags()
     {
         var flags = new List<SavedFlag>();
@@ -105,7 +106,7 @@ internal sealed record StandIn(string Name, string[] Own, string[] Arguments)
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // Only Linux has that file, and pkill -f works without it.
+            // Only Linux has /proc/self/comm, and pkill -f works without it.
         }
     }
 }

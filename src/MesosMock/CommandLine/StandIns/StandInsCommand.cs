@@ -26,7 +26,8 @@ internal sealed class StandInsCommand
 
     private static readonly string[] Scripts = [.. StandIn.Names, DispatcherName];
 
-    // A suite expects Mesos. Flags and a configuration file may replace each of them.
+    // A test suite expects Mesos's behaviour. Flags and a configuration file may override each of
+    // these defaults.
     private static readonly (string Key, string Value)[] Defaults =
     [
         (SettingsReader.LikeMesosKey, "true"),
@@ -206,7 +207,7 @@ internal sealed class StandInsCommand
         }
     }
 
-    /// <summary>The folder may hold the real programs.</summary>
+    /// <summary>The folder for the stand-in scripts may hold Mesos's real programs.</summary>
     private static bool IsForeign(string path)
     {
         if (!Path.Exists(path))

@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Simulation.Faults;
 
-/// <summary>What holds for every fault of the catalogue.</summary>
+/// <summary>Properties that hold for every fault of the catalogue.</summary>
 public sealed class FaultCatalogueTests
 {
     public static TheoryData<string> Ids => [.. FaultCatalogue.All.Select(fault => fault.Id)];
@@ -84,7 +84,7 @@ public sealed class FaultCatalogueTests
     private static bool IsOfFaults(Effect effect) =>
         effect is Effect.Fault or Effect.AskBeforeSubscribe or Effect.AskBeforeRead;
 
-    /// <summary>A short life with everything that faults step in at.</summary>
+    /// <summary>A short run that reaches every point at which a fault can intervene.</summary>
     private static List<Effect> Play(string id, FaultOptions? fault, uint seed = 1)
     {
         var options = Preconditions.OptionsFor(id, TestCluster.Options(agents: 3));

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Simulation.Faults;
 
-/// <summary>What all rules have in common, whatever their fault does.</summary>
+/// <summary>What all fault rules have in common, whatever their fault does.</summary>
 public sealed class FaultRuleTests
 {
     private static readonly FaultOptions Ghost = new()

@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Simulation.Faults;
 
-/// <summary><c>launch.lost</c> takes a task group as a whole.</summary>
+/// <summary><c>launch.lost</c> loses a task group as a whole.</summary>
 public sealed class LostGroupTests
 {
     private readonly TestCluster _cluster = new(TestCluster.Options().KeepingTasksRunning());

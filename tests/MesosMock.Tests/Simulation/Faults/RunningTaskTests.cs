@@ -2,9 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Simulation.Faults;
 
-/// <summary>
-/// What is done to a task that runs already comes over the wire: to it, or to its successor.
-/// </summary>
+/// <summary>An action on an already running task shows on the wire: for that task, or for its
+/// replacement.</summary>
 public sealed class RunningTaskTests
 {
     private readonly TestCluster _cluster = new(TestCluster.Options() with

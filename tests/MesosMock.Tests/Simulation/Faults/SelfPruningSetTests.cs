@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Simulation.Faults;
 
-/// <summary>What a fault keeps of its tasks costs little, however many they are.</summary>
+/// <summary>A fault's record of its tasks costs little, however many tasks there are.</summary>
 public sealed class SelfPruningSetTests
 {
     [Fact]

@@ -2,16 +2,18 @@ using System.Text;
 
 namespace MesosMock.Simulation.Master;
 
-/// <summary>A part of a parsed pattern.</summary>
+/// <summary>A part of a parsed regular expression.</summary>
 /// <param name="Size">An estimate of RE2's instructions: one for each character, class and
 /// operator, with counted repetitions expanded.</param>
-/// <param name="Compile">Builds its states before a given one, and returns the first.</param>
+/// <param name="Compile">Builds the node's states before a given state, and returns the first of
+/// them.</param>
 internal sealed record Re2Node(long Size, Func<Re2State, Re2State> Compile)
 {
-    /// <summary>How often nested counts repeat its most repeated part.</summary>
+    /// <summary>How often nested repetition counts of a regular expression repeat the node's most
+    /// repeated part.</summary>
     public long Copies { get; private init; } = 1;
 
-    /// <summary>How deep its parts are nested.</summary>
+    /// <summary>How deeply the node's parts are nested.</summary>
     public int Depth { get; private init; }
 
     public static Re2Node OfCharacter(Predicate<Rune> accepts) =>
@@ -77,13 +79,13 @@ internal sealed record Re2Node(long Size, Func<Re2State, Re2State> Compile)
 /// <summary>A state of a pattern's nondeterministic automaton.</summary>
 internal sealed class Re2State
 {
-    /// <summary>The characters that lead on; null if the state reads none.</summary>
+    /// <summary>The characters that lead to the next state; null if the state reads none.</summary>
     public Predicate<Rune>? Accepts { get; init; }
 
     /// <summary>The condition of an anchor on a text and a position; null for none.</summary>
     public Func<string, int, bool>? Holds { get; init; }
 
-    /// <summary>Null in the final state.</summary>
+    /// <summary>The automaton's next state; null in the final state.</summary>
     public Re2State? Next { get; init; }
 
     public Re2State? Alternative { get; set; }

@@ -113,7 +113,7 @@ internal sealed partial class Re2Parser(string pattern)
             ownSize = 0;
             if (ReadModes(start) == ')')
             {
-                // These modes last to the end of the enclosing group.
+                // These regex flags last to the end of the enclosing group.
                 return;
             }
         }
@@ -128,7 +128,7 @@ internal sealed partial class Re2Parser(string pattern)
         sequence.Add(group with { Size = group.Size + ownSize });
     }
 
-    /// <returns>The colon or the parenthesis that ends them.</returns>
+    /// <returns>The colon or the parenthesis that ends the mode flags.</returns>
     private int ReadModes(int start)
     {
         var clears = false;
@@ -141,7 +141,7 @@ internal sealed partial class Re2Parser(string pattern)
                 return letter;
             }
 
-            // U changes which match is preferred, and not whether there is one.
+            // The regex flag U changes which match is preferred, and not whether there is one.
             var mode = letter switch
             {
                 'i' => Modes.IgnoreCase,
@@ -261,7 +261,7 @@ internal sealed partial class Re2Parser(string pattern)
         var isNegated = TrySkip("^");
         List<Predicate<Rune>> members = [];
 
-        // The first character is a member even if it is a closing bracket.
+        // The first character of a character class is a member even if it is a closing bracket.
         do
         {
             if (Rest.IsEmpty)
@@ -279,7 +279,8 @@ internal sealed partial class Re2Parser(string pattern)
             members.Exists(includes => includes(character)) != isNegated;
     }
 
-    /// <summary>A class counts as one instruction, so a long one must not cost more.</summary>
+    /// <summary>A character class counts as one RE2 instruction, so matching a long one must not
+    /// cost more.</summary>
     private static Predicate<Rune> Remember(Predicate<Rune> accepts)
     {
         Dictionary<Rune, bool> answers = [];
